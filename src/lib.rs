@@ -6,7 +6,7 @@
 
 pub use compat::paths::{page, view};
 #[doc(hidden)]
-pub use raftwerk_core::{cause, outcome, practice, setup};
+pub use raftwerk_core::{cause, decision, outcome, practice, setup};
 pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
 pub use raftwerk_engine::{executor, raft, sim};
 pub use raftwerk_trace::trace;
@@ -39,6 +39,7 @@ pub mod reports {
     };
     pub use crate::app::places::check_logs::view::{citation::Citation, findings::Finding, hints::HintRow};
     pub use crate::app::places::what_if::view::needs::needs;
+    pub use crate::app::stage::callout::view::content::Callout;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

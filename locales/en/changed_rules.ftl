@@ -1,5 +1,12 @@
 ### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
 
+callout-voted--kept-vote = Changed rule: my vote for node { $node } still stands in { $term }.
+callout-voted-for-self--kept-vote = Changed rule: my vote for myself still stands in { $term }.
+callout-tally--quorum = I have { $have } of { $all } { $votes }, and a quorum is { $need }.
+callout-lost-contact--quorum = Only { $have } of { $all } voters stayed in contact, and a quorum is { $need }.
+callout-replicated--quorum = I count { $have } of { $all } copies, a quorum, and it is from my { $own }.
+callout-too-few-replicas--quorum = I count { $have } of { $all } copies, and a quorum is { $need }.
+
 ## Separate quorum sizes
 
 raft-pre-vote-won--quorum = { $node } has pre-votes from an election quorum. It becomes a { GLOSSARY("candidate", "candidate") } in { $term }, votes for itself and requests { GLOSSARY("vote", "votes") }.

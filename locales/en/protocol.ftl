@@ -86,6 +86,7 @@ table-extra = not in leader’s log
 table-missing = missing
 table-compacted = in snapshot
 table-carried = in the selected message
+table-framed = highlighted
 table-checked = compared by a consistency check
 table-unfold = Show these entries
 table-position = Position in the log

@@ -17,7 +17,6 @@ welcome-play = Play
 ## The card and the rules
 
 story-run-attack = Run the attack
-story-skip-run = Skip to the result
 story-skip-part = Skip this part
 story-holds = The fix works.
 story-fails = This design fails too.

@@ -1,5 +1,12 @@
 ### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
 
+callout-voted--kept-vote = 规则已改：我投给节点 { $node } 的票在{ $term } 仍然有效。
+callout-voted-for-self--kept-vote = 规则已改：我投给自己的票在{ $term } 仍然有效。
+callout-tally--quorum = { $all } 张{ $votes }中我有 { $have } 张，法定人数是 { $need }。
+callout-lost-contact--quorum = { $all } 个投票者中只有 { $have } 个保持联系，法定人数是 { $need }。
+callout-replicated--quorum = { $all } 个副本中已有 { $have } 个，达到法定人数，且它属于我的{ $own }。
+callout-too-few-replicas--quorum = { $all } 个副本中只有 { $have } 个，法定人数是 { $need }。
+
 ## Separate quorum sizes
 
 raft-pre-vote-won--quorum = { $node } 获得选举法定人数的预投票。它成为{ $term } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。

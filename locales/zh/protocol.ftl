@@ -82,6 +82,7 @@ table-extra = 不在领导者的日志中
 table-missing = 缺失
 table-compacted = 已包含在快照中
 table-carried = 所选消息携带
+table-framed = 已突出显示
 table-checked = 一致性检查在此比较
 table-unfold = 显示这些条目
 table-position = 日志中的位置

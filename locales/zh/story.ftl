@@ -17,7 +17,6 @@ welcome-play = 播放
 ## The card and the rules
 
 story-run-attack = 重演攻击
-story-skip-run = 直接看结果
 story-skip-part = 跳过这一部分
 story-holds = 修复有效。
 story-fails = 这个设计也不行。

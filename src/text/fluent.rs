@@ -42,6 +42,7 @@ macro_rules! files {
 files!(
     "answers",
     "assignments",
+    "callouts",
     "changed_rules",
     "controls",
     "disks",

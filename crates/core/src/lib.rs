@@ -12,6 +12,8 @@ use raftwerk_engine::{executor, raft, sim};
 
 #[doc(hidden)]
 pub mod cause;
+#[doc(hidden)]
+pub mod decision;
 pub mod experiment;
 pub mod explain;
 pub mod hunt;

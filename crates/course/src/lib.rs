@@ -3,6 +3,7 @@
 //! A script drives the engine and checks its claims while it runs. `cargo xtask fix` writes the resulting files, and
 //! `tests/app/lessons/` verifies that the committed files are current.
 
+mod beats;
 mod challenges;
 pub mod demos;
 pub mod files;

@@ -1,6 +1,7 @@
 //! The definition of a lesson, and constructors for its chapters and variants.
 
 use crate::script;
+use raftwerk::lesson::beat::Beats;
 use raftwerk::lesson::{Chapter, Question, Variant};
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
@@ -20,7 +21,14 @@ pub struct Plan {
     /// The seed that everybody sees first, if it is a variant.
     pub seed: u64,
     /// Plays the script; an error says why a seed is no variant.
-    pub play: fn(u64) -> Result<Variant, String>,
+    pub play: fn(u64) -> Result<Played, String>,
+}
+
+/// The result of a script with one seed.
+pub struct Played {
+    pub variant: Variant,
+    /// The beats of each chapter; empty if the lesson has none.
+    pub beats: Vec<Beats>,
 }
 
 /// A node leads; 0 is any.
@@ -54,9 +62,25 @@ pub fn variant(
     runs: &[&script::Script],
     places: &[(u64, Option<u64>)],
     is_kept: bool,
-) -> Result<Variant, String> {
+) -> Result<Played, String> {
     script::claim(runs.iter().all(|run| run.is_kept()) == is_kept, "promises are kept, or not")?;
-    Ok(Variant { seed, runs: runs.iter().map(|run| run.link()).collect(), places: places.to_vec() })
+    let variant = Variant { seed, runs: runs.iter().map(|run| run.link()).collect(), places: places.to_vec() };
+    Ok(Played { variant, beats: Vec::new() })
+}
+
+/// Like [`variant`], for chapters that end at their last beats.
+pub fn variant_with_beats(
+    seed: u64,
+    runs: &[&script::Script],
+    beats: Vec<Beats>,
+    is_safe: bool,
+) -> Result<Played, String> {
+    let place = |Beats { opening, answer }: &Beats| {
+        script::claim(opening.iter().chain(answer).is_sorted_by_key(|beat| beat.position), "the beats are in order")?;
+        Ok((opening.last().ok_or("a chapter opens with a beat")?.position, answer.last().map(|beat| beat.position)))
+    };
+    let places: Vec<_> = beats.iter().map(place).collect::<Result<_, String>>()?;
+    Ok(Played { beats, ..variant(seed, runs, &places, is_safe)? })
 }
 
 /// A chapter in another run of the lesson: the same script with one thing changed.

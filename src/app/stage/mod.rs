@@ -1,5 +1,6 @@
 //! The run on screen, and the regions that show and control it.
 
+pub mod callout;
 pub mod chapter;
 pub mod cluster;
 pub mod narration;

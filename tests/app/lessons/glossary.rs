@@ -64,6 +64,7 @@ pub fn reading_order(unit: &Unit) -> Vec<String> {
     };
     let mut texts = Vec::new();
     for (index, words) in unit.words.chapters.iter().enumerate() {
+        texts.extend([words.says.clone(), words.asks.clone(), unit.beat_words[index].shows.clone()]);
         texts.extend(question(words, &unit.corrections[index]));
         texts.extend(unit.follow_ups[index].iter().flat_map(|it| question(&it.words, &it.wrong)));
         texts.push(words.button.clone());

@@ -1,6 +1,7 @@
 //! The committed lessons and rule demos match their scripts in `crates/course/`, and the text fits the chapters.
 
 mod answers;
+mod beats;
 mod cases;
 pub mod challenges;
 mod course;
@@ -73,9 +74,9 @@ fn check_words(lesson: &Lesson, words: &Words) {
             "{what}: questions and tasks have a `then`, nothing else does"
         );
         let choices = match &chapter.asks {
-            Some(Question::Choices(all)) if all.is_empty() => [3, 3],
-            Some(Question::Choices(all)) => [all.len(), all.len() + 1],
-            _ => [0, 0],
+            Some(Question::Choices(all)) if all.is_empty() => 3..=3,
+            Some(Question::Choices(all)) => all.len()..=all.len() + 2,
+            _ => 0..=0,
         };
         assert!(choices.contains(&said.choices.len()), "{what}: each choice has words, and perhaps none of them");
     }

@@ -19,7 +19,7 @@ fn number(id: ReplicaId) -> u64 {
 }
 
 /// The numeric arguments of a message.
-fn arguments(mail: &Mail, from: ReplicaId) -> BTreeMap<&'static str, u64> {
+pub fn arguments(mail: &Mail, from: ReplicaId) -> BTreeMap<&'static str, u64> {
     let mut all = BTreeMap::new();
     if let Mail::Peer(message) = mail {
         message.fields(from, &mut |name, value| match value {

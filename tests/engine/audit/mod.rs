@@ -5,6 +5,7 @@
 
 mod blame;
 mod briefs;
+mod callouts;
 mod cases;
 mod chains;
 mod changes;

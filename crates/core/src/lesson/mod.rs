@@ -5,6 +5,8 @@
 //! [`Lesson`] and its [`Words`] ignore the fields that only a `unit::Unit` holds.
 
 #[doc(hidden)]
+pub mod beat;
+#[doc(hidden)]
 pub mod challenge;
 mod course;
 #[doc(hidden)]

@@ -1,5 +1,6 @@
 //! A lesson with the parts that the released [`Lesson`] and [`Words`] cannot hold. Both are read from the same files.
 
+use super::beat::{BeatWords, Beats};
 use super::challenge::Challenge;
 use super::story::Story;
 use super::{ChapterWords, Lesson, Words};
@@ -21,6 +22,9 @@ pub struct Unit {
     /// For each chapter, the question that follows it and asks for a reason.
     pub follow_ups: Vec<Option<FollowUp>>,
     pub answers: Vec<Answer>,
+    /// For each variant, the beats of each chapter. Empty if the lesson has none.
+    pub beats: Vec<Vec<Beats>>,
+    pub beat_words: Vec<BeatWords>,
 }
 
 /// A common question that a lesson answers.
@@ -100,6 +104,8 @@ struct LessonEntry {
     #[serde(flatten)]
     lesson: Lesson,
     challenge: Option<Challenge>,
+    #[serde(default)]
+    beats: Vec<Vec<Beats>>,
 }
 
 /// An entry of a language's file.
@@ -122,15 +128,18 @@ struct ChapterEntry {
     #[serde(default)]
     wrong: Vec<String>,
     why: Option<FollowUp>,
+    #[serde(flatten)]
+    beat_words: BeatWords,
 }
 
-fn join(LessonEntry { lesson, challenge }: LessonEntry, text: TextEntry) -> Unit {
+fn join(LessonEntry { lesson, challenge, beats }: LessonEntry, text: TextEntry) -> Unit {
     let TextEntry { title, found_by, mut chapters, answers, mut notes } = text;
     (notes.challenge, notes.template) = (notes.challenge.cast(&[]), notes.challenge);
     let follow_ups = chapters.iter_mut().map(|it| it.why.take()).collect();
+    let beat_words = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
     let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
     let words = Words { title, found_by, chapters };
-    Unit { story: None, lesson, words, challenge, notes, corrections, follow_ups, answers }
+    Unit { story: None, lesson, words, challenge, notes, corrections, follow_ups, answers, beats, beat_words }
 }
 
 impl Unit {
@@ -151,6 +160,8 @@ impl From<(Lesson, Words)> for Unit {
             corrections: Vec::new(),
             follow_ups: Vec::new(),
             answers: Vec::new(),
+            beats: Vec::new(),
+            beat_words: Vec::new(),
         }
     }
 }

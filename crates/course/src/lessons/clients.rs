@@ -1,8 +1,8 @@
 //! What somebody sees who only calls the cluster.
 
-use crate::plan::{Plan, choices, committed, node, other, tells, variant};
+use crate::plan::{Plan, Played, choices, committed, node, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::Ask;
 use raftwerk::session::Condition;
 use raftwerk::sim::{ClientOptions, Command, Outcome, Want, Writes, client_id};
@@ -41,7 +41,7 @@ fn cut_answers(run: &mut Script, is_cut: bool) {
     run.act(Command::SetCut { from: id(1), to: client_id(0), is_cut });
 }
 
-fn no_answer(seed: u64) -> Result<Variant, String> {
+fn no_answer(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(3, seed, Patience::Slow);
     run.t(1);
     run.land();
@@ -105,7 +105,7 @@ fn leader_reads_chapters() -> Vec<Chapter> {
     vec![tells(&[1]), choices(&x, &[1]), node(Condition::Value { node: 0, x: 2 }, &[]), tells(&[1])]
 }
 
-fn leader_reads(seed: u64) -> Result<Variant, String> {
+fn leader_reads(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(3, seed, Patience::Slow);
     run.t(1);
     run.land();

@@ -1,8 +1,8 @@
 //! Replicated state machines, the three states, and when a follower applies an entry (§2, Figure 4).
 
-use crate::plan::{Plan, choices, node, other, tells, variant};
+use crate::plan::{Plan, Played, choices, node, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::RoleKind::{Candidate, Follower, Leader};
 use raftwerk::raft::classic::ClassicMessage;
 use raftwerk::session::Condition;
@@ -23,7 +23,7 @@ fn chapters() -> Vec<Chapter> {
     ]
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(3, seed, Patience::Slow);
     let start = run.here();
     claim(run.nodes().all(|node| run.role(node) == Some(Follower)), "all nodes start as followers")?;

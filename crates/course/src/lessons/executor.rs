@@ -1,8 +1,8 @@
 //! From Kafka's poll loop to an event executor: the same run in both executor modes.
 
-use crate::plan::{Plan, choices, leads, other, tells, variant};
+use crate::plan::{Plan, Played, choices, leads, other, tells, variant};
 use crate::script::{Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::{Form, TaskKind, Timer, TimerKind};
 use raftwerk::session::Condition;
 use raftwerk::sim::What;
@@ -55,7 +55,7 @@ fn task_count(run: &Script) -> u64 {
 }
 
 // `Script::here` would move the playhead, and both runs must receive their commands at the same times.
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut poll = controllers(seed, Form::OnePoll)?;
     let idle = poll.session.position();
     claim(poll.nodes().all(|node| matches!(poll.tasks(node)[..], [(_, TaskKind::Poll)])), "each queue has one poll")?;

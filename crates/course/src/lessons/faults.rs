@@ -1,8 +1,8 @@
 //! Under faults: for students who know the first hour.
 
-use crate::plan::{Plan, choices, committed, leads, other, tells, variant};
+use crate::plan::{Plan, Played, choices, committed, leads, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
@@ -53,7 +53,7 @@ fn stuck(seed: u64) -> Result<(Script, raftwerk::sim::FlightName), String> {
     Ok((run, name))
 }
 
-fn voted_out(seed: u64) -> Result<Variant, String> {
+fn voted_out(seed: u64) -> Result<Played, String> {
     let (mut run, name) = stuck(seed)?;
     run.split(&[&[2, 4, 5], &[1, 3]]);
     run.t(2);
@@ -111,7 +111,7 @@ fn overtaken(run: Script) -> Result<(Script, [u64; 2], raftwerk::sim::FlightName
     Ok((run, [both, refused], name))
 }
 
-fn late(seed: u64) -> Result<Variant, String> {
+fn late(seed: u64) -> Result<Played, String> {
     let (mut run, [both, refused], name) = overtaken(Script::new(3, seed, Patience::Slow))?;
     let calm = run.here();
     run.set_held(name, false);
@@ -149,7 +149,7 @@ fn set_cut(run: &mut Script, (one, two): (u8, u8), is_cut: bool) {
 }
 
 /// Node 3 led and finished a write on all but node 1; then only node 1's cables to 2, 4 and 5 are left.
-fn nobody(seed: u64) -> Result<Variant, String> {
+fn nobody(seed: u64) -> Result<Played, String> {
     let parted = |mended: (u8, u8)| {
         let mut run = Script::new(5, seed, Patience::Live);
         run.t(3);

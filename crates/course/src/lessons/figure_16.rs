@@ -1,8 +1,8 @@
 //! How much randomness the election timeouts need (§9.3, Figure 16).
 
-use crate::plan::{Plan, choices, other, tells, variant};
+use crate::plan::{Plan, Played, choices, other, tells, variant};
 use crate::script::{Patience, Script, claim};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::session::Condition;
 use raftwerk::sim::LinkConditions;
 
@@ -32,7 +32,7 @@ fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
     Ok(run)
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut fixed = after_crash(seed, 150)?;
     let first_crash = fixed.here();
     fixed.on(2_000);

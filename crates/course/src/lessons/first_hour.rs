@@ -1,8 +1,8 @@
 //! The basics of elections and replication.
 
-use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, variant};
+use crate::plan::{Plan, Played, choices, committed, leads, node, other, task, tells, variant};
 use crate::script::{Claim, Patience, Script, claim, id, start};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
 use raftwerk::sim::{ClientOptions, Command, LinkConditions, Outcome, client_id};
@@ -71,7 +71,7 @@ fn who_leads_chapters() -> Vec<Chapter> {
     ]
 }
 
-fn who_leads(seed: u64) -> Result<Variant, String> {
+fn who_leads(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Live);
     let asks = |run: &Script| run.nodes().find(|&node| run.role(node) == Some(RoleKind::Candidate));
     run.until("somebody asks", |run| asks(run).is_some())?;
@@ -110,7 +110,7 @@ fn two_ask_chapters() -> Vec<Chapter> {
     vec![choices(&leaders, &[1, 2]), node(leads(0), &[]), tells(&[])]
 }
 
-fn two_ask(seed: u64) -> Result<Variant, String> {
+fn two_ask(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(4, seed, Patience::Live);
     run.t(1);
     run.t(2);
@@ -135,7 +135,7 @@ fn write_done_chapters() -> Vec<Chapter> {
     vec![tells(&[4, 5]), choices(&copies, &[1]), node(committed(0, 0), &[]), tells(&[2, 3])]
 }
 
-fn write_done(seed: u64) -> Result<Variant, String> {
+fn write_done(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Slow);
     run.t(1);
     run.land();
@@ -177,7 +177,7 @@ fn leader_dies_chapters() -> Vec<Chapter> {
     ]
 }
 
-fn leader_dies(seed: u64) -> Result<Variant, String> {
+fn leader_dies(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Slow);
     run.t(1);
     run.land();
@@ -241,7 +241,7 @@ fn two_leaders_chapters() -> Vec<Chapter> {
     vec![choices(&count, &[3]), choices(&done, &[1, 3]), tells(&[1]), task(&[Condition::NoMajority])]
 }
 
-fn two_leaders(seed: u64) -> Result<Variant, String> {
+fn two_leaders(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Slow);
     run.t(1);
     run.land();
@@ -275,7 +275,7 @@ fn longest_log_chapters() -> Vec<Chapter> {
     vec![choices(&wins, &[1]), node(Condition::CanWin { node: 0 }, &[]), tells(&[1]), other(choices(&wins, &[1, 4]))]
 }
 
-fn longest_log(seed: u64) -> Result<Variant, String> {
+fn longest_log(seed: u64) -> Result<Played, String> {
     let old = [1, 1, 1, 1, 1];
     let logs = |fourth: &[u32], known: u64| {
         vec![
@@ -318,7 +318,7 @@ fn may_fail_chapters() -> Vec<Chapter> {
     vec![choices(&done(2), &[4]), choices(&done(3), &[3]), task(&done(3)), tells(&[])]
 }
 
-fn may_fail(seed: u64) -> Result<Variant, String> {
+fn may_fail(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Slow);
     run.t(1);
     run.land();
@@ -352,7 +352,7 @@ fn lose_chapters() -> Vec<Chapter> {
     vec![task(&[leads(3)]), task(&[Condition::Vanished]), task(&[Condition::Broken]), tells(&[])]
 }
 
-fn lose(seed: u64) -> Result<Variant, String> {
+fn lose(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Patience::Live);
     run.act(Command::AddClient { options: ClientOptions::default() });
     run.act(Command::SetRate { client: 0, every_us: 1_000_000 });

@@ -1,8 +1,8 @@
 //! From voters {1, 2, 3} to {4, 5, 6}: learners, joint consensus and the removed leader (§6).
 
-use crate::plan::{Plan, choices, committed, leads, other, tells, variant};
+use crate::plan::{Plan, Played, choices, committed, leads, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::classic::Configuration;
 use raftwerk::raft::{MemberChange, ReplicaSet, RoleKind};
 use raftwerk::sim::Command;
@@ -53,7 +53,7 @@ fn stall(run: &mut Script, reachable: [u8; 4]) -> Result<(u64, Option<u64>), Str
     Ok((appended, Some(run.here())))
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut first = with_learners(seed)?;
     first.split(&[&[1, 4, 5, 6], &[2, 3]]);
     first.write(1, 1);

@@ -1,8 +1,8 @@
 //! Kafka's KRaft: for people who run it, or read its logs.
 
-use crate::plan::{Plan, choices, committed, leads, node, other, task, tells, third, variant};
+use crate::plan::{Plan, Played, choices, committed, leads, node, other, task, tells, third, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::kraft::{KRaftSettings, VoterSource};
 use raftwerk::raft::{MemberChange, ReplicaSet, RoleKind};
 use raftwerk::session::Condition;
@@ -58,7 +58,7 @@ fn asks_whom_chapters() -> Vec<Chapter> {
     vec![tells(&[1]), choices(&done, &[2, 3]), node(committed(0, 1), &[2]), tells(&[])]
 }
 
-fn asks_whom(seed: u64) -> Result<Variant, String> {
+fn asks_whom(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 2, true);
     claim(run.leaders() == [1], "node 1 leads")?;
     let calm = run.here();
@@ -93,7 +93,7 @@ fn two_gone_chapters() -> Vec<Chapter> {
     vec![choices(&leads, &[1]), task(&[Condition::Elected(1)]), choices(&done, &[1]), tells(&[4, 5])]
 }
 
-fn two_gone(seed: u64) -> Result<Variant, String> {
+fn two_gone(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 2, true);
     claim(run.leaders() == [1], "node 1 leads")?;
     run.crash(2);
@@ -121,7 +121,7 @@ fn no_leader_chapters() -> Vec<Chapter> {
     vec![choices(&climbs, &[]), other(choices(&climbs, &[])), other(tells(&[]))]
 }
 
-fn no_leader(seed: u64) -> Result<Variant, String> {
+fn no_leader(seed: u64) -> Result<Played, String> {
     let parted = |pre_vote: bool| {
         let mut run = Script::controllers(seed, 0, pre_vote);
         claim(run.leaders() == [1], "node 1 leads")?;
@@ -164,7 +164,7 @@ fn only_two(seed: u64, is_wiped: bool) -> Result<Script, String> {
     Ok(run)
 }
 
-fn empty_disk(seed: u64) -> Result<Variant, String> {
+fn empty_disk(seed: u64) -> Result<Played, String> {
     let mut run = only_two(seed, true)?;
     let empty = run.here();
     run.until("a leader", |run| !run.leaders().is_empty())?;
@@ -194,7 +194,7 @@ fn restart_chapters() -> Vec<Chapter> {
     vec![choices(&gap, &[1]), other(choices(&gap, &[1])), third(all), Chapter { run: 3, ..tells(&[2]) }]
 }
 
-fn restart(seed: u64) -> Result<Variant, String> {
+fn restart(seed: u64) -> Result<Played, String> {
     let next = |run: &Script| run.leaders().iter().any(|&node| node != 1);
     let mut run = Script::controllers(seed, 0, true);
     claim(run.leaders() == [1], "node 1 leads")?;
@@ -244,7 +244,7 @@ fn replace_chapters() -> Vec<Chapter> {
     ]
 }
 
-fn replace(seed: u64) -> Result<Variant, String> {
+fn replace(seed: u64) -> Result<Played, String> {
     let settings = KRaftSettings { voters_from: VoterSource::Log, ..KRaftSettings::default() };
     let mut run = Script::of_kafka(seed, 1, settings);
     claim(run.leaders() == [1], "node 1 leads")?;

@@ -1,9 +1,9 @@
 //! Four pairs of runs in which one node observes exactly the same.
 
-use crate::plan::{Plan, authored, tells, variant};
+use crate::plan::{Plan, Played, authored, tells, variant};
 use crate::script::{Patience, Script, claim};
 use crate::steps::Step::{self, Crash, Lose, Split, Timeout, Write};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 
 pub const PLAN: Plan = Plan { name: "what-a-node-knows", path: 1, minutes: 6, chapters, still: 1, seed: 1, play };
 
@@ -29,7 +29,7 @@ fn meet(first: &mut Script, second: &mut Script) -> u64 {
     first.session.position()
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     const ALONE: Step = Split(&[&[2, 3, 4, 5], &[1]]);
     const WITH_3: Step = Split(&[&[2, 4, 5], &[1, 3]]);
 

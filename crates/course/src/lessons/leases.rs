@@ -1,8 +1,8 @@
 //! How a client finds the leader, and how a lease lets the leader serve reads (§8; dissertation §6.2, §6.4.1).
 
-use crate::plan::{Plan, choices, leads, other, tells, variant};
+use crate::plan::{Plan, Played, choices, leads, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::classic::{Note, Reads};
 use raftwerk::session::Condition;
 use raftwerk::sim::{ClientOptions, Command, Mail, Property, Says};
@@ -64,7 +64,7 @@ fn read(run: &mut Script) -> Result<Option<u64>, String> {
     }
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut run = misdirected(seed);
     let sent = run.here();
     run.until("a redirect to node 2", |run| response(run) == Some(Says::Declined { leader: Some(id(2)) }))?;

@@ -1,9 +1,12 @@
 //! Log repair with nextIndex, with and without fast backtracking (§5.3).
 
-use crate::plan::{Plan, choices, other, tells, third, variant};
-use crate::script::{Claim, Patience, Script, claim, start};
-use raftwerk::lesson::{Chapter, Variant};
-use raftwerk::raft::classic::{AppendOutcome, Backtracking, ClassicMessage, Note};
+use crate::beats::Marks;
+use crate::plan::{Plan, Played, choices, other, tells, third, variant_with_beats};
+use crate::script::{Patience, Script, claim, start};
+use raftwerk::decision::Outcome::{Backtrack, RejectRequest, Truncate, Win};
+use raftwerk::lesson::Chapter;
+use raftwerk::lesson::beat::{Beat, Beats};
+use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note};
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
 
@@ -37,59 +40,60 @@ fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracki
     Ok(run)
 }
 
-/// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next`.
-fn rejection(run: &mut Script, next: u64) -> Claim {
-    let log = run.log(2);
+/// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next`. Returns both decisions.
+fn rejection(run: &mut Script, next: u64) -> Result<[Beat; 2], String> {
+    let start = run.here();
     run.await_delivery(1, 2)?;
-    let is_rejected =
-        matches!(run.message(2, 1), Some(ClassicMessage::Appended { outcome: AppendOutcome::Refused { .. }, .. }));
-    claim(is_rejected && run.log(2) == log, "node 2 rejects the request and keeps its log")?;
     run.await_delivery(2, 1)?;
-    claim(run.indexes(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")
+    claim(run.indexes(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")?;
+    Ok([run.decided(start, 2, RejectRequest, "consistency")?, run.decided(start, 1, Backtrack, "next-index")?])
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+/// Node 2 accepts the request in flight, and replaces its conflicting entries.
+fn repair(run: &mut Script) -> Result<Beat, String> {
+    let start = run.here();
+    run.await_delivery(1, 2)?;
+    claim(run.log(2) == run.log(1), "the request repairs the log")?;
+    run.decided(start, 2, Truncate, "conflict")
+}
+
+/// The leader learns that the logs match.
+fn acknowledgement(run: &mut Script) -> Result<Beat, String> {
+    run.await_delivery(2, 1)?;
+    claim(run.indexes(1, 2) == Some((5, 4)), "matchIndex is 4 and nextIndex is 5")?;
+    Ok(Beat { position: run.here(), ..Beat::default() }.framing(&[1, 2], 4))
+}
+
+fn play(seed: u64) -> Result<Played, String> {
     let mut slow = elected(seed, LEADER, FOLLOWER, Backtracking::OneByOne)?;
-    let too_high = slow.here();
-    rejection(&mut slow, 4)?;
-    let first = slow.here();
-    rejection(&mut slow, 3)?;
-    let second = slow.here();
-    rejection(&mut slow, 2)?;
-    let third = slow.here();
-    slow.await_delivery(1, 2)?;
-    slow.await_delivery(2, 1)?;
-    let repaired = slow.here();
-    claim(slow.log(2) == LEADER && slow.indexes(1, 2) == Some((5, 4)), "the fourth request repairs the log")?;
+    let won = slow.decided(0, 1, Win, "majority-votes")?;
+    let [missing, first_retry] = rejection(&mut slow, 4)?;
+    let [conflict, second_retry] = rejection(&mut slow, 3)?;
+    let [next_conflict, third_retry] = rejection(&mut slow, 2)?;
+    let (repaired, confirmed) = (repair(&mut slow)?, acknowledgement(&mut slow)?);
+    let mut chapters = vec![
+        Beats { opening: vec![won.marking(&[1, 2]), won.marking(&[2])], answer: vec![won.framing(&[1], 4), missing] },
+        Beats { opening: vec![first_retry, conflict, second_retry.framing(&[1, 2], 2)], answer: vec![next_conflict] },
+        Beats { opening: vec![third_retry.framing(&[1, 2], 1), repaired.stopping(), confirmed], answer: Vec::new() },
+    ];
 
     let mut fast = elected(seed, LEADER, FOLLOWER, Backtracking::TermHint)?;
-    let again = fast.here();
-    rejection(&mut fast, 4)?;
-    rejection(&mut fast, 2)?;
-    fast.await_delivery(1, 2)?;
-    let skipped = fast.here();
-    claim(fast.log(2) == LEADER, "the third request repairs the log")?;
+    let won = fast.decided(0, 1, Win, "majority-votes")?;
+    let [missing, _] = rejection(&mut fast, 4)?;
+    let [conflict, skip] = rejection(&mut fast, 2)?;
+    let answer = vec![missing, conflict, skip.stopping(), repair(&mut fast)?];
+    chapters.push(Beats { opening: vec![won.marking(&[1, 2]), won.marking(&[2])], answer });
 
     // Skipping all of term 5 overshoots here, because the logs share two entries of that term.
     let mut low = elected(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
-    rejection(&mut low, 2)?;
-    let too_low = low.here();
+    let [conflict, skip] = rejection(&mut low, 2)?;
     let resends = matches!(low.message(1, 2), Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
     claim(resends, "the leader sends three entries")?;
-    low.await_delivery(1, 2)?;
+    let repaired = repair(&mut low)?;
     claim(low.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
-    let resent = low.here();
-    low.await_delivery(2, 1)?;
-    let end = low.here();
-    claim(low.log(2) == low.log(1) && low.indexes(1, 2) == Some((5, 4)), "nextIndex corrects itself")?;
+    let confirmed = acknowledgement(&mut low)?;
+    chapters.push(Beats { opening: vec![conflict, skip.clone(), skip.marking(&[1, 2])], answer: vec![repaired] });
+    chapters.push(Beats { opening: vec![confirmed.marking(&[2]), confirmed], answer: Vec::new() });
 
-    let places = [
-        (too_high, Some(first)),
-        (second, Some(third)),
-        (repaired, None),
-        (again, Some(skipped)),
-        (too_low, Some(resent)),
-        (end, None),
-    ];
-    variant(seed, &[&slow, &fast, &low], &places, true)
+    variant_with_beats(seed, &[&slow, &fast, &low], chapters, true)
 }

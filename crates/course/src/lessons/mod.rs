@@ -12,6 +12,7 @@ mod kafka;
 mod knowledge;
 mod leases;
 mod log_repair;
+mod old_entry;
 mod outages;
 mod rules;
 mod safety;
@@ -74,7 +75,8 @@ fn build(plan: &Plan, next: Option<&Plan>) -> Result<String, String> {
     let challenge = challenges::generate(plan.name).map_err(|error| format!("{}, challenge: {error}", plan.name));
     let others = (1..=SEEDS).filter(|&seed| seed != plan.seed);
     let all = std::iter::once(plan.seed).chain(others).map(|seed| (plan.play)(seed));
-    let variants: Vec<Variant> = all.clone().filter_map(Result::ok).take(VARIANTS).collect();
+    let (variants, beats): (Vec<Variant>, Vec<_>) =
+        all.clone().filter_map(Result::ok).take(VARIANTS).map(|played| (played.variant, played.beats)).unzip();
     let why = || all.clone().filter_map(Result::err).next();
     if variants.len() < 10 {
         return Err(format!("{}: {} variants, {:?}", plan.name, variants.len(), why()));
@@ -93,7 +95,9 @@ fn build(plan: &Plan, next: Option<&Plan>) -> Result<String, String> {
         variants,
     };
     let (fields, challenge) = (json(&lesson), serde_json::to_string(&challenge?).expect("plain data"));
-    Ok(format!("{},\"challenge\":{challenge}}}", &fields[..fields.len() - 1]))
+    let has_beats = beats.iter().any(|chapters| !chapters.is_empty());
+    let beats = if has_beats { format!(",\"beats\":{}", serde_json::json!(beats)) } else { String::new() };
+    Ok(format!("{},\"challenge\":{challenge}{beats}}}", &fields[..fields.len() - 1]))
 }
 
 fn json(lesson: &Lesson) -> String {

@@ -4,16 +4,16 @@ use crate::incidents::{
     BROKEN_LINK, DEPOSED, ISOLATED_CONTROLLER, LAGGING, OLD_BACKUP, RARE_SYNCS, RESTORE, SLOW_DISKS, SLOW_LEADER,
 };
 use crate::incidents::{cluster, compacting, controllers, reading};
-use crate::plan::{Plan, choices, committed, leads, node, tells, variant};
+use crate::plan::{Plan, Played, choices, committed, leads, node, tells, variant};
 use crate::script::{Script, claim, id};
 use crate::steps::Step::{self, ClientRead, ClientWrite, Crash, Restart, Wait, Write};
+use raftwerk::lesson::Chapter;
 use raftwerk::lesson::challenge::Check;
-use raftwerk::lesson::{Chapter, Variant};
 use raftwerk::raft::classic::{ClassicMessage, Reads};
 use raftwerk::scenario::Run;
 use raftwerk::session::Condition::{self, Broken, Copies, Entries, Leaders, NoMajority, Spare, Term, Value};
 
-const fn plan(name: &'static str, chapters: fn() -> Vec<Chapter>, play: fn(u64) -> Result<Variant, String>) -> Plan {
+const fn plan(name: &'static str, chapters: fn() -> Vec<Chapter>, play: fn(u64) -> Result<Played, String>) -> Plan {
     Plan { name, path: 5, minutes: 5, chapters, still: 2, seed: 1, play }
 }
 
@@ -81,12 +81,12 @@ fn begin(mut cluster: Run, seed: u64, setup: &[Step]) -> Result<Script, String> 
 }
 
 /// The story is told at `before`, the symptom is predicted at `asked`, and the rest happens at the current position.
-fn conclude(seed: u64, mut run: Script, [before, asked]: [u64; 2], is_safe: bool) -> Result<Variant, String> {
+fn conclude(seed: u64, mut run: Script, [before, asked]: [u64; 2], is_safe: bool) -> Result<Played, String> {
     let end = run.here();
     variant(seed, &[&run], &[(before, None), (asked, Some(end)), (end, Some(end)), (end, None)], is_safe)
 }
 
-fn slow_disk(seed: u64) -> Result<Variant, String> {
+fn slow_disk(seed: u64) -> Result<Played, String> {
     let mut run = begin(cluster(|_| ()), seed, SLOW_DISKS)?;
     let before = run.here();
     run.take(&[ClientWrite(1), Wait(200)])?;
@@ -97,7 +97,7 @@ fn slow_disk(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, asked], true)
 }
 
-fn slow_leader(seed: u64) -> Result<Variant, String> {
+fn slow_leader(seed: u64) -> Result<Played, String> {
     let mut run = begin(cluster(|_| ()), seed, SLOW_LEADER)?;
     let before = run.here();
     run.take(&[ClientWrite(1), Wait(200)])?;
@@ -111,7 +111,7 @@ fn slow_leader(seed: u64) -> Result<Variant, String> {
     variant(seed, &[&run], &[(before, None), (asked, Some(committed)), (syncing, Some(syncing)), (syncing, None)], true)
 }
 
-fn power_failure(seed: u64) -> Result<Variant, String> {
+fn power_failure(seed: u64) -> Result<Played, String> {
     let mut run = begin(cluster(|_| ()), seed, RARE_SYNCS)?;
     let before = run.here();
     run.take(&[Write(1, 7), Wait(1_200)])?;
@@ -122,7 +122,7 @@ fn power_failure(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, asked], true)
 }
 
-fn restored_backup(seed: u64) -> Result<Variant, String> {
+fn restored_backup(seed: u64) -> Result<Played, String> {
     let mut run = begin(cluster(|raft| raft.rules.pre_vote = true), seed, OLD_BACKUP)?;
     let before = run.here();
     claim(run.done(1) == 2 && run.log(2).len() == 2 && run.log(3).len() == 1, "nodes 1 and 2 commit x = 7")?;
@@ -132,7 +132,7 @@ fn restored_backup(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, asked], false)
 }
 
-fn partial_partition(seed: u64) -> Result<Variant, String> {
+fn partial_partition(seed: u64) -> Result<Played, String> {
     let mut run = begin(cluster(|_| ()), seed, BROKEN_LINK)?;
     let before = run.here();
     claim(run.leaders() == [3] && run.done(3) == 2, "node 3 commits without node 1")?;
@@ -141,7 +141,7 @@ fn partial_partition(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, before], true)
 }
 
-fn snapshot_loop(seed: u64) -> Result<Variant, String> {
+fn snapshot_loop(seed: u64) -> Result<Played, String> {
     let mut run = begin(compacting(4, 1), seed, LAGGING)?;
     let before = run.here();
     let is_sending = |run: &Script| matches!(run.message(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
@@ -154,7 +154,7 @@ fn snapshot_loop(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, asked], true)
 }
 
-fn stale_read(seed: u64) -> Result<Variant, String> {
+fn stale_read(seed: u64) -> Result<Played, String> {
     let mut run = begin(reading(Reads::Index, false, 2_000), seed, DEPOSED)?;
     let before = run.here();
     claim(run.leaders() == [1, 2] && run.x(2) == Some(2), "node 2 has committed x = 2")?;
@@ -164,7 +164,7 @@ fn stale_read(seed: u64) -> Result<Variant, String> {
     conclude(seed, run, [before, asked], false)
 }
 
-fn stale_controller(seed: u64) -> Result<Variant, String> {
+fn stale_controller(seed: u64) -> Result<Played, String> {
     let mut run = begin(controllers(false, 2_000), seed, ISOLATED_CONTROLLER)?;
     let before = run.here();
     claim(run.leaders() == [1], "node 1 leads")?;

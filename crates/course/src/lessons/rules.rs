@@ -1,8 +1,8 @@
 //! Why each rule is there: take it away, and see what breaks.
 
-use crate::plan::{Plan, choices, committed, leads, other, tells, third, variant};
+use crate::plan::{Plan, Played, choices, leads, other, tells, variant};
 use crate::script::{Patience, Script, claim, id, start};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{MemberChange, ProtocolSettings, ReplicaSet, RoleKind};
 use raftwerk::scenario::Run;
@@ -12,7 +12,7 @@ use raftwerk::sim::Command;
 pub static ALL: &[Plan] = &[
     Plan { name: "pre-vote", path: 2, minutes: 5, chapters: pre_vote_chapters, still: 0, seed: 1, play: pre_vote },
     Plan { name: "vote-on-disk", path: 0, minutes: 5, chapters: on_disk_chapters, still: 0, seed: 1, play: on_disk },
-    Plan { name: "old-entry", path: 0, minutes: 6, chapters: old_entry_chapters, still: 1, seed: 1, play: old_entry },
+    super::old_entry::PLAN,
     Plan { name: "heartbeat", path: 2, minutes: 4, chapters: heartbeat_chapters, still: 0, seed: 1, play: heartbeat },
     Plan {
         name: "three-to-five",
@@ -55,7 +55,7 @@ fn alone(seed: u64, pre_vote: bool) -> Result<Script, String> {
     Ok(run)
 }
 
-fn pre_vote(seed: u64) -> Result<Variant, String> {
+fn pre_vote(seed: u64) -> Result<Played, String> {
     let mut run = alone(seed, false)?;
     claim(run.term(3) >= 7, "node 3's term has risen")?;
     let before = run.here();
@@ -97,7 +97,7 @@ fn restarted(seed: u64, is_wiped: bool) -> Script {
     run
 }
 
-fn on_disk(seed: u64) -> Result<Variant, String> {
+fn on_disk(seed: u64) -> Result<Played, String> {
     let mut run = restarted(seed, true);
     claim(run.leaders() == [1] && run.term(3) == 1, "both are in term 1")?;
     let asks = run.here();
@@ -112,105 +112,6 @@ fn on_disk(seed: u64) -> Result<Variant, String> {
     let refused = again.here();
     claim(again.leaders() == [1] && again.granted(3) == [3] && again.is_kept(), "node 2 refuses")?;
     variant(seed, &[&run, &again], &[(asks, Some(both)), (kept, Some(refused))], false)
-}
-
-// It is on a majority. Is it done?
-
-fn old_entry_chapters() -> Vec<Chapter> {
-    let wins = [leads(5)];
-    let done = [committed(0, 1)];
-    let survives = [Condition::EntryTerm { node: 2, offset: 1, term: 2 }];
-    vec![
-        tells(&[1, 2, 5]),
-        choices(&done, &[1, 3]),
-        choices(&wins, &[5]),
-        other(choices(&wins, &[5])),
-        third(choices(&survives, &[2])),
-    ]
-}
-
-/// Somebody asks until he is elected: others have higher terms at first.
-fn elect(run: &mut Script, node: u8) -> Result<(), String> {
-    for _ in 0..3 {
-        run.t(node);
-        run.until("the answers", |run| {
-            run.role(node) == Some(RoleKind::Leader) || run.session.sim().flights().next().is_none()
-        })?;
-        if run.role(node) == Some(RoleKind::Leader) {
-            return Ok(());
-        }
-    }
-    Err(format!("node {node} is not elected"))
-}
-
-/// Up to node 1 in term 4, with its old entry on three nodes. Gives where nodes 1 and 5 have both written and crashed.
-fn old_on_three(mut run: Script) -> Result<(Script, u64), String> {
-    run.t(1);
-    run.land();
-    run.split(&[&[1, 2], &[3], &[4], &[5]]);
-    run.write(1, 2);
-    run.until("node 2 has it", |run| run.log(2).len() == 2)?;
-    run.crash(1);
-    run.land();
-    run.split(&[&[3, 4, 5], &[1], &[2]]);
-    elect(&mut run, 5)?;
-    run.land();
-    run.split(&[&[1], &[2], &[3], &[4], &[5]]);
-    run.write(5, 3);
-    run.crash(5);
-    run.land();
-    let first = run.here();
-    claim(run.log(2).len() == 2 && run.log(3).len() == 1 && run.log(5).len() == 2, "two entries, one on two nodes")?;
-    run.start(1, false);
-    run.heal();
-    elect(&mut run, 1)?;
-    run.split(&[&[1, 2, 3], &[4], &[5]]);
-    run.until("node 3 has it", |run| run.log(3).len() == 2)?;
-    run.land();
-    Ok((run, first))
-}
-
-fn old_entry(seed: u64) -> Result<Variant, String> {
-    let fresh = || Script::with(5, seed, Patience::Slow, false, (0..5).map(|_| start(&[1], 1, 1)).collect());
-    let (mut run, first) = old_on_three(fresh())?;
-    claim(run.done(1) < 2, "it is not done")?;
-    let three = run.here();
-    run.on(3_000);
-    run.crash(1);
-    run.start(5, false);
-    run.heal();
-    let back = run.here();
-    elect(&mut run, 5)?;
-    run.beat();
-    run.beat();
-    let gone = run.here();
-    claim([2, 3, 4].into_iter().all(|node| run.log(node) == run.log(5)), "node 5 overwrites it")?;
-    let (mut again, _) = old_on_three(fresh())?;
-    again.write(1, 4);
-    again.until("both are done", |run| run.done(1) == 3)?;
-    again.land();
-    again.crash(1);
-    again.start(5, false);
-    again.heal();
-    let then = again.here();
-    again.t(5);
-    again.land();
-    let lost = again.here();
-    claim(again.role(5) != Some(RoleKind::Leader), "now node 5 cannot win")?;
-    let (mut rash, _) = old_on_three(fresh().without("count_own_term"))?;
-    claim(rash.done(1) == 2, "node 1 calls it done")?;
-    rash.on(3_000);
-    rash.crash(1);
-    rash.start(5, false);
-    rash.heal();
-    let told = rash.here();
-    elect(&mut rash, 5)?;
-    rash.beat();
-    rash.beat();
-    let replaced = rash.here();
-    claim(rash.log(2) == [1, 3], "and it is gone")?;
-    let places = [(first, None), (three, Some(three)), (back, Some(gone)), (then, Some(lost)), (told, Some(replaced))];
-    variant(seed, &[&run, &again, &rash], &places, false)
 }
 
 // Is a heartbeat just a ping?
@@ -231,7 +132,7 @@ fn ahead(mut run: Script) -> Result<Script, String> {
     Ok(run)
 }
 
-fn heartbeat(seed: u64) -> Result<Variant, String> {
+fn heartbeat(seed: u64) -> Result<Played, String> {
     let starts = || [&[1, 1][..], &[1], &[1]].map(|log| start(log, 1, 1)).to_vec();
     let fresh = || Script::with(3, seed, Patience::Slow, false, starts());
     let mut run = ahead(fresh())?;
@@ -300,7 +201,7 @@ fn both_write(run: &mut Script) -> Result<u64, String> {
     Ok(run.here())
 }
 
-fn three_to_five(seed: u64) -> Result<Variant, String> {
+fn three_to_five(seed: u64) -> Result<Played, String> {
     let mut run = grown(seed, Some("joint"), &[1, 2, 3, 4, 5], MemberChange::Replace)?;
     let list = run.here();
     let both = both_write(&mut run)?;

@@ -1,8 +1,8 @@
 //! The five safety properties of Figure 3, one per chapter.
 
-use crate::plan::{Plan, choices, leads, variant};
+use crate::plan::{Plan, Played, choices, leads, variant};
 use crate::script::{Patience, Script, claim};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::classic::Note;
 use raftwerk::session::Condition;
 
@@ -18,7 +18,7 @@ fn chapters() -> Vec<Chapter> {
     ]
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(3, seed, Patience::Slow).configure(|raft| raft.off.set_pipelining(true));
     run.t(1);
     run.t(2);

@@ -1,8 +1,8 @@
 //! Graceful shutdown on an executor, and testing its timeout with mock time.
 
-use crate::plan::{Plan, choices, leads, other, tells, variant};
+use crate::plan::{Plan, Played, choices, leads, other, tells, variant};
 use crate::script::{Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::{Ended, RoleKind, TaskKind, Timer, TimerKind};
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
@@ -26,7 +26,7 @@ fn shut_down(run: &mut Script) -> Result<u64, String> {
     Ok(deadline_us)
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 0, true);
     let deadline_us = shut_down(&mut run)?;
     let resigned = run.here();

@@ -1,8 +1,8 @@
 //! Log compaction, and when a leader sends InstallSnapshot (§7).
 
-use crate::plan::{Plan, choices, other, tells, variant};
+use crate::plan::{Plan, Played, choices, other, tells, variant};
 use crate::script::{Patience, Script, claim, id};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::raft::classic::ClassicMessage;
 use raftwerk::session::Condition;
 use raftwerk::sim::Command;
@@ -39,7 +39,7 @@ fn snapshot(run: &Script, node: u8) -> Option<(u32, u64)> {
     Some(run.raft(node)?.snapshot()?.last)
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut run = lagging(seed)?;
     let full = run.here();
     run.act(Command::TakeSnapshot { replica: id(1) });

@@ -1,8 +1,8 @@
 //! The election timeout compared with the round-trip time (§5.6).
 
-use crate::plan::{Plan, choices, leads, other, tells, third, variant};
+use crate::plan::{Plan, Played, choices, leads, other, tells, third, variant};
 use crate::script::{Patience, Script, claim};
-use raftwerk::lesson::{Chapter, Variant};
+use raftwerk::lesson::Chapter;
 use raftwerk::session::Condition;
 use raftwerk::sim::LinkConditions;
 
@@ -40,7 +40,7 @@ fn elect(run: &mut Script, term: u32) -> Result<u64, String> {
     Ok(run.here())
 }
 
-fn play(seed: u64) -> Result<Variant, String> {
+fn play(seed: u64) -> Result<Played, String> {
     let mut local = cluster(seed, LOCAL, 150);
     let quick = elect(&mut local, 1)?;
 

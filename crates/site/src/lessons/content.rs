@@ -47,6 +47,7 @@ pub(super) struct Chapter {
     pub wrong: Vec<String>,
     pub hints: Vec<String>,
     pub button: String,
+    pub shows: String,
     pub then: String,
     pub rule: String,
     pub why: Option<Box<Self>>,

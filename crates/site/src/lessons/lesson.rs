@@ -27,6 +27,7 @@ fn chapter(place: Place<'_>, chapter: &Chapter) -> String {
     if !chapter.then.is_empty() {
         // The rule concludes the lesson, so it is not folded.
         let [answer, rule] = text_and_rule(content, &chapter.then);
+        let answer = element("p", &chapter.shows) + &answer;
         html += &(folded(content.label("reading-answer"), &place.scene(&answer, "-result", "")) + &rule);
     }
     html.extend(chapter.why.as_ref().map(|why| follow_up(content, why)));

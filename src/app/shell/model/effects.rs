@@ -52,6 +52,7 @@ impl Page {
                 self.control().go_to_walkthrough_step(number);
             }
             Effect::SkipChapters(count) => self.control().skip_chapters(count),
+            Effect::SkipBeats => self.control().show_chapter(false),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, run, name } => self.control().play_branch(from, *run, name, outside),

@@ -14,6 +14,7 @@ use crate::app::places::check_logs::model::state::Traced;
 use crate::app::places::lessons::model::bookmark::Bookmark;
 use crate::app::places::what_if::model::find_violation::Hunting;
 use crate::app::places::what_if::model::state::WhatIf;
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::playback::model::player::Time;
 use crate::app::stage::run::model::comparison::Beside;
@@ -61,6 +62,7 @@ pub struct Page {
     pub beside: Option<Beside>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
+    pub(crate) callout: Option<Callout>,
     pub(crate) documents: Documents,
     pub(crate) executor: ModeComparison,
     pub(crate) lessons: Bookmark,
@@ -93,6 +95,7 @@ impl Page {
             import_percent: None,
             beside: None,
             later_us: None,
+            callout: None,
             documents: Documents::default(),
             executor: ModeComparison::default(),
             lessons: Bookmark::default(),
@@ -114,7 +117,18 @@ impl Page {
     pub(crate) fn context(&self) -> RunContext<'_> {
         let Self { time, look, protocol, school, toolbar, .. } = self;
         let (session, beside, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
-        RunContext { session, time, look, protocol, school, toolbar, beside, later_us, is_moving: self.is_moving() }
+        RunContext {
+            session,
+            time,
+            look,
+            protocol,
+            school,
+            toolbar,
+            beside,
+            later_us,
+            callout: self.callout.as_ref(),
+            is_moving: self.is_moving(),
+        }
     }
 
     pub(super) fn control(&mut self) -> RunControl<'_> {

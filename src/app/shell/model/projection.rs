@@ -29,6 +29,8 @@ impl Page {
         self.viewpoint = std::mem::take(&mut self.viewpoint).following(self.context());
         let [main, compared] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
         self.scene = main;
+        let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
+        (self.callout, self.time.callouts.is_enabled) = (callout, has_callouts);
         if let Some((beside, scene)) = self.beside.as_mut().zip(compared) {
             beside.set_scene(scene);
         }

@@ -76,6 +76,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
         }
         Shortcut::Page(true)
             if !page.time.is_going()
+                && page.school.unfinished_passage().is_none()
                 && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_at_end()) =>
         {
             return None;
@@ -110,10 +111,17 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
 /// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
 pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
     let course = page.school.lesson().filter(|_| !is_covered(page) && page.place() == Place::Lessons)?;
+    let passage = page.school.passage();
     let (name, chapter) = match key {
-        Key::Shortcut(Shortcut::Page(true)) if course.is_over() && !page.time.is_going() => (course.next(), 0),
+        Key::Shortcut(Shortcut::Page(true))
+            if course.is_over() && !page.time.is_going() && passage.is_none_or(|passage| passage.is_finished) =>
+        {
+            (course.next(), 0)
+        }
         Key::Shortcut(Shortcut::Page(false))
-            if (course.place().0, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up() =>
+            if (course.place().0, course.stage()) == (0, Stage::Told)
+                && !course.is_at_follow_up()
+                && passage.is_none_or(|passage| passage.index == 0) =>
         {
             let previous = page.lessons.units.iter().find(|unit| unit.lesson.next == course.name())?;
             (previous.lesson.name.as_str(), previous.step_count().checked_sub(1)?)
@@ -124,7 +132,7 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
 }
 
 fn numbered_answer(page: &Page, index: usize) -> Option<SchoolMsg> {
-    match page.school.course().filter(|course| course.has_question()) {
+    match page.school.course().filter(|course| course.has_question() && page.school.unfinished_passage().is_none()) {
         Some(course) if course.is_about_nodes() => {
             Some(SchoolMsg::Guess(Guess::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
         }

@@ -123,7 +123,14 @@ fn with_form(page: &Page, on: &Callbacks, content: Html) -> Html {
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
-pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspection>, on: &Callbacks) -> Html {
+/// `has_bubble` says that the cluster view has room for the callout. Otherwise it is quoted here.
+pub fn sidebar(
+    page: &Page,
+    narration: &Rc<Narration>,
+    inspection: Option<&Inspection>,
+    has_bubble: bool,
+    on: &Callbacks,
+) -> Html {
     let (key, notice, on_runs) =
         (format!("{:?}", page.look.overlay()), on.notice(page), on.effect.reform(Effect::Runs));
     let (drawer, form, notice) = match panel(page, on) {
@@ -145,6 +152,12 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspe
         (None, Run::Shown(_)) => form.or_else(|| text(page, narration, on)).unwrap_or_default(),
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
+    let quotation = page.callout.as_ref().zip(page.session()).map(|(callout, session)| callout.quotation(session));
+    let is_quoted = quotation.is_some()
+        && !has_bubble
+        && page.context().is_sandbox()
+        && !page.look.is_close
+        && inspection.is_none();
     html! {
         <>
             <>{ drawer }</>
@@ -157,6 +170,7 @@ pub fn sidebar(page: &Page, narration: &Rc<Narration>, inspection: Option<&Inspe
                         { author_bar(&page.author, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
+                    <p class={classes!("quotation", if is_quoted { "says" } else { "spoken" })} aria-live="polite">{ quotation }</p>
                     { folded_rules(page.context()) }
                     if let Some((card, context)) = inspection.zip(on.context(page)) {
                         { with_form(page, on, inspector::ui::card::inspector(card, &context)) }

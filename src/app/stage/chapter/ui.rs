@@ -3,7 +3,7 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::ui::sentence::says;
-use crate::app::stage::chapter::model::content::{Button, Card, Choice, Style, Verdict};
+use crate::app::stage::chapter::model::content::{BeatText, Button, Card, Choice, Style, Verdict};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::PanelContext;
@@ -29,6 +29,17 @@ fn button(Button { style, text, msg }: &Button, on: &Callback<Effect>) -> Html {
         Style::Back => "text-button back",
     };
     html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
+}
+
+/// A screen reader announces only the current beat.
+fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &PanelContext<'_>) -> Html {
+    let sentence = |text| says(text, context.session.names(), context.on_sentence);
+    html! {
+        <div class="beats">
+            <ol aria-live="off">{ for earlier.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
+            <p class="says" aria-atomic="true">{ sentence(before) }if !marked.is_empty() { <mark>{ marked.clone() }</mark> }{ sentence(after) }</p>
+        </div>
+    }
 }
 
 /// `definition` explains the glossary term that the user selected. `assignment` is the URL to return to from a challenge.
@@ -74,6 +85,7 @@ pub fn show_card(
                         if let Some(reason) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }
                         if !card.text.is_empty() { <p class="says">{ sentence(&card.text) }</p> }
                     </div>
+                    { card.beat.as_ref().map(|beat| beats(beat, context)) }
                     if let Some(rule) = &card.rule {
                         <div class="card rule"><p class="says"><b>{ label!("lessons-rule") }</b>{ sentence(rule) }</p></div>
                     }

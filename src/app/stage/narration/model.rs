@@ -3,7 +3,7 @@
 use crate::app::common::view::wording::language;
 use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
-use crate::app::stage::narration::view::summary::{Narration, narration, safeguard};
+use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, safeguard};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::session::Session;
@@ -16,6 +16,11 @@ pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safe
     run.session
         .filter(|_| run.is_sandbox() && !run.time.is_going() && controls.has_narration_buttons)
         .and_then(safeguard)
+}
+
+/// Whether the line below the headline would repeat the callout. The protocol view's line has the whole event.
+pub fn is_line_replaced(run: RunContext<'_>) -> bool {
+    run.callout.is_some() && !run.look.is_close && !run.session.is_some_and(explains_lost_write)
 }
 
 /// Whether the last event was a drop or a client's request. The change before it would seem to be its result.

@@ -121,7 +121,7 @@ impl StoryChapter<'_> {
             None => (text.asks.clone(), &text.says),
         };
         let forward = match (is_playing, trial) {
-            (true, _) => button(Style::Secondary, label!("story-skip-run"), SchoolMsg::Next),
+            (true, _) => button(Style::Secondary, label!("lessons-skip-to-result"), SchoolMsg::Next),
             (false, Some(_)) => button(Style::Primary, label!("story-run-attack"), SchoolMsg::Next),
             (false, None) => button(Style::Primary, label!("lessons-see-what-happens"), SchoolMsg::Next),
         };

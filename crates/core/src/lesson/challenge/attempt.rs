@@ -1,6 +1,6 @@
 //! A student's attempt at a challenge: its case and seed, its setting, the hint on display and its failure.
 
-use super::{Challenge, Help, Outcome};
+use super::{Challenge, Help, Outcome, is_manual};
 use crate::executor::NEVER;
 use crate::session::Session;
 
@@ -19,8 +19,18 @@ pub struct Attempt {
     pub setting: usize,
     /// The number of the hint on display, from 1.
     pub hint: usize,
-    /// The position at which the attempt failed, and why. Playing on does not revive it; going back does.
-    failure: Option<(u64, Outcome)>,
+    failure: Option<Failure>,
+}
+
+/// Playing on does not revive a failed attempt. Going back or undoing an action does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Failure {
+    outcome: Outcome,
+    position: u64,
+    /// The position after the earlier decision that stopped the attempt.
+    obstacle: Option<u64>,
+    /// The number of the student's actions.
+    actions: usize,
 }
 
 impl Attempt {
@@ -116,13 +126,21 @@ impl Attempt {
     }
 
     pub fn failure(&self) -> Option<Outcome> {
-        self.failure.map(|(_, outcome)| outcome)
+        self.failure.map(|failure| failure.outcome)
+    }
+
+    /// The position after the decision that stopped a failed attempt, unless that is where it failed.
+    pub fn obstacle(&self) -> Option<u64> {
+        self.failure?.obstacle
     }
 
     /// Judges the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
     pub fn watch(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
-        self.failure.take_if(|(position, _)| session.position() < *position);
+        let (position, actions) =
+            (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
+        self.failure
+            .take_if(|failure| position < failure.obstacle.unwrap_or(failure.position) || actions < failure.actions);
         if self.failure.is_some() {
             return None;
         }
@@ -132,7 +150,9 @@ impl Attempt {
                 && self.challenge.wait(&mut session.clone()) != Outcome::Solved
         };
         let outcome = self.challenge.judge(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
-        self.failure = (outcome != Outcome::Solved).then_some((session.position(), outcome));
+        let is_unreached = matches!(outcome, Outcome::OutOfActions | Outcome::OutOfTime);
+        let obstacle = is_unreached.then(|| self.challenge.obstacle(session)).flatten();
+        self.failure = (outcome != Outcome::Solved).then_some(Failure { outcome, position, obstacle, actions });
         Some(outcome)
     }
 

@@ -9,6 +9,7 @@
 mod attempt;
 mod check;
 mod help;
+mod obstacle;
 mod tool;
 
 pub use attempt::Attempt;

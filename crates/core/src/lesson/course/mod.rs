@@ -13,6 +13,7 @@ pub use step::Guess;
 pub use step::Origin;
 pub use story::StoryPlace;
 
+use super::beat::{BeatWords, Beats};
 use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
 use super::{ChapterWords, LessonStart, replay};
@@ -85,6 +86,29 @@ impl Course {
     #[doc(hidden)]
     pub fn notes(&self) -> &Notes {
         &self.current().notes
+    }
+
+    #[doc(hidden)]
+    pub fn beats(&self) -> &Beats {
+        &self.current().beats
+    }
+
+    #[doc(hidden)]
+    pub fn beat_words(&self) -> &BeatWords {
+        &self.current().beat_words
+    }
+
+    /// Whether the question is what is committed at the very moment on display.
+    #[doc(hidden)]
+    pub fn asks_about_current_commits(&self) -> bool {
+        let step = self.current();
+        let condition = match &step.prompt {
+            Prompt::Node(condition) => Some(condition),
+            Prompt::Choices(all) => all.first(),
+            _ => None,
+        };
+        matches!(condition, Some(Condition::Committed { .. }))
+            && step.answer_position.unwrap_or(step.position) == step.position
     }
 
     /// Why the answer on display is wrong.

@@ -46,6 +46,8 @@ impl Course {
             notes,
             corrections,
             follow_ups,
+            beats,
+            beat_words,
             ..
         } = unit;
         let is_consistent = chapters.len() == words.chapters.len()
@@ -84,6 +86,10 @@ impl Course {
             if let Some(follow_up) = follow_up {
                 step.add_follow_up(follow_up);
             }
+        }
+        let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
+        for (step, (beats, words)) in steps.iter_mut().zip(beats.into_iter().zip(beat_words)) {
+            (step.beats, step.beat_words) = (beats, words);
         }
         steps.iter_mut().for_each(Step::cast_text);
         Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)

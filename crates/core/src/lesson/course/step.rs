@@ -1,5 +1,6 @@
 //! One step of a lesson, a walkthrough or a goal, and how its answer is marked.
 
+use crate::lesson::beat::{BeatWords, Beats};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::story::Story;
 use crate::lesson::unit::Notes;
@@ -80,6 +81,8 @@ pub(super) struct Step {
     /// The numbers of the nodes to highlight.
     pub nodes: Vec<u8>,
     pub words: ChapterWords,
+    pub beats: Beats,
+    pub beat_words: BeatWords,
     /// Why each choice is wrong.
     pub corrections: Vec<String>,
     pub prompt: Prompt,

@@ -10,6 +10,7 @@ use crate::app::panels::inspector::view::event::{EventView, When, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::node_table::view::variables::{TERM_KEYS, VOTE_KEYS};
+use crate::app::stage::node_table::view::withheld::Withheld;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Overlay, Viewpoint};
@@ -181,6 +182,10 @@ impl Inspection {
         let Some((subject, details)) = run.look.subject().and_then(|it| Some((it, details(session, it)?))) else {
             return card;
         };
+        // The card of an entry says whether it is committed, and whether it can survive.
+        if matches!(subject, Chosen::Entry(_) | Chosen::EntryOn(..)) && run.withheld() != Withheld::Nothing {
+            return Some(Self { title: details.title, text: tr!("lessons-hidden-until-answer"), ..Self::default() });
+        }
         let card = card.unwrap_or_else(|| Self {
             title: if subject == Chosen::Water { label!("toolbar-partition") } else { details.title.clone() },
             text: details.reason.clone(),

@@ -135,6 +135,7 @@ pub fn run_table(
         _ => (None, None),
     };
     let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
+    let framed = (run.callout.is_some() || run.school.passage().is_some()).then(|| run.framed_entries());
     let request = Request {
         width_rem: room.width_rem,
         is_large: room.is_large,
@@ -146,6 +147,8 @@ pub fn run_table(
         offsets: &offsets,
         browsed: run.protocol.first_entry,
         message,
+        framed: framed.as_deref(),
+        withheld: run.withheld(),
     };
     node_table(session, &request)
 }

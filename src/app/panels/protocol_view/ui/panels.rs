@@ -135,11 +135,13 @@ impl Panels<'_> {
     fn table(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
         let references = self.run.references().unwrap_or_default();
+        let inspected = self.contents.inspection.as_ref().and_then(|card| card.deciding_variable());
+        let compared = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());
         let highlights = Highlights {
             nodes: references.nodes,
             variables: references.variables,
             offsets: self.run.referenced_offsets(),
-            cell: self.contents.inspection.as_ref().and_then(|it| it.deciding_variable()),
+            cells: inspected.into_iter().chain(compared).collect(),
         };
         let selectable: ReplicaSet = self
             .run

@@ -74,7 +74,7 @@ fn arrows(proof: &Proof, finding: &Finding, on: &On) -> Html {
 
 fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on: &On) -> Html {
     let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
-    let highlights = Highlights { cell: None, nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
+    let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
     html! {
         <div class="first-violation">
             <div>

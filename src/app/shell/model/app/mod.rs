@@ -139,6 +139,11 @@ impl App {
         &self.places
     }
 
+    /// Only the browser knows the system's preference.
+    pub const fn set_reduced_motion(&mut self, is_reduced: bool) {
+        self.page.look.has_reduced_motion = is_reduced;
+    }
+
     /// Whether closing the tab would lose work, because the storage rejected it.
     pub fn has_unsaved_work(&self) -> bool {
         self.page.has_unsaved_draft() || self.places.assignments.has_unsaved_work()

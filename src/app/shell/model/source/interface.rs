@@ -3,6 +3,7 @@
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::cargo::Cargoes;
@@ -41,6 +42,16 @@ pub trait Source {
     /// The marks on the nodes, by node id.
     fn badges(&self, _side: Side) -> Vec<Badges> {
         Vec::new()
+    }
+
+    /// What a node says about the decision that it has just made.
+    fn callout(&self) -> Option<Callout> {
+        None
+    }
+
+    /// Whether playback pauses at a notable decision, so that its callout can be read.
+    fn pauses_at_decisions(&self) -> bool {
+        false
     }
 
     /// The entries that travel with the messages in flight.

@@ -5,6 +5,7 @@ use super::run::RunSource;
 use crate::app::panels::inspector::model::node_view::known_card;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -46,6 +47,10 @@ impl Source for NodeSource<'_> {
 
     fn badges(&self, side: Side) -> Vec<Badges> {
         self.view_of(side).map_or_else(|| self.cluster.badges(side), |view| view.picture.badges.clone())
+    }
+
+    fn callout(&self) -> Option<Callout> {
+        self.cluster.callout().filter(|callout| callout.node == self.view.seen.node)
     }
 
     fn arrangement(&self, screen: (f64, f64)) -> Arrangement {

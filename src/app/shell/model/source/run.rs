@@ -6,6 +6,7 @@ use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::{Badges, badges};
@@ -64,6 +65,14 @@ impl Source for RunSource<'_> {
             (Side::Compared, Some(session)) => badges(session, false),
             _ => Vec::new(),
         }
+    }
+
+    fn callout(&self) -> Option<Callout> {
+        Callout::last(self.run.session.filter(|session| self.run.shows_callout(session))?)
+    }
+
+    fn pauses_at_decisions(&self) -> bool {
+        self.run.is_free_run() && self.run.beside.is_none()
     }
 
     fn cargoes(&self) -> Cargoes {

@@ -1,4 +1,6 @@
 mod attempts;
+mod beats;
+mod callouts;
 mod course;
 mod forms;
 mod inspector;

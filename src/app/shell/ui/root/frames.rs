@@ -9,6 +9,7 @@ use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
+use crate::app::stage::callout::view::placement::place;
 use crate::app::stage::cluster::view::badges::are_captioned;
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::playback::model::player::Pace;
@@ -73,6 +74,9 @@ impl Root {
         self.main.is_captioned = are_captioned(&self.badges);
         self.beside.is_captioned = self.main.is_captioned;
         self.main.show(scene, at_us, &delivered);
+        let callout = self.app.page().callout.as_ref().zip(self.main.floor.as_ref());
+        self.bubble =
+            callout.and_then(|(callout, floor)| place(callout, scene, floor, &self.badges, &self.main.motion.arrows()));
         if let Some(scene) = self.app.page().scene_beside() {
             self.beside.show(scene, at_us, &[]);
         }

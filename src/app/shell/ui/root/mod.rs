@@ -25,6 +25,7 @@ use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::ui::list;
 use crate::app::shell::model::app::{App, AppMsg, Download, PracticePage};
 use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::badges::Badges;
@@ -70,6 +71,8 @@ pub struct Root {
     timeline: Timeline,
     events: Option<Rc<[TimelineEvent]>>,
     badges: Rc<[Badges]>,
+    /// The place of the callout in the main cluster view.
+    bubble: Option<Bubble>,
     arrangement: Arrangement,
     contents: Contents,
     /// When the panels were computed, and whether the run has advanced since.
@@ -122,6 +125,7 @@ impl Component for Root {
             timeline: Timeline::default(),
             events: None,
             badges: Rc::default(),
+            bubble: None,
             arrangement: Arrangement::Simple(None),
             contents: Contents::default(),
             panels_ms: 0.0,
@@ -216,6 +220,9 @@ impl Root {
         let msg = msg.into();
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
         let words = word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
+        if !self.is_tick {
+            self.app.set_reduced_motion(self.is_still());
+        }
         let draws = self.app.update(msg, words);
         self.serve_model();
         if draws == Draws::All {

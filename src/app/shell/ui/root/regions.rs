@@ -58,6 +58,7 @@ impl Root {
         html! {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
+                    callout={run.callout.cloned()} bubble={self.bubble.clone()}
                     badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 { comparison::here(run) }
                 { comparison::beside(run, &self.beside, source.badges(Side::Compared), compared_table, source.controls(), self.pointed, send) }

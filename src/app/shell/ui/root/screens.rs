@@ -53,6 +53,7 @@ impl Root {
             (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
             self.app.page().school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
+            self.app.page().school.passage().map(|_| "with-beats"),
             self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
             self.app.page().explanation().map(|_| "explaining"),
@@ -61,7 +62,7 @@ impl Root {
             // Components cache their text, so a new language remounts them.
             <main key={language().code()} {class} data-rows={self.rows().to_string()}>
                 { self.header() }
-                { sidebar(self.app.page(), &self.narration, inspection, &self.on) }
+                { sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), &self.on) }
                 { self.toolbar() }
                 { self.stage() }
                 if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {

@@ -1,6 +1,7 @@
 //! Decides what a chapter shows: its text, question, feedback and buttons. Lessons, walkthroughs, the chapters of a
 //! scenario and the question in a link all become a [`Card`].
 
+use super::beats::with_beats;
 use super::challenge;
 use super::content::{Button, Card, Choice, Style, Verdict};
 use crate::app::common::view::changes::last_moment;
@@ -32,7 +33,11 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
         let is_playing = run.time.is_going() && !course.has_task();
         let has_tried =
             course.has_task() && (run.to_undo().is_some() || run.attempt().is_some_and(|it| it.setting > 0));
-        return Some(LessonChapter { session, course, narration, is_playing, has_tried }.card());
+        let card = LessonChapter { session, course, narration, is_playing, has_tried }.card();
+        return Some(match run.school.passage() {
+            Some(passage) => with_beats(card, passage, course, session),
+            None => card,
+        });
     }
     run.question().map(link_question).or_else(|| scenario_chapter(run, session, narration))
 }
@@ -193,7 +198,9 @@ impl LessonChapter<'_> {
         }
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure(outcome, words, self.session);
-            if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
+            if attempt.obstacle() == Some(self.session.position()) {
+                reason = language().both(&reason, &label!("challenge-obstacle"));
+            } else if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 // Where the student only chooses a setting, the state of the cluster is the explanation.
                 let lack = lack.filter(|_| !attempt.challenge.tools.is_empty()).cloned();
                 reason =

@@ -15,6 +15,8 @@ pub struct Card {
     pub premise: Option<String>,
     pub headline: String,
     pub text: Sentence,
+    /// Replaces the text in a chapter with beats.
+    pub beat: Option<BeatText>,
     /// Set if the headline and the text respond to an answer.
     pub verdict: Option<Verdict>,
     /// The question, once it has been answered or skipped.
@@ -49,13 +51,23 @@ pub struct Card {
     pub buttons: Vec<Button>,
 }
 
+/// The sentence of a beat, split around the phrase that names what the picture marks.
+#[derive(Debug)]
+pub struct BeatText {
+    /// The sentences of the earlier beats.
+    pub earlier: Vec<String>,
+    pub before: Sentence,
+    pub marked: String,
+    pub after: Sentence,
+}
+
 impl Card {
     /// The card in presentation mode. Without its prose, it keeps the question, the answer and the buttons.
     #[must_use]
     pub fn presented(mut self, hides_prose: bool) -> Self {
         self.is_prose_hidden = Some(hides_prose);
         if hides_prose {
-            (self.rule, self.mistake, self.premise) = (None, None, None);
+            (self.rule, self.mistake, self.premise, self.beat) = (None, None, None, None);
             self.headline = self.short_answer.take().unwrap_or(self.headline);
             if !self.needs_text {
                 self.text = Sentence::default();

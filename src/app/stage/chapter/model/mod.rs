@@ -1,5 +1,6 @@
 //! State and update logic.
 
+mod beats;
 pub mod card;
 pub mod challenge;
 pub mod content;

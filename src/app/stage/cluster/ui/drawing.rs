@@ -7,6 +7,9 @@ use super::lasso::Lasso;
 use super::message::{MessageArrow, MessageHead, MessageLabel};
 use super::node::Node;
 use crate::app::common::ui::browser;
+use crate::app::stage::callout::ui::{background, foreground};
+use crate::app::stage::callout::view::content::Callout;
+use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::ui::svg::{Press, px};
 use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
@@ -53,6 +56,11 @@ pub struct StageProps {
     /// The nodes that the text of a lesson is about.
     #[prop_or_default]
     pub referenced: ReplicaSet,
+    #[prop_or_default]
+    pub callout: Option<Callout>,
+    /// The place of the callout, if there is room for it.
+    #[prop_or_default]
+    pub bubble: Option<Bubble>,
     pub on_press: Callback<Press>,
 }
 
@@ -72,6 +80,8 @@ pub fn Stage(props: &StageProps) -> Html {
         filtered,
         badges,
         referenced,
+        callout,
+        bubble,
         on_press,
     } = props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
@@ -107,6 +117,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let arriving = motion.arriving().into_iter().map(|(it, refs)| {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
     });
+    let has_visible_label = |arrow: &&Rc<Arrow>| {
+        arrow
+            .label
+            .as_ref()
+            .is_some_and(|label| bubble.as_ref().is_none_or(|bubble| !bubble.rect.overlaps(&label.rect)))
+    };
     let hidden = layout.unplaced + filtered;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
@@ -124,6 +140,7 @@ pub fn Stage(props: &StageProps) -> Html {
         <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
             { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
+            { callout.as_ref().map(|callout| background(callout, bubble.as_ref(), scene, floor)) }
             { motion.bundles() }
             <g class="arrows">{ for layout.arrows.iter().filter(has_elements).map(arrow) }</g>
             <g>{ for arriving }</g>
@@ -132,7 +149,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
-            <g aria-hidden="true">{ for layout.arrows.iter().filter(|it| it.label.is_some()).map(label) }</g>
+            <g aria-hidden="true">{ for layout.arrows.iter().filter(has_visible_label).map(label) }</g>
             <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>
@@ -144,6 +161,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if !scene.altered.is_empty() {
                 <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
             }
+            { callout.as_ref().map(|callout| foreground(callout, bubble.as_ref(), scene, floor)) }
             if size.is_none() {
                 <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen} on_press={on_press.clone()} />
                 <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(Act::CutOff { nodes, with_client }))} />

@@ -208,7 +208,7 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<Fuse>) -> String {
 }
 
 /// The text in a node: its number, or its name if that is short.
-fn node_label(session: &Session, id: ReplicaId) -> String {
+pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
     let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME).contains(&name.chars().count()));
     short.cloned().unwrap_or_else(|| id.to_string())
 }

@@ -3,7 +3,7 @@
 use crate::app::common::ui::sentence::{SentenceMsg, says};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::model::offered_safeguard;
+use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::Narration as Data;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -27,6 +27,8 @@ pub struct NarrationProps {
     pub names: Rc<[String]>,
     /// Whether time passes: then there is only time for a short line.
     pub is_going: bool,
+    /// Whether a callout says the same as the line below the headline.
+    pub is_line_replaced: bool,
     pub explained: Option<String>,
     /// Whether the run is at its start: then the next thing is to let time begin.
     pub is_start: bool,
@@ -52,6 +54,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         narration,
         names,
         is_going,
+        is_line_replaced,
         explained: art,
         is_start,
         has_past,
@@ -76,7 +79,9 @@ pub fn Narration(props: &NarrationProps) -> Html {
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
                 <p class="do"><button class="button" type="button" onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</button></p>
             }
-            if narration.brief.is_empty() {
+            if *is_line_replaced {
+                <p class="says" aria-live="polite" />
+            } else if narration.brief.is_empty() {
                 <p class="says" aria-live="polite">{ says(&narration.full) }</p>
             } else {
                 // During playback, a screen reader announces only the headline.
@@ -137,7 +142,7 @@ pub fn panel(
 
     let invites = has_buttons && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
     html! {
-        <Narration {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
+        <Narration is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
             safeguard={offered_safeguard(run, controls)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />

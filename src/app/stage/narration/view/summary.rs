@@ -32,6 +32,11 @@ fn stall(session: &Session) -> Option<Stall> {
     summary(session, last_moment(session).map(|(_, change, _)| change)).stall
 }
 
+/// Whether the headline reports a lost write, which the line below it then explains.
+pub(crate) fn explains_lost_write(session: &Session) -> bool {
+    summary(session, last_moment(session).map(|(_, change, _)| change)).loss.is_some()
+}
+
 /// The headline without its advice, if it reports a stall.
 pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
     stall(session).map(|stall| finding(wording::phrases(session), stall))

@@ -32,6 +32,7 @@ pub fn mark_name(mark: Mark, pulls: bool) -> Option<String> {
         Mark::Changed => None,
         Mark::Carried => Some(label!("table-carried")),
         Mark::Checked => Some(label!("table-checked")),
+        Mark::Framed => Some(label!("table-framed")),
         Mark::Unsynced => Some(label!("table-unsynced")),
         Mark::Next => Some("nextIndex".to_owned()),
         Mark::Matched => Some(if pulls { "fetchOffset" } else { "matchIndex" }.to_owned()),
@@ -42,7 +43,7 @@ pub const fn mark_class(mark: Mark) -> &'static str {
     match mark {
         Mark::Changed => "changed",
         Mark::Carried => "carried",
-        Mark::Checked => "checked",
+        Mark::Checked | Mark::Framed => "checked",
         Mark::Unsynced => "unsynced",
         Mark::Next => "next-index",
         Mark::Matched => "match-index",

@@ -21,8 +21,8 @@ pub struct Highlights {
     pub nodes: ReplicaSet,
     pub variables: Vec<&'static str>,
     pub offsets: Vec<u64>,
-    /// A node, and the keys of one of its variables.
-    pub cell: Option<(ReplicaId, &'static [&'static str])>,
+    /// Each node, and the keys of one of its variables.
+    pub cells: Vec<(ReplicaId, &'static [&'static str])>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -105,7 +105,7 @@ pub fn Table(props: &TableProps) -> Html {
     let spare = |number: u64| html! { <th scope="col" class="position" data-caption={log_caption(table, number - table.numbering.1)}>{ number }</th> };
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
-        let keys = highlights.cell.filter(|&(id, _)| id == row.id).map_or(&[][..], |(_, keys)| keys);
+        let keys = highlights.cells.iter().find(|(id, _)| *id == row.id).map_or(&[][..], |(_, keys)| keys);
         let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
             <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}

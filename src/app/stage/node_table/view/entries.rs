@@ -1,6 +1,7 @@
 //! Compares the logs of a simulation with the leader's log and with the committed entries.
 
 use super::columns::{Logs, Slot, State};
+use super::withheld::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same, stored_log};
 use crate::label;
@@ -24,6 +25,7 @@ pub struct RunLogs<'a> {
     leader: Option<ReplicaId>,
     /// The end of the leader's log, or without a leader, of the committed entries.
     reference_end: u64,
+    withheld: Withheld,
 }
 
 impl<'a> RunLogs<'a> {
@@ -36,7 +38,7 @@ impl<'a> RunLogs<'a> {
         let leader = sim.leader().map(|(id, _)| id);
         let committed_end = sim.ids().map(committed).fold(sim.committed_log().end_offset(), u64::max);
         let reference_end = leader.and_then(|id| sim.log(id)).map_or(committed_end, Log::end_offset);
-        let mut logs = Self { session, nodes: Vec::new(), leader, reference_end };
+        let mut logs = Self { session, nodes: Vec::new(), leader, reference_end, withheld: Withheld::Nothing };
         let node = |id: ReplicaId| {
             let log = stored_log(sim, id)?;
             let shared = reference_end.checked_sub(1).and_then(|last| Some((last, log.get(last)?)));
@@ -46,6 +48,10 @@ impl<'a> RunLogs<'a> {
         };
         logs.nodes = sim.ids().map(node).collect();
         logs
+    }
+
+    pub fn withholding(self, withheld: Withheld) -> Self {
+        Self { withheld, ..self }
     }
 
     fn conflict(&self, offset: u64, entry: Entry) -> Option<State> {
@@ -109,7 +115,7 @@ impl Logs for RunLogs<'_> {
             None if offset < self.reference_end => State::Missing,
             None => State::Empty,
         };
-        Slot { state, term: entry.map(|entry| entry.epoch) }
+        Slot { state: self.withheld.state(state), term: entry.map(|entry| entry.epoch) }
     }
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {

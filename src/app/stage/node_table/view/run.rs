@@ -3,6 +3,7 @@
 use super::entries::RunLogs;
 use super::table::{Mark, NodeTable, Outline};
 use super::variables::Reader;
+use super::withheld::Withheld;
 use crate::app::common::view::changes::last_moment;
 use crate::app::common::view::checks::{Check, current_check};
 use crate::app::common::view::rpc::carried;
@@ -40,6 +41,9 @@ pub struct Request<'a> {
     pub browsed: Option<u64>,
     /// The selected message.
     pub message: Option<FlightName>,
+    /// Each node and offset that a callout or a beat is about. The table then points out no check of its own.
+    pub framed: Option<&'a [(ReplicaId, u64)]>,
+    pub withheld: Withheld,
 }
 
 /// The entries that the last event appended, replaced or removed.
@@ -172,12 +176,16 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.push(("directoryId", reader.directories()));
     }
 
+    request.withheld.hide_variables(&mut outline);
+
     // In a large cluster some repair is nearly always under way, so only the selected message counts.
-    let is_pointed_out = request.message.is_some() || usize::from(sim.replicas()) <= CROWDED;
+    let is_pointed_out =
+        request.message.is_some() || request.framed.is_none() && usize::from(sim.replicas()) <= CROWDED;
     let check = is_pointed_out.then(|| current_check(sim, request.message, last_log_change(session))).flatten();
     let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, Mark::Checked)));
+    let framed = request.framed.into_iter().flatten().map(|&(id, offset)| (id, offset, Mark::Framed));
     let message: Vec<_> =
-        checked.chain(request.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
+        checked.chain(framed).chain(request.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
     let changed = request.before.map(|before| changed_entries(session, before)).unwrap_or_default();
     let changed: Vec<_> = changed.into_iter().map(|(id, offset)| (id, offset, Mark::Changed)).collect();
     let first = message.iter().take(3).chain(changed.first()).map(|&(_, offset, _)| offset);
@@ -189,6 +197,11 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
     NodeTable {
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
         notes: tallies(session).into_iter().chain(check.map(|it| check_sentence(session, &it))).collect(),
-        ..NodeTable::new(wording::words(session), outline, &RunLogs::new(session), request.width_rem)
+        ..NodeTable::new(
+            wording::words(session),
+            outline,
+            &RunLogs::new(session).withholding(request.withheld),
+            request.width_rem,
+        )
     }
 }

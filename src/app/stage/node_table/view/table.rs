@@ -29,6 +29,8 @@ pub enum Mark {
     Carried,
     /// A consistency check compares this position.
     Checked,
+    /// A callout compares this position, or a beat names it.
+    Framed,
     /// The leader's nextIndex for the node.
     Next,
     /// The last entry that the leader knows to match its own.

@@ -1,4 +1,6 @@
 //! State and update logic.
 
+pub mod callouts;
 pub mod player;
 pub mod speed;
+mod stepping;

@@ -3,14 +3,17 @@
 //! Playback speeds up while the cluster is idle, slows down while messages are in flight, and pauses briefly at each
 //! change. The player has no clock: [`Time::tick`] receives the elapsed real time.
 
-use super::speed::{float, speed, stands_ms};
-use crate::app::common::view::changes::{change_at, last_moment};
+use super::callouts::{CalloutPauses, callout_ms};
+use super::speed::{float, speed, stands_ms, words_ms};
+use super::stepping::{STEPS_A_SEARCH, search_rule, step_back, step_forward};
+use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::decision::Decision;
 use crate::executor::NEVER;
 use crate::explain::Change;
 use crate::raft::ReplicaId;
-use crate::raft::checks::{ProtocolRule, record};
+use crate::raft::checks::ProtocolRule;
 use crate::session::{Condition, Jump, Search, Session};
 use crate::text::Notice;
 
@@ -18,9 +21,6 @@ use crate::text::Notice;
 const SPEED_UP_MS: f64 = 150.0;
 /// After a press nothing moves for so long, in milliseconds: the eye is still on its way from the button to the picture.
 const LOOK_MS: f64 = 300.0;
-/// How long a reader needs for a word, and for any text, in milliseconds.
-const WORD_MS: f64 = 250.0;
-const TEXT_MS: f64 = 1_500.0;
 /// How much of the run passes in a real millisecond in fast forward, in microseconds: ten seconds in one.
 const FAST: f64 = 10_000.0;
 /// So many events are too many to watch one by one, and so is a way that takes longer than this, in milliseconds.
@@ -28,8 +28,6 @@ const LONG_WAY: u64 = 90;
 const LONG_WAY_MS: f64 = 12_000.0;
 /// How many steps are taken for one tick at most, so that the page stays quick.
 const STEPS_A_TICK: u32 = 400;
-/// How many steps a search takes for one tick.
-const STEPS_A_SEARCH: u32 = 4_000;
 /// How long somebody waits for something before the page asks whether to go on, in microseconds of the run.
 const PATIENCE_US: u64 = 60_000_000;
 /// How much real time a tick accounts for at most, in milliseconds: a page that was held up goes on where it stopped.
@@ -78,6 +76,8 @@ enum Goal {
     Until(Target, u64, u64),
     /// At this position.
     Position(u64),
+    /// At the end of the current pause.
+    EndOfPause,
 }
 
 /// A playback command.
@@ -133,6 +133,7 @@ pub struct Time {
     awaited: Option<Target>,
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
+    pub(crate) callouts: CalloutPauses,
 }
 
 /// The result of one frame.
@@ -176,6 +177,7 @@ impl Time {
     pub const fn stop(&mut self) {
         self.hurries = false;
         self.goal = None;
+        self.callouts.position = None;
         self.speed = 0.0;
         self.stands_ms = 0.0;
     }
@@ -185,6 +187,36 @@ impl Time {
         self.stands_ms = LOOK_MS;
         self.speed = 0.0;
         self.is_single = false;
+    }
+
+    /// Stays at the current moment for a time, and then stops.
+    pub(crate) const fn wait(&mut self, duration_ms: f64) {
+        self.stop();
+        (self.goal, self.stands_ms) = (Some(Goal::EndOfPause), duration_ms);
+    }
+
+    /// The real time that the last playback to a position has taken.
+    pub(crate) const fn watched_ms(&self) -> f64 {
+        self.watched_ms
+    }
+
+    /// After an action, every kind of decision is news again, and a delivery by hand gets its callout.
+    pub(crate) fn follow_action(&mut self, session: &Session) {
+        self.look_first();
+        self.callouts.shown.clear();
+        if self.callouts.is_enabled && self.is_going() {
+            self.pause_for_callout(session);
+        }
+    }
+
+    fn pause_for_callout(&mut self, session: &Session) {
+        if let Some(duration_ms) = callout_ms(session) {
+            (self.callouts.position, self.stands_ms, self.speed) = (Some(session.position()), duration_ms, 0.0);
+        }
+    }
+
+    pub(crate) fn is_paused_for_callout(&self, session: &Session) -> bool {
+        self.callouts.position == Some(session.position())
     }
 
     /// Lets time play on, whatever it did before.
@@ -205,7 +237,8 @@ impl Time {
                 self.is_single = is_event;
                 match self.viewer {
                     Some(node) => session.seek(previous_event(session, node)),
-                    None => go_back(is_event, session),
+                    None if is_event => session.step_back(),
+                    None => step_back(session),
                 }
             }
             TimeMsg::GoTo(at_us) => {
@@ -259,31 +292,12 @@ impl Time {
     fn step(&mut self, is_event: bool, session: &mut Session) -> Option<Notice> {
         self.stop();
         self.is_single = is_event;
-        let violations = session.sim().violations().len();
-        // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
-        let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
-        if !session.step_and_look() {
-            return Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
-        }
-        if !is_event || self.viewer.is_some() {
-            let is_routine = |it: &Session| match self.viewer {
-                Some(node) => !is_event_of(it.last_step(), node),
-                None => !Self::is_moment(it) && it.sim().violations().len() == violations,
-            };
-            let last = session.position() + u64::from(STEPS_A_SEARCH);
-            while is_routine(session)
-                && session.playhead_us() < latest_us
-                && session.position() < last
-                && session.step()
-            {}
-            session.look_back();
-        }
-        None
-    }
-
-    /// Whether the last step made a moment.
-    fn is_moment(session: &Session) -> bool {
-        change_at(session, session.begun(), session.last_step()).is_some()
+        let has_stepped = if is_event && self.viewer.is_none() {
+            session.step_and_look()
+        } else {
+            step_forward(session, self.viewer)
+        };
+        (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
     }
 
     /// Lets some real time pass. `scene` is what is on the stage, `words` how many words the narration has.
@@ -291,7 +305,7 @@ impl Time {
         if let Some(Goal::Until(until, since, latest_us)) = self.goal {
             return self.search(until, since, latest_us, session);
         }
-        if matches!(self.goal, Some(Goal::Position(_))) {
+        if matches!(self.goal, Some(Goal::Position(_))) && self.callouts.position.is_none() {
             self.watched_ms += elapsed_ms;
             self.hurries |= self.watched_ms > LONG_WAY_MS;
         }
@@ -304,6 +318,11 @@ impl Time {
                 self.stands_ms -= stood_ms;
                 left_ms -= stood_ms;
                 continue;
+            }
+            self.callouts.position = None;
+            if goal == Goal::EndOfPause {
+                self.stop();
+                break;
             }
             let (here_us, due_us) = (session.playhead_us(), session.next_due_us());
             if due_us == NEVER || session.is_full() {
@@ -330,17 +349,16 @@ impl Time {
             }
             left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
             let broken = session.sim().violations().len();
-            if !session.step() {
+            let watches_decisions = self.callouts.is_enabled && !self.is_fast();
+            let (has_stepped, decision) =
+                if watches_decisions { Decision::step(session) } else { (session.step(), None) };
+            if !has_stepped {
                 continue;
             }
             ticked.has_stepped = true;
             steps += 1;
             let change = change_at(session, session.begun(), session.last_step());
-            let is_there = match goal {
-                Goal::Ever => false,
-                Goal::Position(step) => session.position() >= step,
-                Goal::Until(..) => false,
-            };
+            let is_there = matches!(goal, Goal::Position(step) if session.position() >= step);
             // A broken promise stops time, but not on the way to a certain position: a lesson's answer may lie beyond it.
             let is_break = session.sim().violations().len() > broken && !matches!(goal, Goal::Position(_));
             if is_there || is_break && self.viewer.is_none() {
@@ -349,6 +367,8 @@ impl Time {
             } else if let Some(node) = self.viewer {
                 self.stands_ms =
                     if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
+            } else if decision.is_some_and(|decision| self.callouts.admit(&decision, session)) {
+                self.pause_for_callout(session);
             } else if let Some(change) = change.filter(|_| !self.is_fast()) {
                 self.stand(change, words);
             }
@@ -391,8 +411,7 @@ impl Time {
             self.speed = 0.0;
         }
         if self.pace == Pace::Reading && self.stands_ms > 0.0 {
-            let words = f64::from(u32::try_from(words).unwrap_or(u32::MAX));
-            self.stands_ms = self.stands_ms.max(TEXT_MS).max(words * WORD_MS);
+            self.stands_ms = self.stands_ms.max(words_ms(words));
         }
     }
 
@@ -400,42 +419,6 @@ impl Time {
     fn gather(&mut self, wanted: f64, left_ms: f64) {
         let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
         self.speed = wanted.min(self.speed + (wanted - self.speed) * part);
-    }
-}
-
-/// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
-fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
-    let violations = session.sim().violations().len();
-    for _ in 0..STEPS_A_SEARCH {
-        let (has_stepped, checks) = record(|| session.step());
-        if checks.iter().any(|check| check.rule == rule) {
-            return Search::Found;
-        }
-        if !has_stepped || session.sim().violations().len() > violations {
-            return Search::Ended;
-        }
-        if session.playhead_us() >= latest_us {
-            break;
-        }
-    }
-    Search::Going
-}
-
-/// Goes to the moment before this one, or to the event before.
-fn go_back(is_event: bool, session: &mut Session) {
-    if is_event {
-        session.step_back();
-        return;
-    }
-    // The present moment is the last one; the one before it is looked for from the step before that.
-    let present = last_moment(session).map(|(step, ..)| step);
-    match present {
-        Some(step) if step < session.begun() => session.seek(step),
-        _ => {
-            session.step_back();
-            let before = last_moment(session).map_or(0, |(step, ..)| step);
-            session.seek(before);
-        }
     }
 }
 

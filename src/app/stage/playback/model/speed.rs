@@ -60,6 +60,17 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
     gap_us / (gap_us / 1_000.0 * WAIT_SLOWER).min(most_ms).max(1.0)
 }
 
+/// How long a reader needs for this many words, in milliseconds.
+pub(crate) fn words_ms(words: usize) -> f64 {
+    const WORD_MS: f64 = 250.0;
+    const SHORTEST_MS: f64 = 1_500.0;
+    (float(words as u64) * WORD_MS).max(SHORTEST_MS)
+}
+
+pub(crate) fn reading_ms(text: &str) -> f64 {
+    words_ms(word_count(text))
+}
+
 /// The length of a text for its reading time. Chinese has no spaces, and about two characters to a word.
 pub(crate) fn word_count(text: &str) -> usize {
     let is_wide = |letter: char| letter.width() == Some(2);

@@ -6,6 +6,7 @@ use super::look::Look;
 use super::panes::ProtocolView;
 use super::tools::Toolbar;
 use crate::app::common::view::wording;
+use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::playback::model::player::Time;
 use crate::label;
 use crate::lesson::StoryPlace;
@@ -29,6 +30,7 @@ pub struct RunContext<'a> {
     pub beside: Option<&'a Beside>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
+    pub callout: Option<&'a Callout>,
     /// Whether playback is advancing.
     pub is_moving: bool,
 }

@@ -42,6 +42,8 @@ pub struct School {
     pub(super) part: Option<usize>,
     /// The index of the step to show once the walkthrough's lessons have loaded.
     pub(super) awaited_step: Option<usize>,
+    /// The index of the current beat, until its passage is finished.
+    pub(super) beat: Option<usize>,
 }
 
 impl School {
@@ -133,12 +135,13 @@ impl School {
     pub fn leave(&mut self) {
         self.left = self.course.take().or_else(|| self.left.take());
         self.run.clear();
+        self.beat = None;
     }
 
     /// Time stands: if an answer was awaited, it is seen now. If a task begins, the run is the learner's from here on: nothing of
     /// what the lesson would have done happens by itself.
     pub fn arrive(&mut self, session: &mut Session) {
-        let Some(course) = &mut self.course else { return };
+        let Some(course) = self.course.as_mut().filter(|_| self.beat.is_none()) else { return };
         // A step can be between two events, or inside one.
         if let Some(moment) =
             course.step().and_then(|step| step.run().ok()).filter(|it| it.position == session.position())

@@ -41,6 +41,8 @@ pub enum Effect {
     GoToStep(usize),
     /// Goes forward by this many chapters.
     SkipChapters(usize),
+    /// Goes past the remaining beats, to the question or the result.
+    SkipBeats,
     /// Hides or shows the prose of a chapter in presentation mode.
     ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.

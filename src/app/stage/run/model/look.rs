@@ -181,6 +181,8 @@ pub struct Look {
     pub(crate) found_term: Option<usize>,
     /// Whether presentation mode hides the prose of a chapter.
     pub(crate) hides_prose: bool,
+    /// Whether each beat is a still.
+    pub(crate) has_reduced_motion: bool,
     pub(crate) viewpoint: Option<Viewpoint>,
     /// The `node` parameter of a link whose run is still opening.
     pub(crate) requested_viewer: Option<String>,

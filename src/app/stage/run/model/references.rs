@@ -88,7 +88,8 @@ impl RunContext<'_> {
         let own = References::parse(chapters.get(index).copied().unwrap_or("log"));
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
         let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
-        let nodes = course.looks_at().iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect();
+        let numbers = self.school.passage().map_or(course.looks_at(), |passage| &passage.beat().nodes);
+        let nodes = numbers.iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect();
         Some(References { pane, nodes, ..own })
     }
 }

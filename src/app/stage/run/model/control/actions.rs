@@ -65,7 +65,9 @@ impl RunControl<'_> {
             }
             self.play_turn();
         }
-        self.time.look_first();
+        if let Some(session) = self.runs.session() {
+            self.time.follow_action(session);
+        }
         if has_task {
             self.runs.mark_attempt();
             self.keep(outside);

@@ -4,6 +4,7 @@ use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::ChallengeMsg;
 use crate::lesson::Stage;
+use crate::lesson::challenge::Attempt;
 use crate::session::Session;
 use crate::text::Notice;
 
@@ -96,7 +97,7 @@ impl RunControl<'_> {
         self.school.run.clear();
     }
 
-    /// Stops playback when the attempt at a task or a challenge ends.
+    /// Stops playback when the attempt at a task or a challenge ends, and goes to the decision that stopped it.
     pub fn watch_attempt(&mut self) {
         if self.runs.session().is_some_and(|session| self.school.watch(session)) {
             self.time.stop();
@@ -105,6 +106,10 @@ impl RunControl<'_> {
         let both = self.school.course_mut().zip(self.runs.session());
         if both.is_some_and(|(course, session)| course.watch_challenge(session, is_paused)) {
             self.time.stop();
+            let obstacle = self.context().attempt().and_then(Attempt::obstacle);
+            if let Some((position, session)) = obstacle.zip(self.runs.session_mut()) {
+                session.seek(position);
+            }
         }
     }
 }

@@ -20,6 +20,7 @@ impl RunControl<'_> {
         if let Some(course) = course {
             self.school.start(course);
             self.show_chapter(false);
+            self.start_passage();
         }
     }
 
@@ -32,12 +33,14 @@ impl RunControl<'_> {
             SchoolMsg::Guess(guess) => {
                 let Some(course) = &mut self.school.course else { return };
                 course.guess(guess);
+                self.school.beat = None;
                 if course.trial().is_some() {
                     self.show_trial();
                 } else if !course.waits_for_class() {
                     self.show_chapter(true);
                 }
             }
+            SchoolMsg::Next if self.school.unfinished_passage().is_some() => self.next_beat(),
             SchoolMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
             SchoolMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => {
                 self.skip_chapters(1);
@@ -66,6 +69,9 @@ impl RunControl<'_> {
                 }
             }
             SchoolMsg::Back => {
+                if self.previous_beat() || self.is_at_very_first_beat() {
+                    return self.time.stop();
+                }
                 if let Some(course) = &mut self.school.course {
                     course.go_back();
                 }
@@ -84,7 +90,15 @@ impl RunControl<'_> {
         }
     }
 
+    fn is_at_very_first_beat(&self) -> bool {
+        self.school.unfinished_passage().is_some_and(|passage| !passage.is_answer)
+            && self.school.course().is_some_and(|course| course.start().chapter == 0)
+    }
+
     fn guess_for(&self, chosen: Chosen) -> Option<Guess> {
+        if self.school.unfinished_passage().is_some() {
+            return None;
+        }
         let (course, sim) = (self.school.course()?, self.runs.session()?.sim());
         match chosen {
             Chosen::Node(id) => course.guess_for_node(id),
@@ -115,7 +129,7 @@ impl RunControl<'_> {
 
     /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one.
     pub(crate) fn play_lesson(&mut self) {
-        if self.is_before_chapter() {
+        if self.is_before_chapter() && self.school.unfinished_passage().is_none() {
             *self.notice = None;
             self.show_chapter(true);
         } else {
@@ -134,6 +148,7 @@ impl RunControl<'_> {
 
     /// Plays or seeks to the current chapter, or to its answer.
     pub(crate) fn show_chapter(&mut self, plays: bool) {
+        self.school.beat = None;
         self.enter_part();
         let Some(course) = &self.school.course else { return };
         if course.attempt().is_some() {
@@ -158,6 +173,9 @@ impl RunControl<'_> {
             *self.beside = None;
         }
         self.show_chapter_viewpoint();
+        if plays && self.start_passage() {
+            return;
+        }
         // The narration during playback would be true of only one run of a pair.
         self.go_to_target(plays && !self.beside.as_ref().is_some_and(Beside::is_pair));
     }
@@ -165,15 +183,20 @@ impl RunControl<'_> {
     pub(super) fn go_to_target(&mut self, plays: bool) {
         let Some((session, course)) = self.runs.session_mut().zip(self.school.course()) else { return };
         let position = course.target(session);
-        let is_ahead = position > session.position();
-        let go = if plays && is_ahead { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) };
-        if go == TimeMsg::GoToStep(position) {
-            // A lesson's run is known as far as it has been played; the rest follows from its record.
-            while session.position() < position && session.step() {}
+        if plays && position > session.position() {
+            self.time.update(TimeMsg::PlayTo(position), session);
+            return;
         }
-        self.time.update(go, session);
-        if !self.time.is_going() {
+        self.seek(position);
+        if let Some(session) = self.runs.session_mut() {
             self.school.arrive(session);
         }
+    }
+
+    /// Stops at a position of the lesson's run, even if it has not been played that far.
+    pub(super) fn seek(&mut self, position: u64) {
+        let Some(session) = self.runs.session_mut() else { return };
+        while session.position() < position && session.step() {}
+        self.time.update(TimeMsg::GoToStep(position), session);
     }
 }

@@ -2,6 +2,7 @@
 //! type. Only the shell creates it; features return effects.
 
 mod actions;
+mod beats;
 mod branches;
 mod challenge;
 mod chapters;
@@ -42,7 +43,18 @@ impl RunControl<'_> {
     fn context(&self) -> RunContext<'_> {
         let Self { time, look, protocol, school, toolbar, .. } = self;
         let (session, beside, later_us) = (self.runs.session(), self.beside.as_ref(), *self.later_us);
-        RunContext { session, time, look, protocol, school, toolbar, beside, later_us, is_moving: time.is_going() }
+        RunContext {
+            session,
+            time,
+            look,
+            protocol,
+            school,
+            toolbar,
+            beside,
+            later_us,
+            callout: None,
+            is_moving: time.is_going(),
+        }
     }
 
     /// Shows the protocol view with this pane, or else the simple view.

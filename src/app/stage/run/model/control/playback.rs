@@ -29,6 +29,9 @@ impl RunControl<'_> {
         }
         if let Some(session) = self.runs.session_mut() {
             *self.notice = self.time.update(msg, session);
+            if !self.time.is_going() {
+                self.school.follow_position(session.position());
+            }
             if matches!(msg, TimeMsg::Step { .. }) {
                 self.school.arrive(session);
             }
@@ -48,12 +51,19 @@ impl RunControl<'_> {
             return Draws::All;
         }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Draws::Nothing };
+        let (had_callout, was_going) = (self.time.is_paused_for_callout(session), self.time.is_going());
         let ticked = self.time.tick(elapsed_ms, session, scene, words);
-        let has_changed =
-            ticked.has_stepped || ticked.notice.is_some() || !self.time.is_going() || self.beside.is_some();
+        let has_changed = ticked.has_stepped
+            || ticked.notice.is_some()
+            || !self.time.is_going()
+            || self.beside.is_some()
+            || had_callout != self.time.is_paused_for_callout(session);
         *self.notice = ticked.notice.or_else(|| self.notice.take());
         if !self.time.is_going() {
             self.school.arrive(session);
+            if was_going {
+                self.follow_beat(ticked.has_stepped);
+            }
             self.keep(outside);
         }
         if has_changed { Draws::All } else { Draws::Motion }

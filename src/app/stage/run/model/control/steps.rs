@@ -34,6 +34,7 @@ impl RunControl<'_> {
             self.school.start(course);
             self.look.close();
             self.show_chapter(false);
+            self.start_passage();
         }
     }
 
@@ -53,6 +54,7 @@ impl RunControl<'_> {
         course.go_to(index);
         (self.school.part, self.school.awaited_step) = (None, self.school.awaited_step.and(Some(index)));
         self.show_chapter(false);
+        self.start_passage();
     }
 
     /// An included lesson starts with its own run, and in the simple view unless its step names another.

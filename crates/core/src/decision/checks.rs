@@ -1,0 +1,99 @@
+//! Looks up the recorded checks of one event by the names of their rules and values.
+
+use crate::raft::checks::{Check, ProtocolRule};
+use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, Value};
+
+/// The id of a rule without its protocol. A changed rule has the name of the standard one.
+pub fn rule_name(protocol: &ProtocolSettings, rule: &'static ProtocolRule) -> &'static str {
+    let mut all = protocol.family().rulebook().iter().flat_map(|(_, rules)| rules.iter().copied());
+    let standard = rule.source.is_empty().then(|| all.find(|&other| protocol.changed_rule(other) == Some(rule)));
+    standard.flatten().unwrap_or(rule).id.split_once('-').map_or("", |(_, name)| name)
+}
+
+/// A replica still evaluates a disabled rule, but ignores the result.
+pub fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
+    check.rule.switch.is_none_or(|switch| !protocol.switched_off().contains(&switch))
+}
+
+/// The same value in a message and on the node that receives it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Compared {
+    pub theirs: u64,
+    pub own: u64,
+}
+
+#[derive(Clone, Debug)]
+pub struct NamedCheck {
+    /// See [`rule_name`].
+    pub name: &'static str,
+    pub recorded: Check,
+}
+
+fn number(value: &Value) -> Option<u64> {
+    match *value {
+        Value::Number(number) => Some(number),
+        Value::Signed(number) => number.try_into().ok(),
+        _ => None,
+    }
+}
+
+/// Each method accepts several names, because the protocols name a value differently.
+impl NamedCheck {
+    pub fn has_failed(&self) -> bool {
+        self.recorded.passed == Some(false)
+    }
+
+    fn value(&self, names: &[&str]) -> Option<&Value> {
+        self.recorded.values.iter().flatten().find(|(name, _)| names.contains(name)).map(|(_, value)| value)
+    }
+
+    pub fn number(&self, names: &[&str]) -> Option<u64> {
+        number(self.value(names)?)
+    }
+
+    pub fn node(&self, names: &[&str]) -> Option<ReplicaId> {
+        if let Value::Node(id) = *self.value(names)? { id } else { None }
+    }
+
+    pub fn nodes(&self, names: &[&str]) -> Option<ReplicaSet> {
+        if let Value::Nodes(ids) = *self.value(names)? { Some(ids) } else { None }
+    }
+
+    /// A value and the one with which it was compared.
+    pub fn compared(&self, names: &[&str]) -> Option<Compared> {
+        self.recorded.values.iter().find_map(|group| match group.as_slice() {
+            [(name, theirs), (_, own)] if names.contains(name) => {
+                Some(Compared { theirs: number(theirs)?, own: number(own)? })
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The checks of one event, in order.
+#[derive(Clone, Debug)]
+pub struct Checks(Vec<NamedCheck>);
+
+impl Checks {
+    pub fn new(protocol: &ProtocolSettings, checks: Vec<Check>) -> Self {
+        Self(
+            checks
+                .into_iter()
+                .map(|recorded| NamedCheck { name: rule_name(protocol, recorded.rule), recorded })
+                .collect(),
+        )
+    }
+
+    pub(super) fn of_rules<'a>(&'a self, names: &[&str]) -> impl DoubleEndedIterator<Item = &'a NamedCheck> {
+        self.0.iter().filter(move |check| names.contains(&check.name))
+    }
+
+    /// The last check of any of these rules.
+    pub fn last(&self, names: &[&str]) -> Option<&NamedCheck> {
+        self.of_rules(names).next_back()
+    }
+
+    pub(super) fn last_failed(&self, names: &[&str]) -> Option<&NamedCheck> {
+        self.of_rules(names).rfind(|check| check.has_failed())
+    }
+}

@@ -1,0 +1,146 @@
+//! Finds the decisions among the checks and notes of one event.
+
+use super::checks::{Checks, NamedCheck, is_enforced};
+use super::outcome::Outcome;
+use crate::raft::{AnyNote, ReplicaId, RoleKind, Verdict};
+use crate::sim::{Sim, What};
+
+/// The conditions for a vote, in both protocols.
+const VOTE_RULES: [&str; 8] = [
+    "current-term",
+    "current-epoch",
+    "leader-contact",
+    "pre-vote-contact",
+    "voter-key",
+    "one-vote",
+    "no-leader",
+    "up-to-date",
+];
+
+pub(super) struct Finding<'a> {
+    pub outcome: Outcome,
+    pub check: &'a NamedCheck,
+    pub peer: Option<ReplicaId>,
+}
+
+pub(super) struct Event<'a> {
+    /// The cluster after the event.
+    sim: &'a Sim,
+    checks: &'a Checks,
+    pub node: ReplicaId,
+}
+
+impl<'a> Event<'a> {
+    /// `None` if no node did anything.
+    pub fn new(sim: &'a Sim, checks: &'a Checks) -> Option<Self> {
+        let noted = sim.last_step().iter().find(|event| matches!(event.what, What::Note(_)))?;
+        Some(Self { sim, checks, node: noted.replica })
+    }
+
+    pub fn most_significant(&self) -> Option<Finding<'a>> {
+        let by_significance =
+            [Self::step_down, Self::tally, Self::vote, Self::append, Self::rejection, Self::commit, Self::other];
+        by_significance.into_iter().find_map(|find| find(self))
+    }
+
+    fn notes(&self) -> impl Iterator<Item = AnyNote> {
+        self.sim.last_step().iter().filter_map(|event| match event.what {
+            What::Note(note) if event.replica == self.node => Some(note),
+            _ => None,
+        })
+    }
+
+    fn has_left(&self, role: RoleKind) -> bool {
+        self.notes().filter_map(|note| note.role_change()).any(|change| change.from == Some(role) && change.to != role)
+    }
+
+    fn finding(&self, outcome: Outcome, check: &'a NamedCheck) -> Finding<'a> {
+        let sender = self.sim.last_step().iter().find_map(|event| match event.what {
+            What::Delivered { from, .. } if from.0 < self.sim.replicas() => Some(from),
+            _ => None,
+        });
+        // A message that has waited for a disk was delivered in an earlier event.
+        let leader = || self.checks.last(&["follow-leader"])?.node(&["leaderId"]);
+        Finding {
+            outcome,
+            check,
+            peer: check.node(&["candidateId", "replicaId", "follower"]).or(sender).or_else(leader),
+        }
+    }
+
+    fn step_down(&self) -> Option<Finding<'a>> {
+        let causes = ["higher-term", "higher-epoch", "check-quorum", "removed-leader", "resign", "step-down"];
+        let cause = self.checks.of_rules(&causes).find(|check| check.recorded.passed != Some(true))?;
+        self.has_left(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
+    }
+
+    fn tally(&self) -> Option<Finding<'a>> {
+        let check = self.checks.last(&["majority-votes", "majority-pre-votes"])?;
+        let outcome = match check.name {
+            _ if check.has_failed() => Outcome::AwaitVotes,
+            "majority-votes" => Outcome::Win,
+            _ => Outcome::WinPreVote,
+        };
+        Some(self.finding(outcome, check))
+    }
+
+    fn vote(&self) -> Option<Finding<'a>> {
+        // The checks of several requests could not be told apart.
+        let [ballot] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else { return None };
+        let (failed, (candidate, is_granted)) = (self.checks.last_failed(&VOTE_RULES), ballot.vote().unzip());
+        let finding = if is_granted == Some(true) {
+            let passed = || self.checks.last(&["up-to-date"]).or_else(|| self.checks.last(&["repeat-vote"]));
+            self.finding(Outcome::GrantVote, failed.or_else(passed)?)
+        } else {
+            self.finding(Outcome::RejectVote, failed?)
+        };
+        Some(Finding { peer: candidate.or(finding.peer), ..finding })
+    }
+
+    fn append(&self) -> Option<Finding<'a>> {
+        if let Some(check) = self.checks.last(&["conflict", "truncate"]) {
+            return Some(self.finding(Outcome::Truncate, check));
+        }
+        let append = self.checks.last(&["append"])?;
+        let condition = self.checks.last_failed(&["leader-term"]).or_else(|| self.checks.last(&["consistency"]));
+        Some(self.finding(Outcome::Append, condition.unwrap_or(append)))
+    }
+
+    fn rejection(&self) -> Option<Finding<'a>> {
+        let check = self.checks.last_failed(&["consistency", "leader-term", "current-epoch"])?;
+        let rejected = self.sim.last_step().iter().find_map(|event| match event.what {
+            What::Sent { to, summary, .. } if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() => {
+                Some(to)
+            }
+            _ => None,
+        });
+        // KRaft also checks the epoch of a response, which it then merely ignores.
+        let is_request = check.name != "current-epoch" || rejected.is_some();
+        let finding = self.finding(Outcome::RejectRequest, check);
+        (is_request && is_enforced(&self.sim.settings().protocol, &check.recorded))
+            .then(|| Finding { peer: finding.peer.or(rejected), ..finding })
+    }
+
+    fn commit(&self) -> Option<Finding<'a>> {
+        let own_term = self.checks.of_rules(&["own-term", "own-epoch"]).rfind(|check| check.recorded.passed.is_some());
+        if self.checks.last(&["commit", "high-watermark"]).is_some() {
+            return Some(self.finding(Outcome::Commit, own_term?));
+        }
+        // A leader repeats these checks for every Fetch, but only a new replica makes them a decision.
+        let committed = self.sim.status(self.node)?.committed.unwrap_or(0);
+        let confirmed = self.checks.last(&["match-index", "fetch-offset"])?.number(&["matchIndex", "fetchOffset"])?;
+        let check = self.checks.last_failed(&["majority-match", "majority-offset", "own-term", "own-epoch"])?;
+        let has_majority = check.name == "own-term" || check.number(&["majorityOffset"]) > Some(committed);
+        let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
+        (confirmed > committed).then(|| self.finding(outcome, check))
+    }
+
+    fn other(&self) -> Option<Finding<'a>> {
+        let find =
+            |outcome, rules: &[&str]| self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check));
+        find(Outcome::Concede, &["higher-term", "higher-epoch", "follow-leader"])
+            .filter(|_| self.has_left(RoleKind::Candidate))
+            .or_else(|| find(Outcome::Backtrack, &["next-index"]))
+            .or_else(|| find(Outcome::LearnCommit, &["follower-commit", "follower-watermark"]))
+    }
+}

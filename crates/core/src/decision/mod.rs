@@ -1,0 +1,67 @@
+//! What a node decided in an event, and which of its recorded checks decided it.
+//!
+//! An event has at most one decision: the most significant. Callouts put it into words, and the scripts of the lessons
+//! state the one that they expect.
+
+mod checks;
+mod event;
+mod outcome;
+
+pub use checks::{Checks, Compared, NamedCheck, is_enforced, rule_name};
+pub use outcome::Outcome;
+
+use crate::raft::ReplicaId;
+use crate::raft::checks::{Check, record};
+use crate::session::Session;
+use crate::sim::Sim;
+use event::{Event, Finding};
+
+#[derive(Clone, Debug)]
+pub struct Decision {
+    pub node: ReplicaId,
+    /// The node whose message it responds to.
+    pub peer: Option<ReplicaId>,
+    pub outcome: Outcome,
+    /// The deciding check.
+    pub check: NamedCheck,
+    /// All checks of the event.
+    pub checks: Checks,
+}
+
+impl Decision {
+    /// The decision in the last event of `sim`, given that event's checks.
+    pub fn of(sim: &Sim, checks: Vec<Check>) -> Option<Self> {
+        let checks = Checks::new(&sim.settings().protocol, checks);
+        let event = Event::new(sim, &checks)?;
+        let Finding { outcome, check, peer } = event.most_significant()?;
+        Some(Self { node: event.node, peer, outcome, check: check.clone(), checks })
+    }
+
+    /// Takes a step. Returns whether there was one, and its decision.
+    pub fn step(session: &mut Session) -> (bool, Option<Self>) {
+        let (has_stepped, checks) = record(|| session.step());
+        (has_stepped, Self::of(session.sim(), checks))
+    }
+
+    /// The decisions after a position and up to the current one, each with the position after its event.
+    pub fn since(session: &Session, position: u64) -> Vec<(u64, Self)> {
+        let (mut replay, mut all) = (session.clone(), Vec::new());
+        replay.seek(position);
+        while replay.position() < session.position()
+            && let (true, decision) = Self::step(&mut replay)
+        {
+            all.extend(decision.map(|decision| (replay.position(), decision)));
+        }
+        all
+    }
+
+    /// Whether the node went ahead although the check failed, because the run changes or disables that rule.
+    pub fn ignores_rule(&self) -> bool {
+        self.check.has_failed() && matches!(self.outcome, Outcome::GrantVote | Outcome::Append | Outcome::Commit)
+    }
+
+    /// Whether it is worth interrupting playback.
+    pub fn is_notable(&self) -> bool {
+        self.outcome.is_notable() || self.ignores_rule()
+    }
+}

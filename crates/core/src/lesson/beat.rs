@@ -1,0 +1,47 @@
+//! A beat ties one sentence of a chapter to one event of its run.
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Beat {
+    /// The position after the event.
+    pub position: u64,
+    /// The nodes to mark, counted from 1.
+    pub nodes: Vec<u8>,
+    /// The offset of the entry to frame in the logs of those nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub offset: Option<u64>,
+    /// Whether the sentence is about the event's decision, which then gets a callout.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_decision: bool,
+    /// Whether the run waits here for the reader. It always does at the last beat.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub stops: bool,
+}
+
+/// The beats of a chapter.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Beats {
+    /// One for each sentence of `says`. The last is at the chapter's position.
+    pub opening: Vec<Beat>,
+    /// One for each sentence of `shows`. The last is at the position of the answer.
+    pub answer: Vec<Beat>,
+}
+
+/// The text that only a chapter with beats has.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+pub struct BeatWords {
+    /// Narrates the run from the question to its answer.
+    pub shows: String,
+    /// For each beat of the chapter, the phrase that names what the picture marks. It may be empty.
+    pub marked: Vec<String>,
+}
+
+/// Splits English or Chinese text into sentences.
+pub fn sentences(text: &str) -> Vec<&str> {
+    let parts = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    parts.map(str::trim).filter(|sentence| !sentence.is_empty()).collect()
+}

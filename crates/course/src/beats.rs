@@ -1,0 +1,50 @@
+//! Beats in a script. Each states the event that its sentence is about, and fails if the run has another.
+
+use crate::script::{Script, claim, id};
+use raftwerk::decision::{Decision, Outcome};
+use raftwerk::explain::{Change, change};
+use raftwerk::lesson::beat::Beat;
+
+impl Script {
+    /// A beat at the last event, which must have made this change.
+    pub fn changed(&mut self, expected: Change) -> Result<Beat, String> {
+        let found = change(self.session.last_step(), false);
+        claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
+        Ok(Beat { position: self.here(), ..Beat::default() })
+    }
+
+    /// A beat at a node's first decision with this outcome after a position. `rule` must have decided it.
+    pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: &str) -> Result<Beat, String> {
+        let mut decisions = Decision::since(&self.session, after).into_iter();
+        let (position, decision) = decisions
+            .find(|(_, decision)| (decision.node, decision.outcome) == (id(node), outcome))
+            .ok_or(format!("node {node} never decides {outcome:?}"))?;
+        let found = decision.check.name;
+        claim(found == rule, &format!("node {node} decides {outcome:?} by {found}, not by {rule}"))?;
+        Ok(Beat { position, nodes: vec![node], is_decision: true, ..Beat::default() })
+    }
+}
+
+/// Derives further beats at the same event.
+pub trait Marks {
+    /// Marks these nodes, without a callout.
+    fn marking(&self, nodes: &[u8]) -> Beat;
+    /// Also frames their entries at an index, counted from 1.
+    fn framing(&self, nodes: &[u8], index: u64) -> Beat;
+    /// Makes the run wait for the reader.
+    fn stopping(&self) -> Beat;
+}
+
+impl Marks for Beat {
+    fn marking(&self, nodes: &[u8]) -> Beat {
+        Self { position: self.position, nodes: nodes.to_vec(), ..Self::default() }
+    }
+
+    fn framing(&self, nodes: &[u8], index: u64) -> Beat {
+        Self { offset: Some(index - 1), ..self.marking(nodes) }
+    }
+
+    fn stopping(&self) -> Beat {
+        Self { stops: true, ..self.clone() }
+    }
+}

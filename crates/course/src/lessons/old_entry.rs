@@ -1,0 +1,160 @@
+//! Figure 8: an entry from an earlier term is not committed by counting its replicas (§5.4.2).
+
+use crate::beats::Marks;
+use crate::plan::{Plan, Played, choices, committed, leads, other, tells, third, variant_with_beats};
+use crate::script::{Claim, Patience, Script, claim, id, start};
+use raftwerk::decision::Outcome::{Append, AwaitVotes, Commit, GrantVote, RefuseCommit, RejectVote, Truncate, Win};
+use raftwerk::explain::Change;
+use raftwerk::lesson::Chapter;
+use raftwerk::lesson::beat::{Beat, Beats};
+use raftwerk::session::Condition;
+use raftwerk::sim::Command;
+
+pub const PLAN: Plan = Plan { name: "old-entry", path: 0, minutes: 6, chapters, still: 1, seed: 1, play };
+
+fn chapters() -> Vec<Chapter> {
+    let survives = [Condition::EntryTerm { node: 2, offset: 1, term: 2 }];
+    vec![
+        tells(&[1, 2, 5]),
+        choices(&[committed(0, 1)], &[1, 3]),
+        choices(&[leads(5)], &[5]),
+        other(choices(&[leads(5)], &[5])),
+        third(choices(&survives, &[2])),
+    ]
+}
+
+fn lose_messages(run: &mut Script, sender: u8, receivers: &[u8]) {
+    for &receiver in receivers {
+        for (from, to, number, is_copy) in run.flights(sender, receiver) {
+            run.act(Command::Drop { from, to, number, is_copy });
+        }
+    }
+}
+
+/// Starts a node's election in a term. A node that was down first loses one in a term that others have already used.
+fn campaign(run: &mut Script, node: u8, term: u32) -> Claim {
+    while run.term(node) < term {
+        run.land();
+        run.t(node);
+    }
+    claim(run.term(node) == term, "the election has the stated term")
+}
+
+/// Parts (a) and (b): two leaders each write at index 2, and crash.
+fn two_entries(run: &mut Script) -> Result<Beats, String> {
+    campaign(run, 1, 2)?;
+    run.land();
+    run.write(1, 2);
+    let written = run.changed(Change::Log(id(1)))?;
+    lose_messages(run, 1, &[3, 4, 5]);
+    run.await_delivery(1, 2)?;
+    run.crash(1);
+    let first_crash = run.changed(Change::Stopped(id(1)))?;
+    campaign(run, 5, 3)?;
+    run.land();
+    let elected = run.decided(first_crash.position, 5, Win, "majority-votes")?;
+    run.decided(first_crash.position, 2, RejectVote, "up-to-date")?;
+    run.write(5, 3);
+    lose_messages(run, 5, &[1, 2, 3, 4]);
+    run.crash(5);
+    let second_crash = run.changed(Change::Stopped(id(5)))?;
+    let logs: [&[u32]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
+    claim(run.nodes().map(|node| run.log(node)).eq(logs), "the logs are those of the figure")?;
+    let opening = vec![written.marking(&[]), first_crash.framing(&[1, 2], 2), elected, second_crash.framing(&[5], 2)];
+    Ok(Beats { opening, answer: Vec::new() })
+}
+
+/// Part (c): node 1 leads again, and its old entry reaches a majority. Returns its election, and that moment.
+fn replicate_old_entry(run: &mut Script) -> Result<[Beat; 2], String> {
+    let start = run.here();
+    run.start(1, false);
+    run.split(&[&[1, 2, 3], &[4, 5]]);
+    campaign(run, 1, 4)?;
+    run.land();
+    claim([1, 2, 3].iter().all(|&node| run.log(node) == [1, 2]) && run.log(4) == [1], "three nodes store x = 2")?;
+    Ok([run.decided(start, 1, Win, "majority-votes")?, run.decided(start, 3, Append, "consistency")?])
+}
+
+/// Node 5 replaces node 1 and asks for votes. Returns its restart, and the start of its election in term 5.
+fn return_of_node_5(run: &mut Script) -> Result<[Beat; 2], String> {
+    run.crash(1);
+    run.heal();
+    run.start(5, false);
+    let restarted = run.changed(Change::Started(id(5)))?.marking(&[1, 5]);
+    campaign(run, 5, 5)?;
+    let asking = run.changed(Change::Campaigns(id(5)))?.marking(&[5]);
+    run.land();
+    Ok([restarted, asking])
+}
+
+/// Part (d): node 5 wins, and overwrites the entry. Returns the last truncation.
+fn overwriting(run: &Script, after: u64) -> Result<Beat, String> {
+    let [second, third] = [2, 3].map(|node| run.decided(after, node, Truncate, "conflict"));
+    claim([2, 3].iter().all(|&node| run.log(node) == [1, 3]), "x = 3 replaces x = 2")?;
+    Ok(Beat { nodes: vec![2, 3], ..std::cmp::max_by_key(second?, third?, |beat| beat.position) })
+}
+
+/// Part (e): the new entry is the reason for which node 5 loses.
+fn defeat(run: &Script, after: u64) -> Result<Vec<Beat>, String> {
+    let rejection = run.decided(after, 2, RejectVote, "up-to-date")?;
+    run.decided(after, 3, RejectVote, "up-to-date")?;
+    claim(run.granted(5) == [4, 5], "only node 4 grants its vote")?;
+    Ok(vec![rejection.stopping(), run.decided(run.session.position() - 1, 5, AwaitVotes, "majority-votes")?])
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let cluster = || Script::with(5, seed, Patience::Slow, false, vec![start(&[1], 1, 1); 5]);
+
+    let mut run = cluster();
+    let mut chapters = vec![two_entries(&mut run)?];
+    let [elected, replicated] = replicate_old_entry(&mut run)?;
+    let refusal = run.decided(replicated.position, 1, RefuseCommit, "own-term")?;
+    chapters.push(Beats { opening: vec![elected, replicated.framing(&[1, 2, 3], 2)], answer: vec![refusal] });
+
+    let mut protected = Script { session: run.session.clone() };
+    let [restarted, asking] = return_of_node_5(&mut run)?;
+    let answer = vec![
+        run.decided(asking.position, 2, GrantVote, "up-to-date")?.stopping(),
+        run.decided(asking.position, 5, Win, "majority-votes")?,
+        overwriting(&run, asking.position)?,
+    ];
+    chapters.push(Beats { opening: vec![restarted, asking], answer });
+
+    protected.write(1, 4);
+    let written = protected.changed(Change::Log(id(1)))?;
+    protected.land();
+    let commit = protected.decided(written.position, 1, Commit, "own-term")?;
+    let [_, asking] = return_of_node_5(&mut protected)?;
+    let answer = defeat(&protected, asking.position)?;
+    chapters.push(Beats { opening: vec![written.framing(&[1], 3), commit, asking], answer });
+
+    let mut unsafe_run = cluster().without("count_own_term");
+    two_entries(&mut unsafe_run)?;
+    let [_, replicated] = replicate_old_entry(&mut unsafe_run)?;
+    let commit = unsafe_run.decided(replicated.position, 1, Commit, "own-term")?;
+    let [_, asking] = return_of_node_5(&mut unsafe_run)?;
+    let answer = vec![
+        unsafe_run.decided(asking.position, 5, Win, "majority-votes")?,
+        overwriting(&unsafe_run, asking.position)?,
+    ];
+    chapters.push(Beats { opening: vec![commit.stopping(), asking], answer });
+
+    variant_with_beats(seed, &[&run, &protected, &unsafe_run], chapters, false)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftwerk::lesson::Variant;
+
+    /// The fourth chapter of release 1.4, in which the voters had already voted in the candidate's term.
+    const RELEASED_RUN: &str = "1.AAEDAQQAoJwBAcC4AgKIJw8AAAUBAgQFAQEBAQAAAQEBAQEBAAABAQEBAQEAAAEBAQEBAQAAAQEBAQEBAAABAQUTABEBAgIBCQEBAQEBCAcKBQEBARMAoqAXANmDBqetBQCUqxYAAKCcAQAAk9MLq_UK4rQWt8oKAACgnAETAwEAAAEXAwEDAQQBBQwBAAIBAAEAFwIBAQECAwUAAAMXBAECAQMBBAEFDAUAAwEABQABAQAYAwEAAAMDAQAABBcCAQQBBQwBAAQBAAEAAQUAGAMFAAAFAAAAE5JhfbaCxVoRvqlCiRZ6ajoZbZ8HiCKyg";
+
+    #[test]
+    fn a_run_in_which_the_candidate_loses_for_another_reason_is_rejected() {
+        let (question, answer) = (70, 78);
+        let released = Variant { seed: 1, runs: vec![RELEASED_RUN.to_owned()], places: Vec::new() };
+        let run = Script { session: released.at(&Chapter::default(), answer).unwrap() };
+        assert_eq!(defeat(&run, question).unwrap_err(), "node 2 decides RejectVote by one-vote, not by up-to-date");
+    }
+}

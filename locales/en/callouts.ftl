@@ -1,0 +1,84 @@
+### What a node says about its decision. A result and its reason have at most 20 words together.
+
+callout-quotation = { $node }: “{ $result } { $reason }”
+
+## Votes
+
+callout-vote = vote
+callout-pre-vote = pre-vote
+callout-grant = Node { $node } gets my { $vote }.
+callout-deny = No { $vote } for node { $node }.
+callout-grant-anyway = Changed rule: { $vote } granted anyway.
+callout-log-behind = Its log is behind
+callout-log-ahead = Its log is ahead
+callout-last-terms = { $verdict }: it ends in { $theirs }, and mine in { $own }.
+callout-lengths = { $verdict }: both end in { $term }, but length { $theirs } against my { $own }.
+callout-their-log-empty = Its log is behind: it is empty, and mine ends in { $own }.
+callout-own-log-empty = Its log is ahead: it ends in { $theirs }, and mine is empty.
+callout-both-logs-empty = Its log is as up-to-date as mine: both are empty.
+callout-equal-logs = Its log is as up-to-date as mine: both end at { $index }, { $term }.
+callout-only-lengths = Changed rule: only length counts. Its log has length { $theirs }, and mine { $own }.
+callout-only-terms = Changed rule: only the last term counts. It has { $theirs }, and I have { $own }.
+callout-not-newer = Changed rule: its log must be ahead, but equals mine (length { $length }).
+callout-voted = I already voted for node { $node } in { $term }.
+callout-voted-for-self = I already voted for myself in { $term }.
+callout-voted-for-other-disk = In { $term }, I already voted for it under another directory ID.
+callout-other-voter = It is addressed to another directory ID than mine.
+callout-still-leader = I am still the leader in { $term }.
+callout-recent-leader = I heard from a leader { $elapsed } ms ago, within the { $timeout } ms timeout.
+callout-fetching = I still follow leader { $node }, and have fetched from it.
+callout-known-leader = Node { $node } has already won { $term }.
+
+## Elections
+
+callout-votes = votes
+callout-pre-votes = pre-votes
+callout-win = I win { $term }.
+callout-win-pre-vote = I start an election.
+callout-await-votes = I am not elected.
+callout-await-pre-votes = I cannot start an election.
+callout-tally = I have { $have } of { $all } { $votes }, and a majority is { $need }.
+callout-joint = I need both majorities, and count { $in_old } of { $old } old voters, { $in_new } of { $new } new.
+callout-concede = I end my election.
+callout-step-down = I step down.
+callout-resign = I resign.
+callout-older-term = The request has { $theirs }, which is older than my { $own }.
+callout-higher-term = I received { $theirs }, which is higher than my { $own }.
+callout-lost-contact = Only { $have } of { $all } voters stayed in contact, and a majority is { $need }.
+callout-no-fetches = No majority fetched from me before my { $timeout } ms timer fired.
+callout-removed = The committed configuration no longer has me as a voter.
+callout-requested = I was asked to stop leading.
+
+## Logs
+
+callout-append = I append { $count } { $entries }.
+callout-append-anyway = Changed rule: I append anyway.
+callout-reject = I reject node { $node }’s request.
+callout-log-start = The request starts at index 1, so no previous entry has to match.
+callout-previous-matches = The previous entry matches: { $index } has { $term } in both logs.
+callout-previous-missing = It expects { $theirs } at { $index }, but I have no entry there.
+callout-previous-differs = It expects { $theirs } at { $index }, but I have { $own } there.
+callout-previous-in-snapshot = The previous entry is in my snapshot, so it needs no check.
+callout-continues-log = The leader’s response starts at { $index }, which is my next one.
+callout-diverges = Node { $node }’s log diverges.
+callout-longer-epoch = Its { $term } reaches { $theirs }, but mine ends before { $own }.
+callout-unknown-epoch = It ends in { $term }, and my log has no such epoch.
+callout-retry = I retry from { $index }.
+callout-next-index = Node { $node } rejected my request, so its nextIndex goes from { $old } to { $new }.
+callout-replace = I replace my log from { $index }.
+callout-conflict = It conflicts there: the leader has { $theirs }, and I had { $own }.
+callout-truncate = I truncate my log from { $index }.
+callout-leader-lacks = My record there had { $own }, and the leader’s log lacks it.
+callout-always-truncates = Changed rule: I delete everything after the request, even without a conflict.
+
+## Commits
+
+callout-commit = I commit { $index }.
+callout-commit-anyway = Changed rule: I commit { $index }.
+callout-no-commit = I cannot commit { $index }.
+callout-replicated = I count { $have } of { $all } copies, a majority, and it is from my { $own }.
+callout-too-few-replicas = I count { $have } of { $all } copies, and a majority is { $need }.
+callout-earlier-term = I count { $have } of { $all } copies, but from { $term }, not my { $own }.
+callout-counts-non-voters = Changed rule: with non-voters, my count of copies is { $have }. I need { $need }.
+callout-learn-commit = I mark { $index } as committed.
+callout-leader-commit = The leader reports that it has committed up to { $index }.

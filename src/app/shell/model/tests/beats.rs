@@ -1,0 +1,192 @@
+//! Chapters with beats, and what a question withholds.
+
+use super::Visit;
+use super::lessons::{UNITS, node, unit};
+use crate::app::panels::inspector::model::card::Inspection;
+use crate::app::panels::protocol_view::model::panels::run_table;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::node_table::view::columns::{Room, State};
+use crate::app::stage::node_table::view::table::{Mark, NodeTable};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::lesson::{Guess, LessonStart, Stage};
+
+const NO: Effect = Effect::Lesson(SchoolMsg::Guess(Guess::Choice(1)));
+
+impl Visit {
+    fn at_question(lesson: &str, chapter: usize) -> Self {
+        let mut visit = Self::new("");
+        visit.begin(lesson, chapter, 0);
+        visit.send(Effect::SkipBeats);
+        visit
+    }
+
+    fn click(&mut self, is_forward: bool) {
+        self.send(shortcut(&self.page, Shortcut::Page(is_forward)).unwrap());
+    }
+
+    fn beat(&self) -> Option<usize> {
+        self.page.school.unfinished_passage().map(|passage| passage.index)
+    }
+
+    fn table(&self) -> NodeTable {
+        run_table(
+            self.page.context(),
+            self.page.session().unwrap(),
+            None,
+            Room { width_rem: 32.0, is_large: true },
+            false,
+        )
+    }
+
+    /// The number of each node and the index of its framed entry.
+    fn framed(&self) -> Vec<(u8, u64)> {
+        let table = self.table();
+        let cells = table.rows.iter().flat_map(|row| row.cells.iter().map(|cell| (row.id, cell)));
+        cells
+            .filter(|(_, cell)| cell.marks.contains(&Mark::Framed))
+            .map(|(id, cell)| (id.0 + 1, cell.column.first + 1))
+            .collect()
+    }
+}
+
+#[test]
+fn beats_follow_at_reading_speed_and_the_question_comes_last() {
+    let mut visit = Visit::new("");
+    visit.begin("old-entry", 3, 0);
+    let mut shown_ms = [0; 3];
+    while let Some(index) = visit.beat() {
+        assert!(visit.page.time.is_going() && visit.card().question.is_none());
+        assert!(shortcut(&visit.page, Shortcut::Digit(0)).is_none());
+        visit.send(PageMsg::Tick(50.0));
+        shown_ms[index] += 50;
+    }
+    // The first beat has 19 words. The second has 13, and a callout with 19.
+    assert!((4_700..5_200).contains(&shown_ms[0]) && (8_000..9_000).contains(&shown_ms[1]), "{shown_ms:?}");
+    assert_eq!(visit.card().question.unwrap(), "Will node 5 win now?");
+    assert_eq!(visit.card().beat.unwrap().earlier.len(), 2);
+}
+
+#[test]
+fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
+    let mut visit = Visit::at_question("old-entry", 3);
+    assert_eq!(visit.page.callout, None);
+    visit.play(NO);
+    assert_eq!(
+        visit.quotation(),
+        "Node 2: “No vote for node 5. Its log is behind: it ends in term 3, and mine in term 4.”"
+    );
+    assert_eq!((visit.framed(), visit.card().verdict), (vec![(2, 3), (5, 2)], None));
+    assert_eq!(visit.card().beat.unwrap().marked, "the last entries");
+    visit.send(Effect::SkipBeats);
+    assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(1)));
+
+    for (chapter, index) in [(0, 4), (1, 2)] {
+        let mut visit = Visit::at_question("log-repair", chapter);
+        visit.play(NO);
+        assert_eq!(visit.framed(), [(1, index), (2, index)]);
+    }
+}
+
+#[test]
+fn a_clicker_hurries_and_goes_back() {
+    let mut visit = Visit::at_question("old-entry", 3);
+    visit.send(NO);
+    visit.click(true);
+    let rejection = visit.quotation();
+    assert_eq!((visit.beat(), visit.page.time.is_going()), (Some(0), false));
+    visit.click(true);
+    visit.click(false);
+    assert_eq!((visit.beat(), visit.quotation(), visit.page.time.is_going()), (Some(0), rejection, false));
+    visit.click(false);
+    assert!(visit.card().question.is_some());
+    for expected in [Some(1), Some(0), None] {
+        visit.click(false);
+        assert_eq!(visit.beat(), expected);
+    }
+    assert_eq!(visit.card().progress, Some((2, 6)));
+}
+
+#[test]
+fn pausing_and_stepping_keep_the_sentence_with_its_event() {
+    let mut visit = Visit::new("");
+    visit.begin("log-repair", 1, 0);
+    visit.play(Effect::Time(TimeMsg::PlayPause));
+    assert_eq!(visit.beat(), Some(0));
+    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+    assert_eq!((visit.beat(), visit.framed()), (Some(1), vec![(1, 3), (2, 3)]));
+    visit.play(Effect::Time(TimeMsg::PlayPause));
+    assert!(visit.card().question.is_some());
+}
+
+#[test]
+fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout() {
+    for unit in UNITS.iter().filter(|unit| !unit.beats.is_empty()) {
+        let mut visit = Visit::new("");
+        visit.page.look.has_reduced_motion = true;
+        visit.begin(&unit.lesson.name, 0, 0);
+        let mut seen = Vec::new();
+        while visit.page.context().attempt().is_none() {
+            assert!(!visit.page.time.is_going());
+            if let Some(passage) = visit.page.school.passage().filter(|_| visit.card().beat.is_some()) {
+                assert_eq!(passage.beat().position, visit.page.session().unwrap().position());
+                assert_eq!(passage.beat().is_decision, visit.page.callout.is_some());
+                seen.push(passage.beat().clone());
+            }
+            visit.click(true);
+        }
+        assert!(unit.beats[0].iter().flat_map(|beats| beats.opening.iter().chain(&beats.answer)).eq(&seen));
+    }
+}
+
+#[test]
+fn the_answer_waits_while_a_class_votes() {
+    let mut visit = Visit::new("");
+    let start = LessonStart { chapter: 3, variant: 0, has_class: true };
+    visit.play(PageMsg::BeginLesson(Box::new(unit("old-entry").clone()), start));
+    visit.play(NO);
+    assert!(visit.card().question.is_some() && visit.page.callout.is_none());
+    visit.play(Effect::Lesson(SchoolMsg::Next));
+    assert!(visit.quotation().contains("No vote for node 5"));
+}
+
+#[test]
+fn no_question_shows_a_callout_or_which_entries_conflict() {
+    let has_conflict = |visit: &Visit| {
+        visit
+            .table()
+            .cells()
+            .any(|cell| matches!(cell.slot.state, State::Conflicting | State::Superseded | State::Extra))
+    };
+    for unit in crate::seeds::sample(UNITS.iter()) {
+        for chapter in 0..unit.lesson.chapters.len() {
+            let visit = Visit::at_question(&unit.lesson.name, chapter);
+            let is_given_away = has_conflict(&visit) || visit.page.callout.is_some();
+            assert!(!(visit.page.context().is_asking() && is_given_away), "{} {chapter}", unit.lesson.name);
+        }
+    }
+    for (lesson, chapter) in [("two-leaders", 1), ("longest-log", 0)] {
+        let mut visit = Visit::at_question(lesson, chapter);
+        assert!(!has_conflict(&visit), "{lesson}");
+        visit.play(NO);
+        assert!(has_conflict(&visit), "{lesson}");
+    }
+}
+
+#[test]
+fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
+    let mut visit = Visit::at_question("write-done", 2);
+    let table = visit.table();
+    assert!(table.cells().all(|cell| matches!(cell.slot.state, State::Stored | State::Empty)));
+    assert!(table.rows.iter().all(|row| row.trailing == table.rows[0].trailing));
+    visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+    assert!(visit.table().cells().any(|cell| cell.slot.state == State::Committed));
+
+    let mut visit = Visit::at_question("no-answer", 0);
+    visit.send(Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(node(1), 0)))));
+    assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
+}

@@ -1,0 +1,51 @@
+//! Draws a callout in two layers of the cluster view.
+
+use super::view::content::Callout;
+use super::view::placement::{Bubble, LINE_HEIGHT};
+use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::placement::{distance, float};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::shapes::{moved, point};
+use yew::prelude::*;
+
+fn counted_spots<'a>(callout: &Callout, scene: &'a Scene, floor: &'a Floor) -> impl Iterator<Item = &'a Spot> {
+    let counted = callout.reason.counted;
+    scene.nodes.iter().zip(&floor.spots).filter(move |(node, _)| counted.contains(node.id)).map(|(_, spot)| spot)
+}
+
+fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
+    let scale = 0.55 * font_size / distance(root, tip);
+    let corner = |side: f64| point((root.0 + side * (tip.1 - root.1), root.1 - side * (tip.0 - root.0)));
+    html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }
+}
+
+/// The tail and the halos of the counted nodes, which lie below the arrows and the nodes.
+pub fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
+    let halo = |spot: &Spot| html! { <circle class="counted-halo" transform={moved(spot.at)} r={px(1.08 * spot.measures.outer)} /> };
+    html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ bubble.map(tail) }</g> }
+}
+
+fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
+    let (half_width, half_height) = rect.half;
+    let middle = float(heading.len() + reason.len() - 1) / 2.0;
+    let line = |(index, text): (usize, &String)| {
+        let y = ((float(index) - middle) * LINE_HEIGHT + 0.35) * font_size;
+        html! { <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>{ text.clone() }</text> }
+    };
+    html! {
+        <g class="callout" transform={moved(rect.centre)}>
+            <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(0.55 * font_size)} />
+            { for heading.iter().chain(reason).enumerate().map(line) }
+        </g>
+    }
+}
+
+/// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
+pub fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
+    let mark = |&Spot { at: (x, y), radius, .. }: &Spot| {
+        let transform = format!("{} scale({:.2})", moved((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
+        html! { <g class="counted" {transform}><circle r="10" /><path d="M-5 0l3.5 4L5 -4" /></g> }
+    };
+    html! { <g aria-hidden="true">{ for counted_spots(callout, scene, floor).map(mark) }{ bubble.map(body) }</g> }
+}

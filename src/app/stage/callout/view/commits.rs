@@ -1,0 +1,84 @@
+//! What a node says when it commits an entry, or cannot.
+
+use super::speaker::{Reason, Speaker, Statement, joint_count};
+use crate::decision::{Decision, Outcome};
+use crate::explain::entry_on;
+use crate::label;
+use crate::raft::{Replica, ReplicaSet};
+
+/// The end of the entries that the leader has decided on.
+fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
+    match outcome {
+        Outcome::Commit => checks.last(&["commit", "high-watermark"])?.number(&["commitIndex", "highWatermark"]),
+        Outcome::RefuseCommit => checks.last(&["majority-match", "own-epoch"])?.number(&["N", "majorityOffset"]),
+        _ => checks.last(&["match-index", "fetch-offset"])?.number(&["matchIndex", "fetchOffset"]),
+    }
+}
+
+/// The nodes that the leader counts as replicas of an entry.
+fn replicas(speaker: Speaker<'_>, offset: u64) -> Option<ReplicaSet> {
+    let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
+    let [earlier, current] = [speaker.before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
+    let (earlier, current, voters) = (earlier?, current?, speaker.voters()?);
+    let confirmed = |id| match current.iter().find(|peer| peer.id == id) {
+        // In KRaft, a node with another disk than the listed one is an observer.
+        Some(peer) => {
+            peer.matched.filter(|_| peer.is_voter || !speaker.words().pulls || speaker.has_change("only_voters"))
+        }
+        // The commit has removed this node from the configuration.
+        None => match checks.last(&["match-index"]).filter(|check| check.node(&["follower"]) == Some(id)) {
+            Some(check) => check.number(&["matchIndex"]),
+            None => earlier.iter().find(|peer| peer.id == id)?.matched,
+        },
+    };
+    let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first| first <= offset);
+    let counts = |id| {
+        voters.contains(id)
+            || speaker.has_change("only_voters")
+            || id == *node && speaker.has_change("removed_does_not_count")
+    };
+    let counted: ReplicaSet = sim.ids().filter(|&id| counts(id) && confirmed(id) > Some(offset)).collect();
+    // A leader that waits for its own sync does not count itself yet.
+    let awaits_sync = is_unsynced
+        && speaker.decision.outcome == Outcome::AwaitReplicas
+        && sim.node_work(*node, sim.now_us()).background_sync.is_some();
+    Some(if awaits_sync { counted.without(ReplicaSet::only(*node)) } else { counted })
+}
+
+pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
+    let (decision, sim) = (speaker.decision, speaker.session.sim());
+    let offset = decided_end(decision)?.checked_sub(1)?;
+    let (counted, voters) = (replicas(speaker, offset)?, sim.settings().protocol.committers(speaker.voters()?));
+    let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
+    let (own, index) = (speaker.current_term()?, speaker.index(offset));
+    let is_older = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
+    let text = if is_older {
+        let term = speaker.term(entry_on(sim, decision.node, offset)?.epoch.into());
+        label!("callout-earlier-term", have = have, all = voters.all().union(counted).len(), term = term, own = own)
+    } else if !counted.without(voters.all()).is_empty() {
+        label!("callout-counts-non-voters", have = have, need = need)
+    } else if let Some(text) = joint_count(counted, voters) {
+        text
+    } else if decision.outcome == Outcome::Commit {
+        label!(for speaker.phrases(), "callout-replicated", have = have, all = all, own = own)
+    } else {
+        label!(for speaker.phrases(), "callout-too-few-replicas", have = have, all = all, need = need)
+    };
+    let result = match decision.outcome {
+        _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index),
+        Outcome::Commit => label!("callout-commit", index = index),
+        _ => label!("callout-no-commit", index = index),
+    };
+    Some((result, Reason { counted, entries: counted.iter().map(|id| (id, offset)).collect(), ..text.into() }))
+}
+
+pub(super) fn learn(speaker: Speaker<'_>) -> Option<Statement> {
+    let Decision { node, check, .. } = speaker.decision;
+    let offset = speaker.session.sim().status(*node)?.committed?.checked_sub(1)?;
+    let reported = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;
+    let text = label!("callout-leader-commit", index = speaker.index(reported));
+    Some((
+        label!("callout-learn-commit", index = speaker.index(offset)),
+        Reason { entries: vec![(*node, offset)], ..text.into() },
+    ))
+}

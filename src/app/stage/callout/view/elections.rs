@@ -1,0 +1,139 @@
+//! What a node says when it votes, counts votes or steps down.
+
+use super::speaker::{Reason, Speaker, Statement, joint_count};
+use crate::app::stage::node_table::view::variables::VOTE_KEYS;
+use crate::decision::{Decision, Outcome};
+use crate::label;
+use crate::raft::RoleKind;
+
+/// The comparison of the last entries (§5.4.1).
+fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
+    let Decision { node, check, .. } = speaker.decision;
+    let terms = check.compared(&["lastLogTerm", "lastOffsetEpoch"])?;
+    let lengths = check.compared(&["lastLogIndex", "lastOffset"])?;
+    let [their_term, own_term] = [terms.theirs, terms.own].map(|term| speaker.term(term));
+    let verdict = if check.has_failed() { label!("callout-log-behind") } else { label!("callout-log-ahead") };
+    let text = if speaker.has_change("longest_log_wins") {
+        label!("callout-only-lengths", theirs = lengths.theirs, own = lengths.own)
+    } else if speaker.has_change("last_term_only") {
+        label!("callout-only-terms", theirs = terms.theirs, own = terms.own)
+    } else {
+        match (lengths.theirs, lengths.own) {
+            (0, 1..) => label!("callout-their-log-empty", own = own_term),
+            (1.., 0) => label!("callout-own-log-empty", theirs = their_term),
+            _ if terms.theirs != terms.own => {
+                label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
+            }
+            (theirs, own) if theirs != own => {
+                label!("callout-lengths", verdict = verdict, term = own_term, theirs = theirs, own = own)
+            }
+            (_, length) if check.has_failed() => label!("callout-not-newer", length = length),
+            (_, 0) => label!("callout-both-logs-empty"),
+            (_, length) => label!("callout-equal-logs", index = speaker.index(length - 1), term = own_term),
+        }
+    };
+    let own = lengths.own.checked_sub(1).map(|offset| (*node, offset));
+    let theirs = lengths.theirs.checked_sub(1).and_then(|offset| speaker.peer_entry(offset, terms.theirs));
+    Some(Reason { entries: own.into_iter().chain(theirs).collect(), ..text.into() })
+}
+
+fn earlier_vote(speaker: Speaker<'_>) -> Option<Reason> {
+    let Decision { node, peer, check, .. } = speaker.decision;
+    let (voted, term) = (check.node(&["votedFor", "votedId"])?, speaker.current_term()?);
+    let text = if Some(voted) == *peer && check.has_failed() {
+        label!("callout-voted-for-other-disk", term = term)
+    } else if voted == *node {
+        label!(for speaker.phrases(), "callout-voted-for-self", term = term)
+    } else {
+        label!(for speaker.phrases(), "callout-voted", node = speaker.name(voted), term = term)
+    };
+    Some(Reason { variables: vec![(*node, &VOTE_KEYS)], ..text.into() })
+}
+
+fn active_leader(speaker: Speaker<'_>) -> Option<String> {
+    let Decision { node, check, .. } = speaker.decision;
+    let status = speaker.session.sim().status(*node)?;
+    Some(match check.number(&["sinceContactMs"]).zip(check.number(&["minTimeoutMs"])) {
+        _ if status.role == RoleKind::Leader => label!("callout-still-leader", term = speaker.current_term()?),
+        Some((elapsed, timeout)) => label!("callout-recent-leader", elapsed = elapsed, timeout = timeout),
+        None => label!("callout-fetching", node = speaker.name(status.leader?)),
+    })
+}
+
+fn known_leader(speaker: Speaker<'_>) -> Option<String> {
+    let leader = speaker.decision.check.node(&["leaderId"])?;
+    Some(label!("callout-known-leader", node = speaker.name(leader), term = speaker.current_term()?))
+}
+
+pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
+    let (decision, node) = (speaker.decision, speaker.peer_name()?);
+    let reason = match decision.check.name {
+        "up-to-date" => last_entries(speaker)?,
+        "one-vote" | "repeat-vote" => earlier_vote(speaker)?,
+        "leader-contact" | "pre-vote-contact" => active_leader(speaker)?.into(),
+        "no-leader" => known_leader(speaker)?.into(),
+        // The remaining checks come before the node looks at the kind of request.
+        "voter-key" => return Some((label!("callout-reject", node = node), label!("callout-other-voter").into())),
+        _ => return Some((label!("callout-reject", node = node), speaker.other_term()?)),
+    };
+    let has_checked = |rules: &[&str]| decision.checks.last(rules).is_some();
+    let is_pre_vote =
+        has_checked(&["pre-vote-contact"]) || speaker.words().pulls && !has_checked(&["one-vote", "no-leader"]);
+    let vote = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
+    let result = match decision.outcome {
+        _ if decision.ignores_rule() => label!("callout-grant-anyway", vote = vote),
+        Outcome::GrantVote => label!("callout-grant", node = node, vote = vote),
+        _ => label!("callout-deny", node = node, vote = vote),
+    };
+    Some((result, reason))
+}
+
+pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
+    let Decision { outcome, check, .. } = speaker.decision;
+    let (counted, voters, is_pre_vote) =
+        (check.nodes(&["grantedBy"])?, speaker.voters()?, check.name != "majority-votes");
+    let result = match outcome {
+        Outcome::Win => label!("callout-win", term = speaker.current_term()?),
+        Outcome::WinPreVote => label!("callout-win-pre-vote"),
+        _ if is_pre_vote => label!("callout-await-pre-votes"),
+        _ => label!("callout-await-votes"),
+    };
+    let votes = if is_pre_vote { label!("callout-pre-votes") } else { label!("callout-votes") };
+    let text = match check.number(&["majority", "quorum"]) {
+        Some(need) => {
+            label!(for speaker.phrases(), "callout-tally", have = counted.len(), all = voters.all().len(), votes = votes, need = need)
+        }
+        None => joint_count(counted, voters)?,
+    };
+    Some((result, Reason { counted, ..text.into() }))
+}
+
+fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
+    let check = &speaker.decision.check;
+    let Some(heard) = check.nodes(&["heardFrom"]) else {
+        return Some(label!("callout-no-fetches", timeout = check.number(&["timeoutMs"])?).into());
+    };
+    let voters = speaker.session.base().protocol.committers(speaker.voters()?);
+    let counted = heard.intersection(voters.all());
+    let lacking = voters.lacking(counted)?;
+    let (have, all) = (counted.intersection(lacking.all()).len(), lacking.all().len());
+    let text = label!(for speaker.phrases(), "callout-lost-contact", have = have, all = all, need = lacking.majority());
+    Some(Reason { counted: counted.intersection(lacking.all()), ..text.into() })
+}
+
+pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
+    let Decision { outcome, check, checks, .. } = speaker.decision;
+    let reason = match check.name {
+        "higher-term" | "higher-epoch" => speaker.other_term()?,
+        "follow-leader" => known_leader(speaker)?.into(),
+        "check-quorum" => lost_quorum(speaker)?,
+        "removed-leader" => label!("callout-removed").into(),
+        _ => label!("callout-requested").into(),
+    };
+    let result = match outcome {
+        Outcome::Concede => label!("callout-concede"),
+        _ if checks.last(&["resign"]).is_some() => label!("callout-resign"),
+        _ => label!("callout-step-down"),
+    };
+    Some((result, reason))
+}

@@ -1,0 +1,27 @@
+//! Breaks text into lines, which SVG does not do by itself. Widths are in units of the font size.
+
+use crate::app::stage::cluster::view::shapes::text_width;
+use unicode_width::UnicodeWidthChar;
+
+/// Whether a line may start with this text. A number stays with the word before it, and punctuation never comes first.
+fn can_start_line(text: &str) -> bool {
+    let mut letters = text.chars();
+    match letters.next() {
+        Some(' ') => letters.next().is_some_and(|next| !next.is_ascii_digit()),
+        first => first.is_some_and(|letter| letter.width() == Some(2) && letter.is_alphabetic()),
+    }
+}
+
+pub(super) fn wrap(text: &str, width: f64) -> Vec<String> {
+    let breaks = text.char_indices().map(|(at, _)| at).filter(|&at| can_start_line(&text[at..]));
+    let (mut lines, mut start, mut end) = (Vec::new(), 0, 0);
+    for next in breaks.chain([text.len()]) {
+        if end > start && text_width(text[start..next].trim()) > width {
+            lines.push(text[start..end].trim().to_owned());
+            start = end;
+        }
+        end = next;
+    }
+    lines.push(text[start..].trim().to_owned());
+    lines
+}

@@ -1,0 +1,88 @@
+//! What a node says when it appends, rejects or deletes entries.
+
+use super::speaker::{Reason, Speaker, Statement};
+use crate::decision::{Compared, Decision};
+use crate::explain::entry_on;
+use crate::label;
+
+/// Raft's consistency check, which the follower makes (§5.3).
+fn previous_entry(speaker: Speaker<'_>) -> Option<Reason> {
+    let check = &speaker.decision.check;
+    let Some(offset) = check.number(&["prevLogIndex"])?.checked_sub(1) else {
+        return Some(label!("callout-log-start").into());
+    };
+    let (index, term) = (speaker.index(offset), check.number(&["prevLogTerm"])?);
+    let text = match check.number(&["own"]) {
+        None => label!("callout-previous-missing", index = index, theirs = speaker.term(term)),
+        Some(own) if own == term => label!("callout-previous-matches", index = index, term = speaker.term(term)),
+        Some(own) => {
+            label!("callout-previous-differs", index = index, theirs = speaker.term(term), own = speaker.term(own))
+        }
+    };
+    Some(speaker.comparing(text, offset, term))
+}
+
+/// KRaft's consistency check, which the leader makes.
+fn diverging_epoch(speaker: Speaker<'_>) -> Option<Reason> {
+    let check = &speaker.decision.check;
+    let (epochs, ends) = (check.compared(&["lastFetchedEpoch"])?, check.compared(&["fetchOffset"])?);
+    let (last, term) = (ends.theirs.checked_sub(1)?, speaker.term(epochs.theirs));
+    let text = if epochs.theirs == epochs.own {
+        label!("callout-longer-epoch", term = term, theirs = speaker.index(last), own = speaker.index(ends.own))
+    } else {
+        label!("callout-unknown-epoch", term = term)
+    };
+    Some(speaker.comparing(text, last, epochs.theirs))
+}
+
+pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
+    let (decision, words) = (speaker.decision, speaker.words());
+    let count = decision.checks.last(&["append"])?.number(&["entries", "records"])?;
+    let reason = match (decision.check.name, decision.check.number(&["logEndOffset"])) {
+        ("consistency", _) => previous_entry(speaker)?,
+        ("leader-term", _) => speaker.other_term()?,
+        (_, Some(end)) => {
+            let text = label!("callout-continues-log", index = speaker.index(end - count));
+            Reason { entries: vec![(decision.node, end - count)], ..text.into() }
+        }
+        (_, None) => label!("callout-previous-in-snapshot").into(),
+    };
+    let result = if decision.ignores_rule() {
+        label!("callout-append-anyway")
+    } else {
+        label!("callout-append", count = count, entries = if count == 1 { words.entry } else { words.entries })
+    };
+    Some((result, reason))
+}
+
+pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
+    let node = speaker.peer_name()?;
+    Some(match speaker.decision.check.name {
+        "consistency" if speaker.words().pulls => (label!("callout-diverges", node = node), diverging_epoch(speaker)?),
+        "consistency" => (label!("callout-reject", node = node), previous_entry(speaker)?),
+        _ => (label!("callout-reject", node = node), speaker.other_term()?),
+    })
+}
+
+pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
+    let Compared { theirs: new, own: old } = speaker.decision.check.compared(&["new"])?;
+    let text = label!("callout-next-index", node = speaker.peer_name()?, old = old, new = new);
+    let reason = Reason { variables: vec![(speaker.decision.peer?, &["nextIndex"])], ..text.into() };
+    Some((label!("callout-retry", index = speaker.index(new - 1)), reason))
+}
+
+pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
+    let Decision { node, check, .. } = speaker.decision;
+    let offset = check.number(&["index", "offset"])? - speaker.words().first;
+    let (index, own) = (speaker.index(offset), speaker.term(entry_on(speaker.before, *node, offset)?.epoch.into()));
+    if let Some(theirs) = check.number(&["term"]) {
+        let text = label!("callout-conflict", theirs = speaker.term(theirs), own = own);
+        return Some((label!("callout-replace", index = index), speaker.comparing(text, offset, theirs)));
+    }
+    let text = if speaker.words().pulls {
+        label!("callout-leader-lacks", own = own)
+    } else {
+        label!("callout-always-truncates")
+    };
+    Some((label!("callout-truncate", index = index), Reason { entries: vec![(*node, offset)], ..text.into() }))
+}

@@ -1,0 +1,11 @@
+//! The text of a callout, and its place in the cluster view.
+
+mod commits;
+pub mod content;
+mod elections;
+mod lines;
+mod logs;
+pub mod placement;
+pub mod speaker;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,115 @@
+//! The deciding node, and the phrases that its reasons share.
+
+use crate::app::common::view::wording;
+use crate::app::stage::cluster::view::scene::node_label;
+use crate::app::stage::node_table::view::variables::TERM_KEYS;
+use crate::decision::{Compared, Decision};
+use crate::explain::entry_on;
+use crate::label;
+use crate::raft::{ReplicaId, ReplicaSet, Voters};
+use crate::session::Session;
+use crate::sim::Sim;
+use crate::text::{Phrases, Words};
+
+/// Why a node decided so, and where the picture shows the values that it compared.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reason {
+    pub text: String,
+    /// Each node and offset.
+    pub entries: Vec<(ReplicaId, u64)>,
+    /// Each node, and the keys of one of its variables.
+    pub variables: Vec<(ReplicaId, &'static [&'static str])>,
+    /// The nodes that it counted towards a majority.
+    pub counted: ReplicaSet,
+}
+
+impl From<String> for Reason {
+    fn from(text: String) -> Self {
+        Self { text, ..Self::default() }
+    }
+}
+
+/// The result of a decision, and its reason.
+pub(super) type Statement = (String, Reason);
+
+#[derive(Clone, Copy)]
+pub(super) struct Speaker<'a> {
+    pub session: &'a Session,
+    /// The cluster before the event.
+    pub before: &'a Sim,
+    pub decision: &'a Decision,
+}
+
+impl Speaker<'_> {
+    pub fn words(self) -> &'static Words {
+        wording::words(self.session)
+    }
+
+    pub fn phrases(self) -> Phrases<'static> {
+        wording::phrases(self.session)
+    }
+
+    pub fn has_change(self, name: &str) -> bool {
+        self.session.base().protocol.changes().contains(&name)
+    }
+
+    /// The text inside a node, which is short even if the node has a long name.
+    pub fn name(self, id: ReplicaId) -> String {
+        node_label(self.session, id)
+    }
+
+    pub fn peer_name(self) -> Option<String> {
+        self.decision.peer.map(|id| self.name(id))
+    }
+
+    pub fn term(self, term: u64) -> String {
+        format!("{} {term}", self.words().epoch)
+    }
+
+    pub fn current_term(self) -> Option<String> {
+        Some(self.term(self.session.sim().status(self.decision.node)?.epoch.into()))
+    }
+
+    /// The position of an entry as the protocol counts it, such as "index 3".
+    pub fn index(self, offset: u64) -> String {
+        format!("{} {}", self.words().place, self.words().number(offset))
+    }
+
+    /// The voters with which it decided. The decision itself can change them.
+    pub fn voters(self) -> Option<Voters> {
+        Some(self.before.votes(self.decision.node).or_else(|| self.session.sim().votes(self.decision.node))?.voters)
+    }
+
+    /// The sender's entry that the message names, unless the sender has replaced it since.
+    pub fn peer_entry(self, offset: u64, term: u64) -> Option<(ReplicaId, u64)> {
+        let peer = self.decision.peer?;
+        (u64::from(entry_on(self.session.sim(), peer, offset)?.epoch) == term).then_some((peer, offset))
+    }
+
+    /// A reason that compares the entries of both nodes at one offset.
+    pub fn comparing(self, text: String, offset: u64, peer_term: u64) -> Reason {
+        let entries = [(self.decision.node, offset)].into_iter().chain(self.peer_entry(offset, peer_term)).collect();
+        Reason { entries, ..text.into() }
+    }
+
+    /// The message has another term than the node had.
+    pub fn other_term(self) -> Option<Reason> {
+        let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
+        let text = if theirs < own {
+            label!("callout-older-term", theirs = self.term(theirs), own = self.term(own))
+        } else {
+            label!("callout-higher-term", theirs = self.term(theirs), own = self.term(own))
+        };
+        let still_has_term =
+            |&id: &ReplicaId| self.session.sim().status(id).is_some_and(|status| u64::from(status.epoch) == theirs);
+        let nodes = [self.decision.node].into_iter().chain(self.decision.peer.filter(still_has_term));
+        Some(Reason { variables: nodes.map(|id| (id, &TERM_KEYS[..])).collect(), ..text.into() })
+    }
+}
+
+/// The count in each voter set, during joint consensus.
+pub(super) fn joint_count(counted: ReplicaSet, voters: Voters) -> Option<String> {
+    let [old, new] = voters.both()?;
+    let [in_old, in_new] = [old, new].map(|set| set.intersection(counted).len());
+    Some(label!("callout-joint", in_old = in_old, old = old.len(), in_new = in_new, new = new.len()))
+}

@@ -1,0 +1,49 @@
+//! The card of a chapter with beats: one sentence at a time, below the earlier ones.
+
+use super::content::{BeatText, Button, Card, Style};
+use crate::app::common::view::wording::{self, language};
+use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::passage::Passage;
+use crate::label;
+use crate::lesson::Course;
+use crate::session::Session;
+use crate::text::Sentence;
+
+fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
+    let mut earlier = passage.sentences();
+    let current = earlier.pop()?;
+    let number = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
+    let marked =
+        course.beat_words().marked.get(number).filter(|&phrase| current.contains(phrase)).cloned().unwrap_or_default();
+    let (before, after) = current.split_once(&marked)?;
+    let known = [course.said_before(), earlier.clone()].concat();
+    let [before, after] = [before, after].map(|text| language().with_arts(wording::words(session), &known, text));
+    Some(BeatText { earlier: earlier.into_iter().map(str::to_owned).collect(), before, marked, after })
+}
+
+/// Changes the card that the chapter would have without beats.
+pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session: &Session) -> Card {
+    if passage.is_finished && passage.is_answer {
+        return card;
+    }
+    if !passage.is_finished {
+        let skip = if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
+        let buttons = vec![
+            Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(SchoolMsg::Next) },
+            Button { style: Style::Secondary, text: skip, msg: Effect::SkipBeats },
+        ];
+        let Card { title, progress, is_walkthrough, .. } = card;
+        let asked = passage.is_answer.then(|| course.words().asks.clone());
+        card = Card { title, progress, is_walkthrough, asked, buttons, ..Card::default() };
+    }
+    let has_previous = passage.is_answer || passage.index > 0 || course.start().chapter > 0;
+    if has_previous && card.buttons.iter().all(|button| button.style != Style::Back) {
+        card.buttons.push(Button {
+            style: Style::Back,
+            text: label!("navigation-previous"),
+            msg: Effect::Lesson(SchoolMsg::Back),
+        });
+    }
+    Card { text: Sentence::default(), beat: beat_text(passage, course, session), ..card }
+}

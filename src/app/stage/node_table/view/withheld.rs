@@ -1,0 +1,38 @@
+//! Omits the marks that would answer an open question. The entries themselves stay, because the student reasons from them.
+
+use super::columns::State;
+use super::table::Outline;
+use super::variables::StateCell;
+
+/// The variables that show what a node knows to be committed.
+const COMMIT_KEYS: [&str; 4] = ["commitIndex", "highWatermark", "lastApplied", "machine"];
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Withheld {
+    #[default]
+    Nothing,
+    /// How each log compares with the leader's, or with the committed entries.
+    Conflicts,
+    /// Also what is committed.
+    Commits,
+}
+
+impl Withheld {
+    pub(super) const fn state(self, state: State) -> State {
+        match (self, state) {
+            (Self::Nothing, _) | (_, State::Empty | State::Compacted) => state,
+            (_, State::Missing) => State::Empty,
+            (Self::Commits, _) => State::Stored,
+            (Self::Conflicts, State::Conflicting | State::Superseded | State::Extra) => State::Uncommitted,
+            (Self::Conflicts, _) => state,
+        }
+    }
+
+    pub(super) fn hide_variables(self, outline: &mut Outline) {
+        for (key, variable) in &mut outline.trailing {
+            if self == Self::Commits && COMMIT_KEYS.contains(key) {
+                variable.cells.fill(StateCell { value: "?".to_owned(), old: None });
+            }
+        }
+    }
+}

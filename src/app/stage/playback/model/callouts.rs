@@ -1,0 +1,29 @@
+//! Chooses the decisions at which playback pauses.
+
+use super::speed::reading_ms;
+use crate::app::stage::callout::view::content::Callout;
+use crate::decision::{Decision, Outcome};
+use crate::session::Session;
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug, Default)]
+pub struct CalloutPauses {
+    pub is_enabled: bool,
+    /// The position of the current pause.
+    pub(super) position: Option<u64>,
+    /// The outcome, rule and term of each decision that has been shown since the user last acted.
+    pub(super) shown: BTreeSet<(Outcome, &'static str, u32)>,
+}
+
+/// How long the callout of the last event takes to read.
+pub fn callout_ms(session: &Session) -> Option<f64> {
+    Callout::last(session).map(|callout| reading_ms(&format!("{} {}", callout.result, callout.reason.text)))
+}
+
+impl CalloutPauses {
+    /// Whether a decision deserves a pause. One that repeats in the same term does not, such as each further commit.
+    pub(super) fn admit(&mut self, decision: &Decision, session: &Session) -> bool {
+        let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
+        decision.is_notable() && self.shown.insert((decision.outcome, decision.check.name, term))
+    }
+}

@@ -1,0 +1,62 @@
+//! Moves at once to the next or the previous event of interest.
+
+use crate::app::common::view::changes::{STEPS_BACK, change_at, last_moment};
+use crate::app::common::view::observation::is_event_of;
+use crate::decision::Decision;
+use crate::raft::ReplicaId;
+use crate::raft::checks::{ProtocolRule, record};
+use crate::session::{Search, Session};
+
+/// The most steps that a search takes in one frame.
+pub(super) const STEPS_A_SEARCH: u32 = 4_000;
+
+/// Goes to the next change, notable decision or violation, or else to the next event of `only_node`. Returns false if no
+/// event is left.
+pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
+    let (start, violations) = (session.position(), session.sim().violations().len());
+    // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
+    let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
+    for _ in 0..=STEPS_A_SEARCH {
+        let (true, decision) = Decision::step(session) else { break };
+        let is_of_interest = match only_node {
+            Some(node) => is_event_of(session.last_step(), node),
+            None => {
+                change_at(session, session.begun(), session.last_step()).is_some()
+                    || decision.is_some_and(|decision| decision.is_notable())
+                    || session.sim().violations().len() > violations
+            }
+        };
+        if is_of_interest || session.playhead_us() >= latest_us {
+            break;
+        }
+    }
+    session.look_back();
+    session.position() > start
+}
+
+/// Goes to the previous change or notable decision.
+pub(super) fn step_back(session: &mut Session) {
+    session.step_back();
+    let change = last_moment(session).map_or(0, |(step, ..)| step);
+    let decisions = Decision::since(session, change.max(session.position().saturating_sub(STEPS_BACK)));
+    let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
+    session.seek(notable.map_or(change, |(position, _)| position));
+}
+
+/// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
+pub(super) fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
+    let violations = session.sim().violations().len();
+    for _ in 0..STEPS_A_SEARCH {
+        let (has_stepped, checks) = record(|| session.step());
+        if checks.iter().any(|check| check.rule == rule) {
+            return Search::Found;
+        }
+        if !has_stepped || session.sim().violations().len() > violations {
+            return Search::Ended;
+        }
+        if session.playhead_us() >= latest_us {
+            break;
+        }
+    }
+    Search::Going
+}

@@ -1,0 +1,94 @@
+//! Plays a chapter beat by beat. The run plays to a beat's event, and stays there while the sentence is read.
+
+use super::RunControl;
+use crate::app::stage::playback::model::callouts::callout_ms;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::speed::reading_ms;
+use crate::lesson::Stage;
+
+/// The shortest time for which the marks of a beat are on display, in milliseconds.
+const MARKS_MS: f64 = 1_500.0;
+
+impl RunControl<'_> {
+    /// Starts the beats of the chapter or of its answer. Returns false if there are none.
+    pub(super) fn start_passage(&mut self) -> bool {
+        let Some(course) = self.school.course() else { return false };
+        let (beats, question) = match course.stage() {
+            Stage::Told => (&course.beats().opening, None),
+            Stage::Guessed(_) => (&course.beats().answer, Some(course.begins())),
+            Stage::Shown(_) => return false,
+        };
+        if beats.is_empty() {
+            return false;
+        }
+        if let Some(position) = question {
+            self.seek(position);
+        }
+        self.play_beat(0);
+        true
+    }
+
+    /// Plays to a beat. With reduced motion, it is a still.
+    pub(super) fn play_beat(&mut self, index: usize) {
+        self.school.beat = Some(index);
+        let Some((passage, session)) = self.school.passage().zip(self.runs.session_mut()) else { return };
+        let position = passage.beat().position;
+        if position > session.position() && !self.look.has_reduced_motion {
+            self.time.update(TimeMsg::PlayTo(position), session);
+        } else {
+            self.seek(position);
+            self.stay_at_beat(0.0);
+        }
+    }
+
+    /// Waits for the rest of the reading time, or for the reader.
+    fn stay_at_beat(&mut self, elapsed_ms: f64) {
+        let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
+        if passage.is_at_last_beat() && !passage.is_answer {
+            self.show_chapter(false);
+        } else if !(passage.is_at_last_beat() || passage.beat().stops || self.look.has_reduced_motion) {
+            let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms) - elapsed_ms;
+            let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
+            self.time.wait((sentence_ms.max(0.0) + callout_ms).max(MARKS_MS));
+        }
+    }
+
+    /// Continues when playback has reached the beat's event, or when its reading time is over.
+    pub(super) fn follow_beat(&mut self, has_just_arrived: bool) {
+        match self.school.unfinished_passage() {
+            Some(_) if has_just_arrived => self.stay_at_beat(self.time.watched_ms()),
+            Some(_) => self.next_beat(),
+            None => {}
+        }
+    }
+
+    /// Goes to the next beat. If the current one is still playing, it only skips to its event.
+    pub(super) fn next_beat(&mut self) {
+        let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
+        let position = passage.beat().position;
+        if session.position() < position && self.time.is_going() {
+            self.seek(position);
+            self.stay_at_beat(0.0);
+        } else if session.position() < position {
+            self.play_beat(passage.index);
+        } else if passage.is_at_last_beat() {
+            self.show_chapter(false);
+        } else {
+            self.play_beat(passage.index + 1);
+        }
+    }
+
+    /// Shows the previous beat as a still. Returns false at the first one.
+    pub(super) fn previous_beat(&mut self) -> bool {
+        // From a result, the way back leads to its question.
+        let passage = self.school.passage().filter(|passage| {
+            !passage.is_finished || self.school.course().is_some_and(|course| course.stage() == Stage::Told)
+        });
+        let Some((passage, index)) = passage.and_then(|passage| Some((passage, passage.index.checked_sub(1)?))) else {
+            return false;
+        };
+        self.seek(passage.beats[index].position);
+        self.school.beat = Some(index);
+        true
+    }
+}

@@ -1,0 +1,72 @@
+//! The beats on display: those that open a chapter, or those that lead from its question to the answer.
+
+use super::course::School;
+use crate::label;
+use crate::lesson::Stage;
+use crate::lesson::beat::{Beat, sentences};
+
+#[derive(Clone, Copy)]
+pub struct Passage<'a> {
+    pub beats: &'a [Beat],
+    text: &'a str,
+    /// The index of the current beat.
+    pub index: usize,
+    pub is_answer: bool,
+    /// Whether the chapter has gone on to its question, its result or its end.
+    pub is_finished: bool,
+}
+
+impl<'a> Passage<'a> {
+    pub fn beat(self) -> &'a Beat {
+        &self.beats[self.index]
+    }
+
+    pub const fn is_at_last_beat(self) -> bool {
+        self.index + 1 == self.beats.len()
+    }
+
+    /// The sentences up to the current one. The rule that ends a lesson is not a beat.
+    pub fn sentences(self) -> Vec<&'a str> {
+        let prose = self.text.split_once(&label!("lessons-rule")).map_or(self.text, |(prose, _)| prose);
+        sentences(prose).into_iter().take(self.index + 1).collect()
+    }
+}
+
+impl School {
+    /// `None` if the chapter has no beats here.
+    pub(crate) fn passage(&self) -> Option<Passage<'_>> {
+        let course = self.course()?;
+        let is_answer = match course.stage() {
+            Stage::Told => false,
+            // A class votes before the answer starts to play.
+            Stage::Guessed(_) => self.beat.is_some(),
+            Stage::Shown(_) => true,
+        };
+        let (beats, text) = if is_answer {
+            (&course.beats().answer, &course.beat_words().shows)
+        } else {
+            (&course.beats().opening, &course.words().says)
+        };
+        let last = beats.len().checked_sub(1)?;
+        Some(Passage {
+            beats,
+            text,
+            index: self.beat.unwrap_or(last).min(last),
+            is_answer,
+            is_finished: self.beat.is_none(),
+        })
+    }
+
+    /// The passage, while it still hides the question or the result.
+    pub(crate) fn unfinished_passage(&self) -> Option<Passage<'_>> {
+        self.passage().filter(|passage| !passage.is_finished)
+    }
+
+    /// Selects the beat for a position that the user has reached with the playback controls.
+    pub(super) fn follow_position(&mut self, position: u64) {
+        let Some(passage) = self.unfinished_passage() else { return };
+        if passage.beat().position != position {
+            self.beat = passage.beats.iter().position(|beat| beat.position >= position);
+        }
+    }
+}

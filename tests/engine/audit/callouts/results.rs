@@ -1,0 +1,73 @@
+//! What must have happened for each result to be true.
+
+use super::event::{Claim, Event, number};
+use raftwerk::raft::{Replica, RoleKind, Verdict};
+use raftwerk::sim::What;
+
+fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
+    event.got(|request| {
+        request.summary.verdict == Verdict::Asks && (request.summary.kind.rpc() == Some("PreVote")) == is_pre_vote
+    })
+}
+
+/// A node with an active leader may ignore the request.
+fn denies(event: &Event<'_>, node: u64) -> bool {
+    let is_silent = event.after.last_step().iter().all(|line| !matches!(line.what, What::Sent { .. }));
+    event.responds(node, Verdict::Refused) || is_silent && event.got(|request| number(request.from) == node)
+}
+
+fn commits(event: &Event<'_>, values: &[u64]) -> bool {
+    event.is().committed == Some(event.offset(values[0]) + 1) && event.was().committed < event.is().committed
+}
+
+pub static ALL: &[(&str, Claim)] = &[
+    ("Node {n} gets my vote.", |event, values| event.responds(values[0], Verdict::Granted) && is_asked(event, false)),
+    ("Node {n} gets my pre-vote.", |event, values| {
+        event.responds(values[0], Verdict::Granted) && is_asked(event, true)
+    }),
+    ("No vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, false)),
+    ("No pre-vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, true)),
+    ("Changed rule: {*} granted anyway.", |event, _| {
+        event.changes(&["one_vote", "compare_logs", "lease_needs_votes", "pre_vote_lease"])
+            && event.callout.peer.is_some_and(|peer| event.responds(number(peer), Verdict::Granted))
+    }),
+    ("I reject node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
+    ("Node {n}’s log diverges.", |event, values| event.responds(values[0], Verdict::Refused)),
+    ("I win term {n}.", |event, values| {
+        event.is().role == RoleKind::Leader && event.was() != event.is() && event.has_term(values[0])
+    }),
+    ("I start an election.", |event, _| {
+        event.is().role == RoleKind::Candidate && event.is().epoch == event.was().epoch + 1
+    }),
+    ("I am not elected.", |event, _| event.was().role == RoleKind::Candidate && event.is().role != RoleKind::Leader),
+    ("I cannot start an election.", |event, _| {
+        event.was().role == RoleKind::Prospective && event.is().epoch == event.was().epoch
+    }),
+    ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
+    ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
+    ("I resign.", |event, _| event.has_left(RoleKind::Leader)),
+    ("I append {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
+    ("Changed rule: I append anyway.", |event, _| {
+        event.changes(&["check_prev", "refuse_old_term"]) && event.is().end_offset > event.was().end_offset
+    }),
+    ("I retry from index {n}.", |event, values| {
+        let peers = event.after.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
+        peers.iter().any(|peer| Some(peer.id) == event.callout.peer && peer.next == Some(values[0] - 1))
+    }),
+    ("I replace my log from index {n}.", |event, values| {
+        let differs = |index| event.term_at(event.before, index) != event.term_at(event.after, index);
+        differs(values[0])
+            && (values[0] == 1 || !differs(values[0] - 1) || event.term_at(event.after, values[0] - 1).is_none())
+    }),
+    ("I truncate my log from index {n}.", |event, values| {
+        event.is().end_offset == event.offset(values[0]) && event.is().end_offset < event.was().end_offset
+    }),
+    ("I commit index {n}.", |event, values| commits(event, values) && event.is().role == RoleKind::Leader),
+    ("Changed rule: I commit index {n}.", |event, values| {
+        commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
+    }),
+    ("I cannot commit index {n}.", |event, values| {
+        event.is().role == RoleKind::Leader && event.is().committed <= Some(event.offset(values[0]))
+    }),
+    ("I mark index {n} as committed.", |event, values| commits(event, values) && event.is().role != RoleKind::Leader),
+];

@@ -1,6 +1,7 @@
 //! Collects the links of a chain, and shortens it.
 
 use super::chain::{EntryId, Event, Hop, Link, Premise, SENTENCES_MAX};
+use super::endings::Endings;
 use super::factor::{Clue, Kind, node_of};
 use super::journal::{Change, Fact, Journal};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
@@ -179,8 +180,8 @@ impl<'a> Builder<'a> {
     }
 }
 
-/// The links in order, without the least important ones that exceed the limit of sentences.
-pub(super) fn shorten(links: Vec<Link>) -> Vec<Link> {
+/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of sentences.
+pub(super) fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     // Sorting keys instead of links keeps the page's code small.
     let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
     order.sort();
@@ -195,10 +196,15 @@ pub(super) fn shorten(links: Vec<Link>) -> Vec<Link> {
             links.swap(index - 1, index);
         }
     }
-    while links.len() + links.iter().filter(|link| link.remark.is_some()).count() > SENTENCES_MAX {
+    while links.len() + endings.missing_from(&links).len() + links.iter().filter(|link| link.remark.is_some()).count()
+        > SENTENCES_MAX
+    {
         let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
         let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
         links.remove(index);
+    }
+    for ending in endings.missing_from(&links) {
+        links.insert(links.partition_point(|link| link.step < ending.step), ending);
     }
     links
 }

@@ -242,6 +242,11 @@ pub enum Event {
         actions: usize,
         kind: Kind,
     },
+    /// The parts of a fault in the link's factor have ended. Programs know it as `other`.
+    #[serde(rename = "other")]
+    Repaired {
+        kind: Kind,
+    },
     Request {
         kind: Kind,
     },
@@ -299,6 +304,17 @@ pub struct Link {
 }
 
 impl Link {
+    pub(super) fn of_factor(factor: &Factor, weight: u8) -> Self {
+        let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
+        let event = match () {
+            () if step == 0 => Event::Setting { kind },
+            () if kind.is_request() => Event::Request { kind },
+            () => Event::Fault { actions: factor.parts.len(), kind },
+        };
+        let node = nodes.iter().next().filter(|&id| nodes == ReplicaSet::only(id));
+        Self { factor: Some(factor.clone()), ..Self::new(step, node, event, weight) }
+    }
+
     pub(super) const fn new(step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> Self {
         Self {
             step,

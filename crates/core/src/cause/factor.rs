@@ -86,7 +86,7 @@ impl Part {
     }
 
     /// Whether it disturbs one of two nodes, or the link between them.
-    fn affects(&self, [one, other]: [ReplicaId; 2]) -> bool {
+    pub(super) fn affects(&self, [one, other]: [ReplicaId; 2]) -> bool {
         match (self.action.as_command(), self.link()) {
             (Some(Command::Partition { groups }), _) => groups.are_apart(one, other),
             (_, Some(link)) => link == (one, other) || link == (other, one),

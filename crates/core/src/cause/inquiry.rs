@@ -286,7 +286,6 @@ impl Inquiry {
         let mut builder = Builder::new(session, &self.journal);
         let effect = self.follow(topic, &mut builder);
         let end = builder.links.iter().map(|link| link.step).max()?;
-        builder.add_healing(end);
         let is_changed = !session.base().protocol.changes().is_empty() && !self.is_standard(&builder, topic, effect);
         let is_marked =
             is_changed && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();

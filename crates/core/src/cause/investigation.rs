@@ -3,19 +3,17 @@
 use super::blame::{Progress, REPLAYED_EVENTS_MAX, Search};
 use super::builder::{Builder, CONTEXT, ESSENTIAL, shorten};
 use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, Topic};
+use super::endings::Endings;
 use super::factor::{Factor, Kind};
 use super::replay::Replay;
-use crate::raft::ReplicaSet;
 use crate::session::Session;
-use crate::sim::Command;
 
 #[derive(Clone, Debug)]
 pub struct Investigation {
     pub chain: Chain,
     /// The links without factors, before the chain was shortened.
     links: Vec<Link>,
-    /// The positions before the effect at which the network was healed.
-    healings: Vec<u64>,
+    endings: Endings,
     search: Option<Search>,
     is_finished: bool,
 }
@@ -46,33 +44,13 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
                 )
     };
     let index = links.iter().position(tells_it).unwrap_or_else(|| {
-        let event = match () {
-            () if step == 0 => Event::Setting { kind },
-            () if kind.is_request() => Event::Request { kind },
-            () => Event::Fault { actions: factor.parts.len(), kind },
-        };
         links.retain(|link| (link.step, link.event) != (step, Event::Other));
-        let node = nodes.iter().next().filter(|&id| nodes == ReplicaSet::only(id));
         // A factor precedes the other links of its step.
         let index = links.iter().take_while(|link| link.factor.is_some()).count();
-        links.insert(index, Link { factor: Some(factor.clone()), ..Link::new(step, node, event, CONTEXT) });
+        links.insert(index, Link::of_factor(factor, CONTEXT));
         index
     });
     &mut links[index]
-}
-
-/// Adds each healing that ended a fault in the chain, which would otherwise seem to last.
-fn with_healings(mut links: Vec<Link>, healings: &[u64]) -> Vec<Link> {
-    for &step in healings {
-        let is_healed = |it: &Factor| it.kind.disconnects() && it.parts.iter().any(|part| part.until == step);
-        let weight = links.iter().filter(|link| link.factor.as_ref().is_some_and(is_healed)).map(|it| it.weight).max();
-        match (weight, links.iter_mut().find(|link| (link.step, link.event) == (step, Event::Other))) {
-            (Some(weight), Some(link)) => link.weight = link.weight.max(weight),
-            (Some(weight), None) => links.insert(0, Link::new(step, None, Event::Other, weight)),
-            (None, _) => {}
-        }
-    }
-    links
 }
 
 impl Investigation {
@@ -102,13 +80,15 @@ impl Investigation {
         for factor in all.iter().filter(may_hinder).filter(|it| it.acts(&(now..now))) {
             link_of(&mut shown, factor);
         }
-        let healings =
-            builder.session.actions().iter().filter(|it| it.step < end && it.command == Command::Heal.into());
-        let healings: Vec<u64> = healings.map(|it| it.step + 1).collect();
-        let shown = with_healings(shown, &healings);
-        let chain =
-            Chain { topic, entry: builder.entry, links: shorten(shown), blame: None, has_untested_faults: false };
-        Self { chain, links, healings, is_finished: search.is_none(), search }
+        let endings = Endings::new(&builder, all, end);
+        let chain = Chain {
+            topic,
+            entry: builder.entry,
+            links: shorten(shown, &endings),
+            blame: None,
+            has_untested_faults: false,
+        };
+        Self { chain, links, endings, is_finished: search.is_none(), search }
     }
 
     #[must_use]
@@ -124,7 +104,7 @@ impl Investigation {
             (link.is_cause, link.weight) = (true, ESSENTIAL);
             link.remark = (number == blame.causes.len()).then_some(Remark::Blame);
         }
-        (self.chain.links, self.chain.blame) = (shorten(with_healings(links, &self.healings)), Some(blame));
+        (self.chain.links, self.chain.blame) = (shorten(links, &self.endings), Some(blame));
     }
 
     /// Continues the replays for about this many events.

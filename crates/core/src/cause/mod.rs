@@ -7,6 +7,7 @@
 //! | `elections`, `succession`, `entries`, `violations`, `waiting` | Follow the journal backwards for one topic |
 //! | `obstacles` | Finds what became of a message that never came |
 //! | `factor`, `lifetime`, `repair` | List the faults, requests and settings that can be causes, and take one out of a run |
+//! | `endings` | Adds the end of each fault that a chain shows |
 //! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
 //! | `deviation` | Replays the run under the standard rules until it differs |
 //! | `inquiry`, `investigation` | The topics of a moment, and the answer to one of them |
@@ -16,6 +17,7 @@ mod builder;
 mod chain;
 mod deviation;
 mod elections;
+mod endings;
 mod entries;
 mod factor;
 mod inquiry;

@@ -80,7 +80,7 @@ fn barrier(sim: &Sim, [from, to]: [ReplicaId; 2]) -> Option<Obstacle> {
 }
 
 /// The factors that can produce an obstacle.
-const fn sources(obstacle: Obstacle) -> &'static [Kind] {
+pub(super) const fn sources(obstacle: Obstacle) -> &'static [Kind] {
     match obstacle {
         Obstacle::Down => &[Kind::Crash, Kind::Shutdown],
         Obstacle::Paused => &[Kind::Pause],
@@ -227,18 +227,6 @@ impl Builder<'_> {
             outages,
             lost,
             sent,
-        }
-    }
-
-    /// Adds the healing of the links that the chain shows as blocked. Later messages would otherwise seem to cross them.
-    pub fn add_healing(&mut self, end: u64) {
-        let blocked = self.links.iter().filter(|link| {
-            matches!(link.event, Event::Unheard { obstacle: Obstacle::Partitioned | Obstacle::Blocked, .. })
-        });
-        let steps = blocked.map(|link| link.step).min().unwrap_or(end)..end;
-        let mut actions = self.session.actions().iter();
-        if let Some(heal) = actions.find(|it| steps.contains(&it.step) && it.command == Command::Heal.into()) {
-            self.link(heal.step + 1, None, Event::Other, ESSENTIAL);
         }
     }
 

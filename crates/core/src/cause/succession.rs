@@ -6,7 +6,6 @@ use super::factor::{Kind, kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::Awaited;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
-use crate::sim::Command;
 
 /// A node's time as the leader.
 #[derive(Clone, Copy)]
@@ -61,15 +60,11 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds the event that ended a leadership, and what led to it. A stop is followed by the restart, up to a step.
-    pub fn add_end(&mut self, fact: &Fact, step: u64) {
+    /// Adds the event that ended a leadership, and what led to it.
+    pub fn add_end(&mut self, fact: &Fact) {
         if matches!(fact.change, Change::Stopped) {
             self.thread(fact.step, ESSENTIAL, 0);
             self.observe(&[Kind::Crash, Kind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
-            let restart = self.last_start(fact.node, step);
-            if restart > fact.step {
-                self.link(restart, Some(fact.node), Event::Other, ESSENTIAL);
-            }
         } else {
             self.add_step_down(fact);
         }
@@ -145,7 +140,7 @@ impl<'a> Builder<'a> {
         if let Some(end) =
             end.filter(|it| has_ended || trigger.told_by.is_some() || matches!(it.change, Change::Stopped))
         {
-            self.add_end(end, campaign.step);
+            self.add_end(end);
         }
     }
 
@@ -203,16 +198,6 @@ impl<'a> Builder<'a> {
                 self.add_motive(campaign, leader);
             }
             self.add_campaign(campaign, ESSENTIAL);
-            // Without this event, the higher term would seem to cross a partition.
-            let between = campaign.step..hop.sent;
-            if let Some(heal) = self
-                .session
-                .actions()
-                .iter()
-                .rfind(|it| between.contains(&it.step) && it.command == Command::Heal.into())
-            {
-                self.thread(heal.step + 1, CONTEXT, 0);
-            }
         }
         successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
         self.add(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);

@@ -244,14 +244,14 @@ impl Builder<'_> {
         if let Some(leader) = previous {
             self.leader_since = Some(leader.since);
             self.add_election_of(leader, DETAIL);
-            self.end_of(leader).into_iter().for_each(|end| self.add_end(end, u64::MAX));
+            self.end_of(leader).into_iter().for_each(|end| self.add_end(end));
         } else if let Some(attempt) = self.journal.last(u64::MAX, &is_timeout) {
             self.add_campaign(attempt, ESSENTIAL);
             self.show(SLOW, attempt.step);
             self.show(&[Kind::MessageLoss], attempt.step);
             let is_stop =
                 |it: &Fact| it.node == attempt.node && it.step > attempt.step && matches!(it.change, Change::Stopped);
-            self.journal.first(&is_stop).into_iter().for_each(|stop| self.add_end(stop, u64::MAX));
+            self.journal.first(&is_stop).into_iter().for_each(|stop| self.add_end(stop));
         }
         self.link(self.session.position(), None, Event::Leaderless, ESSENTIAL);
         previous.map(|leader| Effect::Election { node: leader.node, term: leader.term })

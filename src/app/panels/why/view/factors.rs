@@ -133,6 +133,16 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
     tr!(message, state = state)
 }
 
+/// Says that a fault on several links or nodes has ended.
+pub(super) fn repair(session: &Session, factor: &Factor) -> Sentence {
+    let fault = name(session, factor.kind, factor.nodes(), factor.parts.len());
+    match factor.kind {
+        Kind::BlockedLinks => tr!("cause-links-restored", links = links(session, factor)),
+        Kind::MessageLoss | Kind::Latency => tr!("cause-ends-on-links", fault = fault, links = links(session, factor)),
+        _ => tr!("cause-reset", fault = fault),
+    }
+}
+
 pub(super) fn premise(session: &Session, premise: Premise) -> Sentence {
     let protocol = &session.base().protocol;
     let timing = protocol.timing();

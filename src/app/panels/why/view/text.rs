@@ -281,6 +281,9 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Fault { .. } | Event::Request { .. } | Event::Setting { .. } => {
             link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()
         }
+        Event::Repaired { .. } => {
+            link.factor.as_ref().map(|factor| factors::repair(session, factor)).unwrap_or_default()
+        }
         Event::Premise { kind } => factors::premise(session, kind),
         Event::Violated => match session.sim().violations().first().map(|it| (it.property, say.term(it.epoch))) {
             Some((Property::MonotonicEpoch, term)) => tr!("cause-term-decreased", node = node, term = term),

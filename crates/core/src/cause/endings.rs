@@ -1,0 +1,108 @@
+//! Adds the end of each fault that a chain shows. Without it, a crashed node would seem to vote, or a message to cross
+//! a partition.
+
+use super::builder::{Builder, ESSENTIAL};
+use super::chain::{Event, Link};
+use super::factor::{Factor, Kind, Part, node_of};
+use super::journal::Change;
+use super::obstacles::sources;
+use crate::sim::{Action, Command, Placed};
+
+/// The lasting faults of a run and its actions, up to the last event of a chain.
+#[derive(Clone, Debug)]
+pub(super) struct Endings {
+    faults: Vec<Factor>,
+    actions: Vec<Placed<Action>>,
+}
+
+/// Whether a link describes the action at its position.
+const fn tells_action(link: &Link) -> bool {
+    matches!(link.event, Event::Fault { .. } | Event::Lost { .. } | Event::Other)
+}
+
+/// Whether a link says that a part of a fault is in force.
+fn shows(link: &Link, kind: Kind, part: &Part) -> bool {
+    match (link.event, &link.factor) {
+        (_, Some(factor)) => factor.kind == kind && factor.parts.contains(part),
+        (Event::Unheard { obstacle, nodes, to, since, .. }, _) => {
+            let receivers = if to.is_empty() { nodes } else { to };
+            kind.disconnects()
+                && sources(obstacle).contains(&kind)
+                && part.acts(&(since..link.step))
+                && nodes.iter().any(|sender| receivers.iter().any(|receiver| part.affects([sender, receiver])))
+        }
+        _ => link.step == part.step && tells_action(link),
+    }
+}
+
+/// Adds the end of one part of a fault on several links or nodes. Consecutive actions share a link.
+fn add_repair(added: &mut Vec<Link>, kind: Kind, part: Part) {
+    let event = Event::Repaired { kind };
+    match added.iter_mut().rfind(|link| link.event == event && link.step + 1 >= part.until) {
+        Some(Link { step, factor: Some(factor), .. }) => {
+            *step = part.until;
+            factor.parts.push(part);
+        }
+        _ => {
+            let factor = Some(Factor { kind, parts: vec![part] });
+            added.push(Link { factor, ..Link::new(part.until, None, event, ESSENTIAL) });
+        }
+    }
+}
+
+impl Endings {
+    pub fn new(builder: &Builder<'_>, mut faults: Vec<Factor>, end: u64) -> Self {
+        faults.retain(|factor| factor.kind.lasts());
+        // A node that stops by itself is down like one that has crashed.
+        let journal = builder.journal;
+        let stops = journal.facts.iter().filter(|fact| matches!(fact.change, Change::Stopped));
+        for stop in stops.filter(|stop| builder.links.iter().any(|link| link.step == stop.step)) {
+            let restart = journal.first(&|fact| {
+                fact.node == stop.node && fact.step > stop.step && matches!(fact.change, Change::Started)
+            });
+            let action = Command::Crash { replica: stop.node, keep_unflushed: false }.into();
+            let part = restart.map(|restart| Part { action, step: stop.step, until: restart.step, replaces: None });
+            faults.extend(part.map(|part| Factor { kind: Kind::Crash, parts: vec![part] }));
+        }
+        Self { faults, actions: builder.session.actions().iter().filter(|placed| placed.step < end).copied().collect() }
+    }
+
+    fn parts(&self) -> impl Iterator<Item = (&Factor, Part)> {
+        self.faults.iter().flat_map(|factor| factor.parts.iter().map(move |&part| (factor, part)))
+    }
+
+    /// The links that end or replace the faults in `links`, and that are not among them.
+    pub fn missing_from(&self, links: &[Link]) -> Vec<Link> {
+        let is_shown = |(factor, part): &(&Factor, Part)| links.iter().any(|link| shows(link, factor.kind, part));
+        let (mut open, mut added): (Vec<_>, Vec<Link>) = (self.parts().filter(is_shown).collect(), Vec::new());
+        for placed in &self.actions {
+            let (step, action) = (placed.step + 1, placed.command);
+            let ended: Vec<_> = open.extract_if(.., |(_, part)| part.until == step).collect();
+            for (&Factor { kind, .. }, part) in ended {
+                // The sentence of a disk stall already says when it expires.
+                if kind == Kind::DiskStall && !matches!(action, Action::StallDisk { .. }) {
+                    continue;
+                }
+                let all = || links.iter().chain(&added);
+                let replacement =
+                    self.parts().find(|(next, first)| first.step == step && [kind, Kind::Crash].contains(&next.kind));
+                if let Some((next, first)) = replacement {
+                    // Of several replacements in a row, only those that are in force at some link matter.
+                    let is_needed = links.iter().any(|link| (step..first.until).contains(&link.step))
+                        && !all()
+                            .any(|link| !matches!(link.event, Event::Unheard { .. }) && shows(link, next.kind, &first));
+                    added.extend(is_needed.then(|| Link::of_factor(next, ESSENTIAL)));
+                    let followed = next.parts.iter().filter(|&&other| is_needed || other == first);
+                    let new: Vec<_> =
+                        followed.map(|&other| (next, other)).filter(|pair| !open.contains(pair)).collect();
+                    open.extend(new);
+                } else if kind.is_collective() && action != Command::Heal.into() {
+                    add_repair(&mut added, kind, part);
+                } else if !all().any(|link| link.step == step && tells_action(link)) {
+                    added.push(Link::new(step, node_of(action), Event::Other, ESSENTIAL));
+                }
+            }
+        }
+        added
+    }
+}

@@ -360,6 +360,11 @@ impl Journal {
         hops.filter(|(_, hop)| test(hop.summary)).map(|it| it.1.from).collect()
     }
 
+    /// The position at which the last message was sent that a node handled up to a step.
+    pub fn last_contact(&self, node: ReplicaId, step: u64) -> Option<u64> {
+        self.hops.iter().rfind(|(handled, hop)| *handled <= step && hop.to == node).map(|(_, hop)| hop.sent)
+    }
+
     fn instant(&self, step: u64) -> (u64, u32) {
         let index = usize::try_from(step.saturating_sub(self.start)).unwrap_or(usize::MAX);
         self.instants.get(index).or(self.instants.last()).copied().unwrap_or_default()

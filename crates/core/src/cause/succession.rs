@@ -162,7 +162,9 @@ impl<'a> Builder<'a> {
             self.add_premise(Premise::IdleInterval, false);
         }
         self.add_obstacles(&period, findings);
-        self.onset = self.onset.min(before(2 * protocol.longest_timeout_us()));
+        // A leader that is paused or busy notices the silence only afterwards, however long ago it began.
+        let last_contact = journal.last_contact(fact.node, recent.start).unwrap_or(leader.since);
+        self.onset = self.onset.min(before(2 * protocol.longest_timeout_us())).min(last_contact);
     }
 
     /// Adds a step-down and what led to it, and returns the leadership that it ends.

@@ -60,6 +60,8 @@ cause-waiting-unsynced = The leader, { $node }, needs { $need } replicas and has
 cause-waiting-unsent = The leader, { $node }, needs { $need } replicas of { $entry } and has not yet synced its own; this implementation syncs before it sends, which Raft does not require.
 cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is in the log of { $nodes }.
 cause-waiting-older = Although { $entry } is in the log of { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
+cause-waiting-older-minority = Because { $entry } is older than { $term }, { $node } can commit it only together with a newer { $entry_word }, however many nodes store it; so far it is in the log of { $nodes }.
+cause-waiting-older-or-all = Because { $entry } is older than { $term }, { $node } can commit it only together with a newer { $entry_word }, or once every voter has acknowledged it; so far it is in the log of { $nodes }.
 cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is in the log of { $nodes }.
 cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previous }, { $count } { $count ->
         [one] entry

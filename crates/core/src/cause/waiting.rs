@@ -1,14 +1,14 @@
 //! The chains of what has not happened yet: a commit, an election, or any progress.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{Effect, EntryId, Event, Premise};
+use super::chain::{Effect, EntryId, Event, Obstacle, Premise};
 use super::factor::{Clue, Kind, kinds};
 use super::journal::{Change, Fact};
 use super::obstacles::{Awaited, awaits_sync};
 use super::succession::is_timeout;
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
-use crate::explain::{acknowledged, holders};
+use crate::explain::{acknowledged, commits_older_by_count, holders};
 use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::WorkKind;
 
@@ -133,7 +133,11 @@ impl Builder<'_> {
             .ids()
             .filter(|&id| missing.contains(id) && (deciding.is_some() || !sim.committers().is_majority(holders)));
         let own_sync = period.state_of(leader).filter(|_| is_unsynced);
-        let findings = peers.filter_map(|peer| period.find(peer, awaited(peer)));
+        // Until the leader has such an entry, no message in flight can lead to a commit.
+        let can_commit = deciding.is_some() || commits_older_by_count(sim);
+        let findings = peers
+            .filter_map(|peer| period.find(peer, awaited(peer)))
+            .filter(|finding| can_commit || finding.obstacle != Obstacle::InFlight);
         self.add_obstacles(&period, own_sync.into_iter().chain(findings).collect());
         let counted = acknowledged(sim, leader, entry.offset);
         let lacking = sim.committers().lacking(counted);

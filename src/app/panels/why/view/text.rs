@@ -7,6 +7,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::headline::first_violation;
 use crate::app::stage::narration::view::stall;
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
+use crate::explain::commits_older_by_count;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
 use crate::session::Session;
 use crate::sim::{Action, Property};
@@ -122,16 +123,13 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Unheard { obstacle, nodes, to, .. } => obstacles::sentence(session, obstacle, [nodes, to], &link.lost),
         Event::Resigned { note, .. } => clause(say.note(link.node.unwrap_or(ReplicaId(0)), &note)),
         Event::Waiting { entry, term, holders, counted, voters, need } => {
-            let is_standard = !session
-                .base()
-                .protocol
-                .changes()
-                .iter()
-                .any(|it| ["count_own_term", "own_epoch", "commit_if_on_all"].contains(it));
+            let is_older = entry.term < term && !commits_older_by_count(session.sim());
             let message = match () {
-                () if holders.intersection(voters).len() >= need && entry.term < term && is_standard => {
-                    "cause-waiting-older"
+                () if is_older && session.base().protocol.changes().contains(&"commit_if_on_all") => {
+                    "cause-waiting-older-or-all"
                 }
+                () if is_older && holders.intersection(voters).len() >= need => "cause-waiting-older",
+                () if is_older => "cause-waiting-older-minority",
                 () if link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
                     if !say.1.pulls && holders.len() == 1 && need > 1 {
                         "cause-waiting-unsent"

@@ -137,7 +137,8 @@ cannot-has-copy = that message has already been duplicated
 cannot-wrong-time = { $at_us } µs is not between the current time ({ $now_us } µs) and the next event ({ $next_us } µs)
 cannot-branch = the limit of { $limit } branches has been reached; remove one first
 
-halt-contradictory-leader = { $node } stops because it learned of two different leaders for { $term }.
+halt-contradictory-leader = { $node } stops because the leader that a message names for { $term } conflicts with its own state.
+halt-forgotten-leadership = { $node } stops because a message names it as the leader of { $term }, but it has no record of being elected.
 halt-truncation = { $node } stops because it was told to truncate its log to { $offset }, below its { $commit_word } of { $committed }.
 halt-invalid-request = { $node } stops because a peer rejected its request as invalid.
 halt-snapshot-mismatch = { $node } stops because it received a snapshot that it did not request.

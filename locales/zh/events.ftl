@@ -125,7 +125,8 @@ cannot-has-copy = 该消息已有副本
 cannot-wrong-time = { $at_us } µs 不在当前时间（{ $now_us } µs）和下一个事件（{ $next_us } µs）之间
 cannot-branch = 分支已达 { $limit } 个的上限，请先删除一个
 
-halt-contradictory-leader = { $node } 发现{ $term } 有两个不同的领导者，因此停止。
+halt-contradictory-leader = 一条消息给出的{ $term } 的领导者与{ $node } 自身的状态冲突，该节点因此停止。
+halt-forgotten-leadership = 一条消息称{ $node } 是{ $term } 的领导者，但它没有自己当选的记录，因此停止。
 halt-truncation = { $node } 被要求将日志截断到 { $offset }，低于提交位置（{ $commit_word } { $committed }），因此停止。
 halt-invalid-request = { $node } 的请求被对端判为无效，因此停止。
 halt-snapshot-mismatch = { $node } 收到的快照与请求的不符，因此停止。

@@ -245,7 +245,11 @@ impl Inquiry {
             Topic::Election => return builder.explain_campaign(fact?),
             Topic::Read => builder.explain_read(fact?, None),
             Topic::Commit => builder.explain_commit(fact?, self.commit()?.1),
-            Topic::Event => builder.thread(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2),
+            Topic::Event => {
+                builder.thread(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
+                let failures = self.session.last_step().iter().filter(|event| matches!(event.what, What::Failed(..)));
+                failures.for_each(|event| builder.add_fatal_error(event.replica, position));
+            }
         }
         None
     }

@@ -250,6 +250,9 @@ impl Builder<'_> {
             }
             let step = similar.iter().map(|it| it.step).chain(lost.last().map(|hop| hop.delivered)).max().unwrap_or(0);
             for it in &similar {
+                if obstacle == Obstacle::Down {
+                    self.add_fatal_error(it.ends[0], it.step);
+                }
                 // A slow link explains a message in flight, but a short disturbance long before the end does not.
                 let start = if it.step == period.steps.end && obstacle != Obstacle::InFlight {
                     it.step

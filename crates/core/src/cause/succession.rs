@@ -60,6 +60,15 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// If a node is down at a step because of a fatal error, adds that error and the loss of data that preceded it.
+    pub fn add_fatal_error(&mut self, node: ReplicaId, step: u64) {
+        let stop = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
+        if let Some(stop) = stop.filter(|_| self.state(step).fault(node).is_some()) {
+            self.thread(stop.step, ESSENTIAL, 0);
+            self.observe_last(&[Kind::DataLoss], Some(node), stop.step);
+        }
+    }
+
     /// Adds the event that ended a leadership, and what led to it.
     pub fn add_end(&mut self, fact: &Fact) {
         if matches!(fact.change, Change::Stopped) {

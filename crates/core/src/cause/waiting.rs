@@ -48,6 +48,7 @@ impl Builder<'_> {
         let (session, end) = (self.session, self.session.position());
         let (sim, is_quorum_lost) = (session.sim(), without_quorum(session.sim()).is_some());
         self.clues.push(Clue { kinds: named_by(stall.cause), nodes: None, steps: end..end });
+        sim.ids().filter(|&id| sim.voters().contains(id)).for_each(|id| self.add_fatal_error(id, end));
         match stall.cause {
             Cause::Clocks(nodes) => nodes.iter().for_each(|id| self.observe(&[Kind::Clock], [id; 2], end..end)),
             Cause::CancelledTimers(nodes) => {

@@ -4,10 +4,10 @@ use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use crate::explain::Trigger;
 use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
-use crate::raft::{Entry, QUORUM, ReplicaId, TimerKind, Variant};
+use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
-use crate::sim::{Action, EventName, StepTrace, What};
+use crate::sim::{Action, EventName, Marked, StepTrace, What};
 use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
 use crate::text::{Language, Sentence, Tongue, Words, current_language, select_language};
@@ -59,7 +59,17 @@ pub fn short(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences about a step that has been explained.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    phrases(session).step(explanation)
+    forgotten_leadership(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
+}
+
+/// The fatal error of the only leader of an epoch. The message that stopped it can have named no other node.
+fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<Sentence> {
+    let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
+    let past = session.marks().iter().take_while(|mark| mark.step <= session.begun());
+    let elections = past.filter(|mark| mark.what == Marked::Became { role: RoleKind::Leader, epoch });
+    elections.map(|mark| mark.replica).eq([node]).then(|| {
+        tr!("halt-forgotten-leadership", node = language().who(node), term = phrases(session).term(epoch)).capital()
+    })
 }
 
 /// The request of a counter client. The command alone reads as an assignment.
@@ -81,6 +91,9 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
     if let Trigger::Command(command) = explanation.trigger
         && let Some(sentence) = increment(session, &command.into())
     {
+        return sentence;
+    }
+    if let Some(sentence) = forgotten_leadership(session, &explanation) {
         return sentence;
     }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();

@@ -104,7 +104,9 @@ impl EventView {
 /// The preview of *Next events*, as a full sentence.
 fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, name: EventName) -> Sentence {
     let (id, trace) = (name.place(), after.last_trace());
-    let Some(mut effect) = effect(wording::phrases(session), before, after, name) else {
+    // The preview of a fatal error lacks its reason.
+    let preview = effect(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
+    let Some(mut effect) = preview else {
         let commands = trace.events.iter().take_while(|event| matches!(event.what, What::Command(_))).count();
         return wording::describe(session, StepTrace::new(&trace.events[commands..], trace.extended), false);
     };

@@ -5,7 +5,7 @@ use crate::app::common::view::wording;
 use crate::explain::{Change, Write, is_forced_timeout};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
 use crate::session::Session;
-use crate::sim::{Command, Sim, TraceEvent, What, client_id};
+use crate::sim::{Command, Sim, StepTrace, TraceEvent, What, client_id};
 use crate::text::{Around, Sentence};
 use crate::tr;
 
@@ -139,6 +139,9 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
     let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
     let about = |message, id| phrases.about(message, ReplicaSet::only(id));
     let brief = match change {
+        _ if has(|what| matches!(what, What::Failed(..))) => {
+            wording::describe(session, StepTrace::new(trace, &[]), false)
+        }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
             between(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
         }

@@ -78,6 +78,12 @@ pub fn effect(event: &EventView, names: &[String]) -> Html {
             if let Some(reaction) = &event.reaction {
                 <b>{ reaction.effect.plain(names) }</b>
                 { for reaction.reason.iter().map(reason) }
+                if let Some(evidence) = &reaction.evidence {
+                    { " " }{ evidence.plain(names) }
+                }
+                if !reaction.changes.is_empty() {
+                    { " " }<span class="changes">{ label!("inspector-changes", changes = reaction.changes.join(&label!("cause-semicolon"))) }</span>
+                }
             }
         </>
     }

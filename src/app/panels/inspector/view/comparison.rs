@@ -16,9 +16,13 @@ pub enum Topic {
     Vote,
     /// The ends of both logs.
     LastEntry,
+    /// The fetch offset, and the end of the receiver's log.
+    FetchOffset,
     /// One position in both logs.
     Consistency,
     Entries,
+    /// The place at which both logs diverge.
+    Conflict,
     Commit,
     /// A vote, and those that the receiver has counted.
     Tally,
@@ -39,7 +43,9 @@ impl Topic {
             Self::Vote => &["one-vote", "grant-vote", "repeat-vote"],
             Self::LastEntry => &["up-to-date"],
             Self::Consistency => &["consistency", "in-log"],
-            Self::Entries => &["term-order", "keep-committed", "conflict", "truncate", "append"],
+            Self::FetchOffset => &["serve-fetch", "long-poll", "high-watermark"],
+            Self::Entries => &["term-order", "append"],
+            Self::Conflict => &["keep-committed", "conflict", "truncate"],
             Self::Commit => &["follower-commit", "follower-watermark"],
             Self::Tally => &["majority-votes", "majority-pre-votes"],
             Self::Progress => &["match-index", "next-index", "no-progress", "commit"],
@@ -174,6 +180,28 @@ impl Arrival<'_> {
         row(Topic::Entries, words.entries, sent, own)
     }
 
+    /// The first carried entry whose term differs from that of the receiver's entry at its position.
+    fn conflict(&self, records: &Records) -> Option<Comparison> {
+        let (log, word) = (self.sim.log(self.to)?, wording::words(self.session).epoch);
+        (records.base()..).zip(records.entries()).find_map(|(offset, sent)| {
+            let own = log.get(offset).filter(|own| own.epoch != sent.epoch)?;
+            let [sent, own] = [sent.epoch, own.epoch].map(|term| format!("{word}\u{a0}{term}"));
+            Some(row(Topic::Conflict, label!("inspector-at", position = self.position(offset + 1)?), sent, Some(own)))
+        })
+    }
+
+    /// The second row of an argument that the receiver compares with two of its values.
+    fn compare_again(&self, name: &str, sent: &Value) -> Option<Comparison> {
+        match (name, sent) {
+            (_, Value::Records(records)) => self.conflict(records.as_ref()?),
+            ("fetchOffset", _) => {
+                let own = self.status().map(|status| label!("inspector-end-offset", offset = status.end_offset));
+                Some(row(Topic::FetchOffset, label!("inspector-fetch-offset"), number(sent)?.to_string(), own))
+            }
+            _ => None,
+        }
+    }
+
     fn compare(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
         let (words, status) = (wording::words(self.session), self.status());
         let (text, end) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
@@ -194,9 +222,13 @@ impl Arrival<'_> {
                     own,
                 )
             }
-            ("prevLogIndex", _) => consistency("inspector-previous-entry"),
-            ("fetchOffset" | "lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
-                consistency("inspector-last-entry")
+            ("prevLogIndex" | "fetchOffset", _) => consistency("inspector-previous-entry"),
+            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
+                consistency("inspector-snapshot-entry")
+            }
+            ("divergingEpoch", Value::EpochEnd(theirs)) => {
+                let own = self.sim.log(self.to).map(|log| Value::EpochEnd(log.end_offset_for_epoch(theirs.epoch)));
+                row(Topic::Conflict, label!("inspector-diverging-epoch"), text, own.map(|end| value(self.session, end)))
             }
             (_, Value::Records(records)) => self.entries(records.as_ref()),
             ("leaderCommit" | "highWatermark", _) => {
@@ -238,6 +270,7 @@ pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightNa
     let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.compare(name, value)).collect();
+    rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.compare_again(name, value)));
     if arrival.summary.verdict == Verdict::Asks && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote")) {
         rows.push(arrival.vote());
     }

@@ -1,5 +1,7 @@
 //! Describes one delivery or timeout: what it would do now, or what it did.
 
+use super::changes::changes;
+use super::commit::evidence;
 use super::comparison::{Comparison, Topic, comparisons};
 use super::decision::{deciding, rule_name, verdict};
 use crate::app::common::view::flights::{find, message_of, subject_of};
@@ -30,6 +32,10 @@ pub struct Reaction {
     pub effect: Sentence,
     /// The deciding rule. It has its values only if no row shows them.
     pub reason: Option<AppliedRule>,
+    /// The replicas that decide a commit.
+    pub evidence: Option<Sentence>,
+    /// What changes at the node.
+    pub changes: Vec<String>,
     pub rules: Vec<AppliedRule>,
     /// The messages that it sends.
     pub sent: Vec<FlightName>,
@@ -87,8 +93,13 @@ impl EventView {
             row.is_deciding = deciding.is_some_and(is_own);
         }
         let mut reason = deciding.and_then(|check| applied_rules(session, std::slice::from_ref(check)).pop());
-        if let Some(rule) =
-            reason.as_mut().filter(|it| it.passed.is_none() || self.rows.iter().any(|row| row.is_deciding))
+        let (node, rule) = (self.name.place(), deciding.map_or("", |check| rule_name(protocol, check.rule)));
+        let (evidence, changes) =
+            (evidence(session, replay, node, rule), changes(session, replay, node).unwrap_or_default());
+        let refers_to_index = ["acknowledge", "respond", "send-read-index"].contains(&rule);
+        if let Some(rule) = reason
+            .as_mut()
+            .filter(|it| it.passed.is_none() && !refers_to_index || self.rows.iter().any(|row| row.is_deciding))
         {
             rule.values.clear();
         }
@@ -97,7 +108,7 @@ impl EventView {
             _ => None,
         });
         let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
-        Self { reaction: Some(Reaction { effect, reason, rules, sent: sent.collect() }), ..self }
+        Self { reaction: Some(Reaction { effect, reason, evidence, changes, rules, sent: sent.collect() }), ..self }
     }
 }
 

@@ -1,6 +1,8 @@
 //! Projections of the run.
 
 pub mod causes;
+mod changes;
+mod commit;
 pub mod comparison;
 pub mod decision;
 pub mod event;

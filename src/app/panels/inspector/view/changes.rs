@@ -1,0 +1,79 @@
+//! Lists what an event changes at its node. The sentence about its effect names only the most important change.
+
+use super::replay::Replay;
+use crate::app::common::view::values::value;
+use crate::app::common::view::wording::{self, language};
+use crate::executor::MICROS_PER_MILLI;
+use crate::label;
+use crate::raft::{AnyReplica, Log, Replica, ReplicaId, TaskKind, Value};
+use crate::session::Session;
+use std::ops::Range;
+
+/// The names and the values of a node's variables.
+fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(String, String)> {
+    let (words, status) = (wording::words(session), replica.status());
+    let commit = if words.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+    let mut all = vec![
+        (words.epoch.to_owned(), status.epoch.to_string()),
+        (label!("state-role"), language().condition(words, Some(status.role), None).to_owned()),
+        (label!("inspector-vote"), value(session, Value::Node(status.voted))),
+        (label!("inspector-leader"), value(session, Value::Node(status.leader))),
+        (label!("table-configuration"), value(session, Value::Nodes(replica.votes().voters.all()))),
+        (commit, language().offset(status.committed)),
+    ];
+    for peer in replica.peers().into_iter().flatten().filter(|peer| peer.id != id) {
+        let name = |variable| format!("{variable}[{}]", wording::short(session, peer.id));
+        all.push((name(words.peers[0]), language().offset(peer.matched)));
+        all.extend(peer.next.map(|next| (name("nextIndex"), words.number(next).to_string())));
+    }
+    all
+}
+
+fn log_changes(session: &Session, old: &Log, new: &Log) -> impl Iterator<Item = String> {
+    let (words, start) = (wording::words(session), new.start().end_offset);
+    let term = |log: &Log, offset| log.get(offset).map(|entry| entry.epoch);
+    let last_kept = (start..old.end_offset()).rfind(|&offset| term(old, offset) == term(new, offset));
+    let kept = last_kept.map_or(start, |offset| offset + 1);
+    let describe = move |(message, offsets): (&str, Range<u64>)| {
+        let (first, last) = (words.number(offsets.start), words.number(offsets.last()?));
+        let entries = if first == last {
+            format!("{} {first}", words.entry)
+        } else {
+            format!("{} {first}–{last}", words.entries)
+        };
+        Some(label!(message, entries = entries))
+    };
+    let ranges = [
+        ("inspector-compacted", old.start().end_offset..start),
+        ("inspector-deleted", kept..old.end_offset()),
+        ("inspector-appended", kept..new.end_offset()),
+    ];
+    ranges.into_iter().filter_map(describe)
+}
+
+/// The timer that starts an election, if its deadline has moved. KRaft can carry the remaining milliseconds over.
+fn timer_change(session: &Session, old: &AnyReplica, new: &AnyReplica) -> Option<String> {
+    let timer = new.campaigns_on()?;
+    let deadline_us = new.timers().get(timer).at_us;
+    let is_kept =
+        old.campaigns_on().is_some_and(|timer| old.timers().get(timer).at_us.abs_diff(deadline_us) < MICROS_PER_MILLI);
+    (!is_kept).then(|| {
+        label!("inspector-timer-reset", timer = wording::plain(session, &language().task(TaskKind::Timer(timer))))
+    })
+}
+
+/// `None` unless the node is running before and after the event.
+pub(super) fn changes(session: &Session, Replay { before, after, .. }: &Replay, id: ReplicaId) -> Option<Vec<String>> {
+    let (old, new) = (before.replica(id)?, after.replica(id)?);
+    let old_values = variables(session, id, old);
+    let changed = variables(session, id, new).into_iter().filter_map(|(name, value)| {
+        let (_, old_value) = old_values.iter().find(|(other, old_value)| *other == name && *old_value != value)?;
+        Some(format!("{name} {old_value}\u{a0}→\u{a0}{value}"))
+    });
+    Some(
+        changed
+            .chain(log_changes(session, before.log(id)?, after.log(id)?))
+            .chain(timer_change(session, old, new))
+            .collect(),
+    )
+}

@@ -36,6 +36,8 @@ pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
     let Description { name, reason } = describe(session, chosen)?;
     let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
     let details = (chosen != Chosen::Water).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
-    let rows = possible_actions(session, chosen).into_iter().filter_map(row).chain(details).collect();
+    // An `Act` can only address the first client.
+    let subject = if let Chosen::Client(_) = chosen { Chosen::Client(0) } else { chosen };
+    let rows = possible_actions(session, subject).into_iter().filter_map(row).chain(details).collect();
     Some(Menu { name, reason, rows })
 }

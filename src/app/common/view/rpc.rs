@@ -182,12 +182,7 @@ impl Namer {
                 }
             }
             Mail::Ask(ask) => {
-                rpc.title = match ask.want {
-                    Want::Set => language().write(ask.key, ask.value),
-                    Want::Add { .. } => label!("rpc-increment"),
-                    Want::Read => label!("rpc-read"),
-                    Want::Register => "RegisterClient".to_owned(),
-                };
+                rpc.title = request_name(ask.want, ask.key, ask.value);
                 rpc.name.clone_from(&rpc.title);
             }
             Mail::Reply(reply) => match reply.says {
@@ -202,6 +197,16 @@ impl Namer {
             },
         }
         rpc
+    }
+}
+
+/// The name of a client's request.
+pub(crate) fn request_name(want: Want, key: u16, value: u64) -> String {
+    match want {
+        Want::Set => language().write(key, value),
+        Want::Add { .. } => label!("rpc-increment"),
+        Want::Read => label!("rpc-read"),
+        Want::Register => "RegisterClient".to_owned(),
     }
 }
 

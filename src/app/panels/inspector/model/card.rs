@@ -147,12 +147,7 @@ fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Chosen) -> Option<Off
 fn covers(offer: &Offer, commands: &[Command]) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
     let ([action], &[command]) = (actions.as_slice(), commands) else { return false };
-    match (action.as_command(), command) {
-        // A card has one button for each of these, whichever client it describes.
-        (Some(Command::ClientRequest { .. }), Command::ClientRequest { .. })
-        | (Some(Command::SetRate { every_us: 0, .. }), Command::SetRate { every_us: 0, .. }) => true,
-        (offered, _) => offered == Some(command),
-    }
+    action.as_command() == Some(command)
 }
 
 impl Inspection {

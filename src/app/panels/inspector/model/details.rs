@@ -2,6 +2,7 @@
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
+use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::tasks;
 use crate::app::panels::events::view::rows::message_actions;
@@ -15,7 +16,7 @@ use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, EventName, FlightName, LinkConditions, What, client_id, fate};
+use crate::sim::{Command, EventName, FlightName, LinkConditions, Want, What, client_id, fate};
 use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
 
@@ -349,14 +350,18 @@ fn client(session: &Session, client: u8) -> Option<Details> {
             .map(|&taken| language().truth(words, fate(sim, client, request.number, taken), taken.offset));
         let truth: Vec<String> = truth.collect();
         vec![
-            language().write(request.key, request.value),
+            request_name(request.want, request.key, request.value),
             language().outcome(words, request.outcome),
-            if truth.is_empty() { label!("details-not-accepted") } else { truth.join(", ") },
+            if truth.is_empty() && request.want == Want::Set {
+                label!("details-not-accepted")
+            } else {
+                truth.join(", ")
+            },
         ]
     };
     let requests: Vec<Vec<String>> =
         state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS).map(request)).collect();
-    let heads = vec![label!("details-write"), label!("details-clients-view"), label!("details-actual-outcome")];
+    let heads = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
     let table = Table { caption: label!("details-requests-newest-first"), heads, rows: requests };
     let write = state.map(|_| {
         let write = Command::ClientRequest { client, key: 0, value: next_value(sim) };

@@ -106,6 +106,11 @@ fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8)
 /// What an act means for the run, as commands that are done one after the other.
 #[must_use]
 pub fn commands(session: &Session, act: Act) -> Vec<Command> {
+    commands_for_client(session, act, 0)
+}
+
+/// Like [`commands`], with the client that reads or writes.
+pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Vec<Command> {
     let sim = session.sim();
     let value = next_value(sim);
     let join_first = || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
@@ -128,7 +133,7 @@ pub fn commands(session: &Session, act: Act) -> Vec<Command> {
         Act::HandOver(to) => {
             sim.leader().map(|(replica, _)| Command::Transfer { replica, to: Some(to) }).into_iter().collect()
         }
-        Act::Read => join_first().into_iter().chain([Command::ClientRead { client: 0, key: 0 }]).collect(),
+        Act::Read => join_first().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
         Act::CutOff { nodes, with_client } => {
             let own = sim.groups().last() + 1;
             let goes = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
@@ -147,11 +152,11 @@ pub fn commands(session: &Session, act: Act) -> Vec<Command> {
         }
         Act::WriteHere(replica) => vec![Command::Append { replica, key: 0, value, count: 1 }],
         Act::Write => {
-            let write = Command::ClientRequest { client: 0, key: 0, value };
+            let write = Command::ClientRequest { client, key: 0, value };
             join_first().into_iter().chain([write]).collect()
         }
         Act::WriteSteadily(is_on) => {
-            let rate = Command::SetRate { client: 0, every_us: if is_on { STEADILY_US } else { 0 } };
+            let rate = Command::SetRate { client, every_us: if is_on { STEADILY_US } else { 0 } };
             join_first().into_iter().chain([rate]).collect()
         }
         Act::Deliver((from, to, number, is_copy)) => {

@@ -50,8 +50,8 @@ pub fn describe(session: &Session, subject: Chosen) -> Option<Description> {
             let state = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
             (wording::plain(session, &language().link(from, to)), state.into())
         }
-        Chosen::Client(_) => {
-            let name = client(session)?.name;
+        Chosen::Client(number) => {
+            let name = client(session, number)?.name;
             (name.clone(), name.into())
         }
         Chosen::Water => {

@@ -327,7 +327,7 @@ pub fn next_value(sim: &Sim) -> u64 {
     in_logs.chain(asked.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
 }
 
-pub(crate) fn client(session: &Session) -> Option<Client> {
+pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     let sim = session.sim();
     let has_led = session.last_before(Jump::Election).is_some()
         || sim.leader().is_some()
@@ -335,7 +335,7 @@ pub(crate) fn client(session: &Session) -> Option<Client> {
     if !has_led && sim.clients().is_empty() {
         return None;
     }
-    let last = sim.clients().first().and_then(|client| client.requests().next_back());
+    let last = sim.clients().get(usize::from(number)).and_then(|client| client.requests().next_back());
     let outcome = last.map(|request| request.outcome);
     let next = language().write(0, next_value(sim));
     let name = match last.map(|request| (request.want, request)) {
@@ -368,7 +368,7 @@ pub fn scene(session: &Session) -> Scene {
         groups,
         links: links(session),
         lists: Vec::new(),
-        client: client(session),
+        client: client(session, 0),
         altered,
     }
 }

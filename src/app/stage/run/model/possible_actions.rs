@@ -23,7 +23,7 @@ pub fn possible_actions(session: &Session, subject: Chosen) -> Vec<Offer<Act>> {
     match subject {
         Chosen::Node(id) => on_node(session, id),
         Chosen::Message(name) => on_message(session.sim(), name),
-        Chosen::Client(_) if client(session).is_some() => on_client(session),
+        Chosen::Client(number) if client(session, number).is_some() => on_client(session, number),
         Chosen::Water if sides(session.sim()).len() > 1 => vec![offer("page-heal-partition", 'M', Act::Mend)],
         Chosen::Client(_) | Chosen::Water | Chosen::Entry(_) | Chosen::EntryOn(..) | Chosen::Link(..) => Vec::new(),
     }
@@ -96,8 +96,8 @@ fn on_message(sim: &Sim, message: FlightName) -> Vec<Offer<Act>> {
     offers
 }
 
-fn on_client(session: &Session) -> Vec<Offer<Act>> {
-    let is_writing = session.sim().clients().first().is_some_and(|client| client.every_us() > 0);
+fn on_client(session: &Session, number: u8) -> Vec<Offer<Act>> {
+    let is_writing = session.sim().clients().get(usize::from(number)).is_some_and(|client| client.every_us() > 0);
     let toggle = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
     let mut offers = vec![offer("action-write", 'W', Act::Write), offer(toggle, 'Y', Act::WriteSteadily(!is_writing))];
     if session.base().protocol.answers_clients() {

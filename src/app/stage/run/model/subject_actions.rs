@@ -39,9 +39,10 @@ impl RunContext<'_> {
     pub(crate) fn actions_on(&self, subject: Chosen) -> Vec<Offer> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Chosen::Node(id) = subject { Some(id) } else { None };
+        let client = if let Chosen::Client(number) = subject { number } else { 0 };
         let usual = possible_actions(session, subject)
             .into_iter()
-            .map(|offer| offer.map(|act| actions::commands(session, act)));
+            .map(|offer| offer.map(|act| actions::commands_for_client(session, act, client)));
         let running = node.filter(|&id| self.attempt().is_some() && session.sim().replica(id).is_some());
         let disk = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
         usual

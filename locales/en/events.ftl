@@ -111,6 +111,7 @@ command-client-options = The client waits up to { $timeout } ms for a response a
 command-client-increment = { $client } sends a request to increment the counter.
 command-client-request = { $client } sends a request to set { $key } to { $value }.
 command-client-read = { $client } requests the value of { $key }.
+command-client-queued = { $client } queues the request, because it sends one at a time and an earlier one is still pending.
 command-stop-writing = { $client } stops writing.
 command-set-rate = { $client } now writes every { $interval }.
 command-block-link = The link from { $from } to { $to } is blocked. New messages on this link are dropped.

@@ -130,6 +130,8 @@ stall-cannot-commit = No new write can commit
 stall-no-leader = No leader is being elected
 stall-unstable-leader = No leader lasts
 stall-no-commits = Writes are not committing
+stall-read = The read also needs a majority, and blocks its client.
+stall-lease-read = The read needs a majority or a lease, and blocks its client.
 
 stall-too-few = { $running ->
         [0] no voter is running

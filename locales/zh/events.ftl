@@ -99,6 +99,7 @@ command-client-options = 请求超时为 { $timeout } ms，每个请求最多尝
 command-client-increment = { $client } 请求递增计数器。
 command-client-request = { $client } 请求写入 { $key } = { $value }。
 command-client-read = { $client } 请求读取 { $key }。
+command-client-queued = { $client } 一次只发送一个请求，而前一个尚未完成，所以把新请求加入队列。
 command-stop-writing = { $client } 停止写入。
 command-set-rate = { $client } 现在每 { $interval } 写入一次。
 command-block-link = { $from } 到{ $to } 的链路被阻断，此后的消息都会丢失。

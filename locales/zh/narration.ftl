@@ -94,6 +94,8 @@ stall-cannot-commit = 新的写入无法提交
 stall-no-leader = 一直选不出领导者
 stall-unstable-leader = 领导者不断更换
 stall-no-commits = 写入一直没有提交
+stall-read = 读取同样需要多数派，并会阻塞其客户端。
+stall-lease-read = 读取需要多数派或租约，并会阻塞其客户端。
 
 stall-too-few = { $running ->
         [0] 没有投票者在运行

@@ -171,7 +171,9 @@ impl Run {
         self
     }
 
-    pub(crate) fn has_local_reads(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_local_reads(&self) -> bool {
         matches!(&self.protocol, ProtocolSettings::Classic(settings) if settings.reads == Reads::Local)
     }
 

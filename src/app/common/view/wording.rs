@@ -79,6 +79,13 @@ fn increment(session: &Session, action: &Action) -> Option<Sentence> {
     is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
 }
 
+/// A request that its client does not send yet.
+fn queued_request(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
+    let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
+    let is_sent = trace.events.iter().any(|event| matches!(event.what, What::Sent { .. }));
+    (!is_sent).then(|| tr!("command-client-queued", client = language().who(client_id(client))).capital())
+}
+
 /// Says what an action does in this run.
 pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
     increment(session, action).unwrap_or_else(|| phrases(session).action(action))
@@ -89,7 +96,7 @@ pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
 pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);
     if let Trigger::Command(command) = explanation.trigger
-        && let Some(sentence) = increment(session, &command.into())
+        && let Some(sentence) = queued_request(command, trace).or_else(|| increment(session, &command.into()))
     {
         return sentence;
     }

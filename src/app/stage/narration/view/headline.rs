@@ -187,7 +187,8 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     };
     if let Some(stall) = stall {
         return Summary {
-            text: stall::describe(phrases, stall),
+            text: phrases
+                .join([stall::describe(phrases, stall), stall::waiting_read(session, stall).unwrap_or_default()]),
             lesson: lesson(stall),
             loss: None,
             stall: Some(stall),

@@ -3,6 +3,8 @@
 use super::disks;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
 use crate::raft::ReplicaSet;
+use crate::session::Session;
+use crate::sim::{ClientRequest, Outcome, Want};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -127,6 +129,16 @@ fn symptom(symptom: Symptom) -> Sentence {
 pub(super) fn describe(phrases: Phrases<'_>, stall: Stall) -> Sentence {
     let (cause, advice) = explanation(phrases, stall.cause);
     tr!("stall", symptom = symptom(stall.symptom), cause = cause, advice = advice)
+}
+
+/// Says that the lack of a majority also holds up a client's read, and with it that client's queue.
+pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> {
+    let run = session.base();
+    let lacks_majority = stall.symptom == Symptom::CannotCommit || matches!(stall.cause, Cause::IsolatedLeader { .. });
+    let is_waiting = |request: &ClientRequest| (request.want, request.outcome) == (Want::Read, Outcome::Asked);
+    let has_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
+    (lacks_majority && has_read && !run.has_local_reads() && run.protocol.changes().is_empty())
+        .then(|| if run.protocol.has_leases() { tr!("stall-lease-read") } else { tr!("stall-read") })
 }
 
 /// The symptom and the cause, without the advice.

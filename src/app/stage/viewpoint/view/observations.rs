@@ -6,7 +6,7 @@ use crate::explain::{Change, change};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Placed, TraceEvent, What};
+use crate::sim::{Action, Command, Placed, TraceEvent, What};
 
 /// An event of the node.
 #[derive(Clone, Debug)]
@@ -19,6 +19,8 @@ pub struct Observation {
     pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
     pub received: Option<(ReplicaId, MessageSummary<AnyKind>)>,
+    /// Whether the node stops in it, and so forgets the earlier events.
+    is_stop: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -60,9 +62,18 @@ impl Observations {
         &self.events
     }
 
-    /// The last message from another node, and when it arrived.
+    /// The number of events that preceded the node's last stop.
+    pub fn forgotten(&self) -> usize {
+        self.events.iter().rposition(|event| event.is_stop).unwrap_or(0)
+    }
+
+    /// The last message from another node since the last stop, and when it arrived.
     pub fn last_heard(&self, other: ReplicaId) -> Option<(MessageSummary<AnyKind>, u64)> {
-        self.events.iter().rev().find_map(|event| Some((event.received.filter(|it| it.0 == other)?.1, event.at_us)))
+        self.events
+            .iter()
+            .rev()
+            .take_while(|event| !event.is_stop)
+            .find_map(|event| Some((event.received.filter(|it| it.0 == other)?.1, event.at_us)))
     }
 
     /// The node's part of the trace of its last event.
@@ -82,6 +93,9 @@ fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Obser
         What::Delivered { from, summary, .. } => Some((from, summary)),
         _ => None,
     });
+    let is_stop = own
+        .iter()
+        .any(|event| matches!(event.what, What::Command(Command::Crash { .. }) | What::Failed(..) | What::Ended(_)));
     let change = change(&own, true);
     let notes = own[1..].iter().filter(|event| change.is_some() && matches!(event.what, What::Note(_)));
     Some(Observation {
@@ -89,6 +103,7 @@ fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Obser
         at_us: own[0].at_us,
         lines: own[..1].iter().chain(notes).copied().collect(),
         change,
-        received,
+        received: received.filter(|_| !is_stop),
+        is_stop,
     })
 }

@@ -100,6 +100,7 @@ impl Picture {
                     _ => None,
                 })
                 .or_else(|| seen.last_heard(id))
+                .filter(|_| session.sim().replica(seen.node).is_some())
         };
         let node = |id| if id == seen.node { own_node(session, id) } else { other_node(session, id, heard(id)) };
         let (nodes, badges) = session.sim().ids().map(node).map(|(node, badges)| (Rc::new(node), badges)).unzip();

@@ -19,6 +19,10 @@ struct KnownLogs<'a> {
 }
 
 impl KnownLogs<'_> {
+    fn own_end(&self) -> u64 {
+        self.log.map_or(0, Log::end_offset)
+    }
+
     fn knows(&self, row: usize, offset: u64) -> bool {
         row == self.node.index() || self.peers.iter().any(|peer| peer.id.index() == row && peer.matched > Some(offset))
     }
@@ -29,8 +33,9 @@ impl Logs for KnownLogs<'_> {
         self.all.rows()
     }
 
+    /// One more column shows that the other logs may be longer.
     fn end(&self) -> u64 {
-        self.log.map_or(0, Log::end_offset)
+        self.own_end() + 1
     }
 
     fn slot(&self, row: usize, offset: u64) -> Slot {
@@ -40,7 +45,7 @@ impl Logs for KnownLogs<'_> {
             Some(_) if offset < self.committed => State::Committed,
             Some(_) => State::Unconfirmed,
             None if row != self.node.index() => State::Unknown,
-            None if offset < self.end() => State::Compacted,
+            None if offset < self.own_end() => State::Compacted,
             None => State::Empty,
         };
         Slot { state, term }
@@ -74,5 +79,10 @@ pub fn known_table(session: &Session, node: ReplicaId, room: Room, has_votes: bo
         committed: replica.map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset())),
         peers: replica.and_then(Replica::peers).unwrap_or_default(),
     };
-    NodeTable { active: Some(node), ..NodeTable::new(wording::words(session), outline, &logs, room.width_rem) }
+    // Spare columns would draw the other logs as empty.
+    NodeTable {
+        active: Some(node),
+        spare: 0,
+        ..NodeTable::new(wording::words(session), outline, &logs, room.width_rem)
+    }
 }

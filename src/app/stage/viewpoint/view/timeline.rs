@@ -1,4 +1,4 @@
-//! The timeline of one node: its own events under its own numbers, and its own elections.
+//! The timeline of one node: its own events under its own numbers, and its own elections, since it last stopped.
 
 use crate::app::stage::timeline::view::events::{TimelineEvent, short_name};
 use crate::app::stage::timeline::view::reigns::Reigns;
@@ -11,7 +11,7 @@ use crate::sim::{Mark, Marked};
 const EVENTS_MAX: usize = 30;
 
 pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> {
-    let latest = (1..).zip(seen.events()).skip(seen.events().len().saturating_sub(EVENTS_MAX));
+    let latest = (1..).zip(seen.events()).skip(seen.events().len().saturating_sub(EVENTS_MAX).max(seen.forgotten()));
     let event = |(number, it): (u64, &Observation)| TimelineEvent {
         step: it.step,
         number,
@@ -24,7 +24,8 @@ pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> 
 
 pub fn own_reigns(session: &Session, node: ReplicaId) -> Reigns {
     let is_own = |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != Marked::Broken;
-    let marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
+    let mut marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
+    marks.drain(..marks.iter().rposition(|mark| mark.what == Marked::Stopped).unwrap_or(0));
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     Reigns { known_us: now_us, ..Reigns::of_marks(session, &marks, now_us) }
         .fitted(timeout_us, now_us.saturating_add(timeout_us))

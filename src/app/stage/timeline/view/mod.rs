@@ -2,4 +2,5 @@
 
 pub mod content;
 pub mod events;
+pub mod names;
 pub mod reigns;

@@ -1,11 +1,13 @@
 //! The timeline of one node: its own events under its own numbers, and its own elections, since it last stopped.
 
-use crate::app::stage::timeline::view::events::{TimelineEvent, short_name};
+use crate::app::common::view::rpc::Namer;
+use crate::app::stage::timeline::view::events::TimelineEvent;
+use crate::app::stage::timeline::view::names::short_name;
 use crate::app::stage::timeline::view::reigns::Reigns;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Mark, Marked};
+use crate::sim::{Mark, Marked, StepTrace};
 
 /// How many of the latest events are listed.
 const EVENTS_MAX: usize = 30;
@@ -16,7 +18,7 @@ pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> 
         step: it.step,
         number,
         at_us: it.at_us,
-        name: short_name(session, it.change, &it.lines),
+        name: short_name(session, &Namer::without_history(session), it.change, StepTrace::new(&it.lines, &[])),
         subject: None,
     };
     latest.map(event).collect()

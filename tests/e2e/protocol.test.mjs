@@ -51,7 +51,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 RequestVote", "3 RequestVote"]);
+  assert.deepEqual(await visibleArrows(page), ["1 RequestVote ×4", "3 RequestVote ×4"]);
   await nextEvent(page, /node 1 to node 2/).click();
   assert.deepEqual(await texts(page, ".inspector tbody td:nth-child(2)"), ["1", "for 1", "none"]);
   await page.keyboard.press("Escape");

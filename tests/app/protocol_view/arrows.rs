@@ -46,8 +46,10 @@ fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
         };
         for (arrow, label) in layout.arrows.iter().filter_map(|arrow| Some((arrow, arrow.label.as_ref()?))) {
             let before = previous.arrows.iter().find(|it| it.key() == arrow.key()).and_then(|it| it.label.as_ref());
-            if let Some(before) = before.filter(|it| it.title == label.title) {
-                flickers += usize::from(before.rect != label.rect && !hides_arrow(before));
+            if let Some(before) = before.filter(|old| old.title.split(" ×").next() == label.title.split(" ×").next())
+            {
+                flickers +=
+                    usize::from(before.title == label.title && before.rect != label.rect && !hides_arrow(before));
             } else {
                 let drawn =
                     (0..=50).map(|step| arrow.route.at(arrow.progress(session.playhead_us()) * f64::from(step) / 50.0));
@@ -123,6 +125,17 @@ fn arrows_equal_the_messages_in_flight() {
         assert_eq!(layout.arrows.len() + overflow, scene.flights.len(), "{context}");
         assert!(overflow >= flights.len(), "{context}");
         counted += flights.len();
+        for arrow in &layout.arrows {
+            let Some((_, count)) = arrow.label.as_ref().and_then(|label| label.title.split_once('×')) else {
+                continue;
+            };
+            let origin = |Arrow { flight, .. }: &Arrow| {
+                let fate = (flight.lost.is_some(), flight.held.is_some(), flight.is_touched);
+                (flight.from, flight.flight_us.0, flight.says.clone(), fate)
+            };
+            let copies = layout.arrows.iter().filter(|other| origin(other) == origin(arrow)).count();
+            assert_eq!(count, copies.to_string(), "{context}");
+        }
         assert!(layout.arrows.iter().all(|arrow| arrow.progress(session.playhead_us()) > 0.3), "{context}");
         assert_apart(&layout, floor, context);
     });
@@ -140,12 +153,16 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                 let (floor, context) =
                     (floor(&session, width, height), format!("{phase} of {one} and {other} at {width}"));
                 let layout = Arrows::new(&scene(&session), &floor, 0, &Arrows::default());
-                let is_named = |it: &Label| it.title == "RequestVote" || ["✓", "✗"].contains(&it.detail.as_str());
+                let is_named = |it: &Label| it.title == "RequestVote ×4" || ["✓", "✗"].contains(&it.detail.as_str());
                 let named = layout.arrows.iter().filter(|it| it.label.as_ref().is_some_and(is_named));
                 let groups: BTreeSet<_> =
                     named.map(|it| (it.flight.from, (phase == "replies").then_some(it.flight.to))).collect();
                 assert_eq!(groups.len(), if phase == "requests" { 2 } else { 8 }, "{context}");
                 assert_apart(&layout, &floor, &context);
+                for selected in &layout.arrows {
+                    let arrows = layout.labelled(&scene(&session), &floor, &|arrow| arrow.key() == selected.key());
+                    assert!(arrows.iter().any(|arrow| arrow.key() == selected.key()), "{context}");
+                }
             }
             bulk(&mut session, Bulk::Deliver(Scope::All));
         }

@@ -149,7 +149,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
-            <g aria-hidden="true">{ for layout.arrows.iter().filter(has_visible_label).map(label) }</g>
+            <g aria-hidden="true">{ for layout.labelled(scene, floor, &is_selected).iter().filter(has_visible_label).map(label) }</g>
             <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>

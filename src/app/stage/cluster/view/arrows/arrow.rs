@@ -24,6 +24,8 @@ pub struct Arrow {
     /// `None` if there is no room along the route.
     pub label: Option<Label>,
     pub(super) lane: u8,
+    /// The number of arrows of its broadcast when its label was last written.
+    pub(super) copies: usize,
     /// Whether the previous layout had no such arrow.
     pub(super) is_new: bool,
 }

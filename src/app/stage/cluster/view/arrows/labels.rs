@@ -1,7 +1,7 @@
 //! Finds a place for each label, upright and at the part of its arrow that is already drawn.
 
 use super::arrow::{Arrow, Label, Rect};
-use super::names::{Wording, is_same_broadcast};
+use super::names::{Wording, is_same_broadcast, with_count, without_count};
 use super::route::Route;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::messages::{Flight, Manner};
@@ -21,8 +21,6 @@ const MARK_WIDTH: f64 = 0.9;
 const PADDING: f64 = 0.8;
 /// The distance between an arrow and its label, in pixels.
 const GAP: f64 = 5.0;
-/// The shortest arrow that repeats the label of its broadcast.
-const REPEAT_FROM_REM: f64 = 5.5;
 /// The places that are tried, as parts of the drawn arrow.
 const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 
@@ -33,6 +31,27 @@ enum Fit {
     Clear,
     /// It may lie on its own arrow or a little further away, and cross others, but covers no arrowhead.
     Tight,
+}
+
+fn font_size(floor: &Floor) -> f64 {
+    (floor.radius * 0.33).clamp(0.75 * floor.ground().rem, 0.875 * floor.ground().rem)
+}
+
+/// Half the width and half the height of a label.
+fn half_size(title: &str, mark: &str, font_size: f64) -> Point {
+    let width = text_width(title) + PADDING + if mark.is_empty() { 0.0 } else { MARK_WIDTH };
+    (width * font_size / 2.0, 0.78 * font_size)
+}
+
+/// Lowers the count of a label that has one. The label shrinks towards its arrow.
+fn recount(label: &mut Label, copies: usize) {
+    if without_count(&label.title) != label.title {
+        label.title = with_count(without_count(&label.title), copies);
+        let (width, _) = half_size(&label.title, &label.detail, label.font_size);
+        let slack = (label.rect.half.0 - width).max(0.0);
+        label.rect.centre.0 += (label.anchor.0 - label.rect.centre.0).clamp(-slack, slack);
+        label.rect.half.0 -= slack;
+    }
 }
 
 struct Obstacles {
@@ -108,20 +127,33 @@ impl Obstacles {
     /// The longest text that has room at an arrow.
     fn label(&self, own: usize, flight: &Flight, wording: &Wording, floor: &Floor, fit: Fit) -> Option<Label> {
         let rem = floor.ground().rem;
-        let font_size = (floor.radius * 0.33).clamp(0.75 * rem, 0.875 * rem);
+        let font_size = font_size(floor);
         let cargo =
             (!flight.entries.is_empty()).then_some((if flight.entries.len() > 1 { 1.8 } else { 0.9 } * rem, 0.3 * rem));
         wording.texts.iter().find_map(|title| {
-            let width = text_width(title) + PADDING + if wording.mark.is_empty() { 0.0 } else { MARK_WIDTH };
-            let (rect, anchor) = self.find(own, (width * font_size / 2.0, 0.78 * font_size), cargo, fit)?;
+            let (rect, anchor) = self.find(own, half_size(title, &wording.mark, font_size), cargo, fit)?;
             let (detail, entries) = (wording.mark.clone(), flight.entries.clone());
             Some(Label { title: title.clone(), detail, entries, font_size, rect, anchor })
         })
     }
 }
 
-/// Labels the arrows that have room. A label then stays in place until its message arrives, unless it
-/// would hide a new arrow.
+/// A label for one more arrow. If there is no room, it lies on the middle of the arrow.
+pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor: &Floor, at_us: u64) -> Label {
+    let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, floor, at_us), &arrows[own]);
+    let wording = Wording::new(&arrow.flight, scene, &[]);
+    let over_labels = obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight);
+    obstacles.rects.extend(arrows.iter().filter_map(|other| Some(other.label.as_ref()?.rect)));
+    obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight).or(over_labels).unwrap_or_else(|| {
+        let (title, font_size) = (wording.texts.last().cloned().unwrap_or_default(), font_size(floor));
+        let (half, anchor) = (half_size(&title, &wording.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
+        let rect = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
+        Label { title, detail: wording.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
+    })
+}
+
+/// Labels the arrows that have room. A broadcast has one label, which counts its arrows.
+/// A label then stays in place until its message arrives, unless it would hide a new arrow.
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
@@ -130,15 +162,21 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
     let gives_way = |flight: &Flight| is_electing && flight.is_quiet && flight.manner == Manner::Ask;
     let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
+    let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();
+    let count_copies = |flight: &Flight| flights.iter().filter(|other| is_same_broadcast(other, flight)).count().max(1);
     for arrow in arrows.iter_mut() {
-        let Some(label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
+        let Some(mut label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
         // After a step back, the arrow may no longer reach its label.
         let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
-        let is_current = Wording::new(&arrow.flight, scene, &[]).texts.contains(&label.title);
+        let copies = count_copies(&arrow.flight);
+        let is_current = copies <= arrow.copies
+            && Wording::new(&arrow.flight, scene, &[]).texts.iter().any(|text| text == without_count(&label.title));
         let hides_arrow = new_heads.iter().any(|&at| label.rect.distance(at) < 1.0);
         arrow.is_new = hides_arrow
             || !(is_current && distance(arrow.route.from, label.anchor) <= reach && obstacles.is_free(&label.rect));
         if !arrow.is_new {
+            recount(&mut label, copies);
+            arrow.copies = copies;
             obstacles.rects.push(label.rect);
             labelled.push(arrow.flight.clone());
             arrow.label = Some(label);
@@ -150,22 +188,27 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
     // In a broadcast, the arrow that arrives last keeps a label longest.
     let mut order: Vec<_> = (0..arrows.len()).collect();
     order.sort_by_key(|&index| (arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1)));
-    // Each broadcast gets one label before any gets a second, and heartbeats come last.
-    let passes =
-        [(false, Fit::Clear, false), (false, Fit::Tight, false), (true, Fit::Clear, false), (false, Fit::Clear, true)];
-    for ((is_quiet, fit, repeats), &index) in
+    // A count is omitted only if it has room nowhere, and heartbeats come last.
+    let passes = [
+        (false, Fit::Clear, true),
+        (false, Fit::Tight, true),
+        (false, Fit::Tight, false),
+        (true, Fit::Clear, true),
+        (true, Fit::Clear, false),
+    ];
+    for ((is_quiet, fit, has_count), &index) in
         passes.into_iter().flat_map(|pass| order.iter().map(move |index| (pass, index)))
     {
-        let Arrow { flight, route, label: label @ None, is_new, .. } = &mut arrows[index] else { continue };
+        let Arrow { flight, label: label @ None, copies, is_new, .. } = &mut arrows[index] else { continue };
         let is_named = labelled.iter().any(|other| is_same_broadcast(other, flight));
-        // A repeated label leaves the room that a later response needs.
-        let is_due = if repeats {
-            *is_new && floor.has_captions() && route.length() > REPEAT_FROM_REM * floor.ground().rem
-        } else {
-            !is_named && (*is_new || !is_quiet)
-        };
+        let is_due = !is_named && (*is_new || !is_quiet) && (has_count || *copies > 1);
         if is_due && !gives_way(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
-            *label = obstacles.label(index, flight, &Wording::new(flight, scene, &labelled), floor, fit);
+            let mut wording = Wording::new(flight, scene, &labelled);
+            *copies = count_copies(flight);
+            if has_count {
+                wording.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
+            }
+            *label = obstacles.label(index, flight, &wording, floor, fit);
             obstacles.rects.extend(label.as_ref().map(|it| it.rect));
             labelled.extend(label.as_ref().map(|_| flight.clone()));
         }

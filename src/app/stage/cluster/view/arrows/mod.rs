@@ -73,11 +73,26 @@ impl Arrows {
                     Some(None) => floor.lost_at(route.from, route.to).max(0.15),
                 };
                 let (label, is_new) = before(flight).map_or((None, true), |it| (it.label.clone(), false));
-                Some(Arrow { flight: flight.clone(), route, end, label, lane, is_new })
+                let copies = before(flight).map_or(1, |arrow| arrow.copies);
+                Some(Arrow { flight: flight.clone(), route, end, label, lane, copies, is_new })
             }));
         }
         labels::place(&mut arrows, scene, floor, at_us);
         layout.arrows = arrows.into_iter().map(Rc::new).collect();
         layout
+    }
+
+    /// The arrows whose labels are drawn. The selected one always has a label, which displaces others if necessary.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn labelled(&self, scene: &Scene, floor: &Floor, is_selected: &dyn Fn(&Arrow) -> bool) -> Vec<Rc<Arrow>> {
+        let mut all: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
+        if let Some(index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
+            let mut arrows: Vec<Arrow> = self.arrows.iter().map(|arrow| Arrow::clone(arrow)).collect();
+            let label = labels::place_anywhere(&arrows, index, scene, floor, self.at_us);
+            all.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
+            all.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(index) }));
+        }
+        all
     }
 }

@@ -20,6 +20,15 @@ pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
     matches!(one.manner, Manner::Ask | Manner::Beat) && fate(one) == fate(other) && one.says == other.says
 }
 
+/// A title with the number of arrows that it is for.
+pub fn with_count(title: &str, copies: usize) -> String {
+    if copies > 1 { format!("{title} ×{copies}") } else { title.to_owned() }
+}
+
+pub fn without_count(title: &str) -> &str {
+    title.split_once(" ×").map_or(title, |(name, _)| name)
+}
+
 /// The name of a request. Its term is added if some node is already in a later one.
 fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     let is_named = |it: &Rc<Flight>| it.manner == Manner::Ask && it.says.starts_with(APPEND_ENTRIES);

@@ -1,7 +1,6 @@
-//! Collects the links of a chain, and shortens it.
+//! Collects the links of a chain.
 
-use super::chain::{EntryId, Event, Hop, Link, Premise, SENTENCES_MAX};
-use super::endings::Endings;
+use super::chain::{EntryId, Event, Hop, Link, Premise};
 use super::factor::{Clue, Kind, node_of};
 use super::journal::{Change, Fact, Journal};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
@@ -178,33 +177,4 @@ impl<'a> Builder<'a> {
     pub fn floor(&self) -> u64 {
         self.leader_since.unwrap_or(0).max(self.journal.start)
     }
-}
-
-/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of sentences.
-pub(super) fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
-    // Sorting keys instead of links keeps the page's code small.
-    let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
-    order.sort();
-    let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
-    let mut links: Vec<Link> = order.into_iter().filter_map(|(_, index)| links[index].take()).collect();
-    // A single voter appends and commits an entry in one step.
-    for index in 1..links.len() {
-        if let [Event::Committed { entry, .. }, Event::Appended { entry: appended, .. }] =
-            [links[index - 1].event, links[index].event]
-            && entry == appended
-        {
-            links.swap(index - 1, index);
-        }
-    }
-    while links.len() + endings.missing_from(&links).len() + links.iter().filter(|link| link.remark.is_some()).count()
-        > SENTENCES_MAX
-    {
-        let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
-        let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
-        links.remove(index);
-    }
-    for ending in endings.missing_from(&links) {
-        links.insert(links.partition_point(|link| link.step < ending.step), ending);
-    }
-    links
 }

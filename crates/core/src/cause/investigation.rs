@@ -1,8 +1,8 @@
 //! A chain whose events are known at once, and whose causes are added when the replays have decided.
 
 use super::blame::{Progress, REPLAYED_EVENTS_MAX, Search};
-use super::builder::{Builder, CONTEXT, ESSENTIAL, shorten};
-use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, Topic};
+use super::builder::{Builder, CONTEXT, ESSENTIAL};
+use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, SENTENCES_MAX, Topic};
 use super::endings::Endings;
 use super::factor::{Factor, Kind};
 use super::replay::Replay;
@@ -51,6 +51,35 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
         index
     });
     &mut links[index]
+}
+
+/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of sentences.
+fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
+    // Sorting keys instead of links keeps the page's code small.
+    let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
+    order.sort();
+    let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
+    let mut links: Vec<Link> = order.into_iter().filter_map(|(_, index)| links[index].take()).collect();
+    // A single voter appends and commits an entry in one step.
+    for index in 1..links.len() {
+        if let [Event::Committed { entry, .. }, Event::Appended { entry: appended, .. }] =
+            [links[index - 1].event, links[index].event]
+            && entry == appended
+        {
+            links.swap(index - 1, index);
+        }
+    }
+    while links.len() + endings.missing_from(&links).len() + links.iter().filter(|link| link.remark.is_some()).count()
+        > SENTENCES_MAX
+    {
+        let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
+        let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
+        links.remove(index);
+    }
+    for ending in endings.missing_from(&links) {
+        links.insert(links.partition_point(|link| link.step < ending.step), ending);
+    }
+    links
 }
 
 impl Investigation {

@@ -70,6 +70,7 @@ cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previ
 cause-stored = { $node } receives { $entry } from { $from }, and stores it.
 cause-committed = { $node } commits { $entry }, which is stored on { $nodes }.
 cause-committed-older = { $node } commits { $entry } from the earlier { $term }, which is stored on { $nodes }.
+cause-committed-with-newer = { $node } commits its own { $entry_word } of { $own_term }, and with it { $entry } from the earlier { $term }.
 cause-committed-minority = { $node } commits { $entry }, which is stored only on { $nodes }.
 cause-committed-miscounted = { $node } commits { $entry } on a response from { $follower }, which does not store it.
 cause-committed-stale = { $node } commits { $entry } on a delayed response of { $earlier } from { $follower }, which does not store it.

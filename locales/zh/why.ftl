@@ -64,6 +64,7 @@ cause-sent = { $node } 向{ $to } 发送 AppendEntries：prevLogIndex 为 { $pre
 cause-stored = { $node } 从{ $from } 收到 { $entry } 并将其保存。
 cause-committed = { $node } 提交 { $entry }，它保存在{ $nodes } 上。
 cause-committed-older = { $node } 提交来自较早的{ $term } 的 { $entry }，它保存在{ $nodes } 上。
+cause-committed-with-newer = { $node } 提交自己在{ $own_term } 的{ $entry_word }，并随之提交来自较早的{ $term } 的 { $entry }。
 cause-committed-minority = { $node } 提交 { $entry }，但它只保存在{ $nodes } 上。
 cause-committed-miscounted = { $node } 凭{ $follower } 的响应提交 { $entry }，但该节点并未保存它。
 cause-committed-stale = { $node } 凭{ $follower } 在{ $earlier } 发出的迟到响应提交 { $entry }，但该节点并未保存它。

@@ -7,7 +7,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::headline::first_violation;
 use crate::app::stage::narration::view::stall;
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
-use crate::explain::commits_older_by_count;
+use crate::explain::{commits_older_by_count, entry_on};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
 use crate::session::Session;
 use crate::sim::{Action, Property};
@@ -246,10 +246,23 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
             let sim = session.after_step(link.step).filter(|_| is_on_majority);
             let synced =
                 holders.iter().filter(|&id| sim.as_ref().is_none_or(|sim| !awaits_sync(sim, id, entry.offset)));
+            let last_term = sim.as_ref().zip(link.node).and_then(|(sim, leader)| {
+                Some(entry_on(sim, leader, sim.status(leader)?.committed?.checked_sub(1)?)?.epoch)
+            });
             let (nodes, entry_term) = (say.nodes(synced.collect()), say.term(entry.term));
             match () {
                 () if !is_on_majority => {
                     tr!("cause-committed-minority", node = node, entry = name(entry), nodes = nodes)
+                }
+                () if entry.term < term && last_term == Some(term) => {
+                    tr!(
+                        "cause-committed-with-newer",
+                        node = node,
+                        entry = name(entry),
+                        term = entry_term,
+                        entry_word = say.1.entry,
+                        own_term = say.term(term)
+                    )
                 }
                 () if entry.term < term => {
                     tr!("cause-committed-older", node = node, entry = name(entry), term = entry_term, nodes = nodes)

@@ -31,13 +31,14 @@ fn command_name(command: Command) -> Option<Name> {
         Command::Append { .. } | Command::ClientRequest { .. } | Command::Ask { ask: Ask::Add { .. }, .. } => {
             "details-write"
         }
-        Command::ClientRead { .. } | Command::Ask { ask: Ask::Read { .. }, .. } => "rpc-read",
+        Command::ClientRead { .. } | Command::Ask { ask: Ask::Read { .. }, .. } => "timeline-read",
         Command::Ask { ask: Ask::Register, .. } => "timeline-session",
         Command::AddClient { .. } => "timeline-client",
         Command::SetRate { every_us: 0, .. } => "timeline-writes-stop",
         Command::SetRate { .. } => "timeline-writes",
         Command::Partition { groups } if groups.last() > 0 => "caption-partition",
-        Command::Partition { .. } | Command::Heal => "timeline-heals",
+        Command::Partition { .. } => "timeline-partition-ends",
+        Command::Heal => "timeline-heals",
         Command::SetCut { from, to, is_cut: true } => return Some(("timeline-blocked", to, from)),
         Command::SetCut { from, to, .. } => return Some(("timeline-restored", to, from)),
         Command::SetLink { .. } => "timeline-link",

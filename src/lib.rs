@@ -40,6 +40,7 @@ pub mod reports {
     pub use crate::app::places::check_logs::view::{citation::Citation, findings::Finding, hints::HintRow};
     pub use crate::app::places::what_if::view::needs::needs;
     pub use crate::app::stage::callout::view::content::Callout;
+    pub use crate::app::stage::timeline::view::events::nearby_events;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

@@ -51,7 +51,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 RequestVote ×4", "3 RequestVote ×4"]);
+  assert.deepEqual(await visibleArrows(page), ["1 RequestVote ×3", "3 RequestVote ×3"]);
   await nextEvent(page, /node 1 to node 2/).click();
   assert.deepEqual(await texts(page, ".inspector tbody td:nth-child(2)"), ["1", "for 1", "none"]);
   await page.keyboard.press("Escape");
@@ -149,7 +149,7 @@ test("a KRaft election is stepped task by task, in both executor modes", async (
   await button(page, "Drop all").click();
   await fire(page, 1);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 PreVote"]);
+  assert.deepEqual(await visibleArrows(page), ["1 PreVote ×4"]);
   await button(page, "Executor").click();
   await button(page, "Run one task").click();
   assert.deepEqual(await texts(page, ".ready .task, .current .task"), ["poll-state", "inbound-message from 1"]);

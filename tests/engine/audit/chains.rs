@@ -101,6 +101,24 @@ impl Past {
         }
     }
 
+    /// Whether a link shows a crash, a pause, a partition or a blocked link whose end the chain passes over.
+    fn hides_end(&self, link: &Value, links: &[Value]) -> bool {
+        let step_of = |link: &Value| usize::try_from(number(&link["step"])).unwrap();
+        let (step, last) = (step_of(link), step_of(&links[links.len() - 1]));
+        let Some(What::Command(command)) = self.0[step].1.first().map(|event| event.what) else { return false };
+        let is_in_force = |sim: &Sim| match command {
+            Command::Crash { replica, .. } => sim.replica(replica).is_none(),
+            Command::Pause { replica } => sim.is_paused(replica),
+            Command::Partition { groups } => *sim.groups() == groups || groups.last() == 0,
+            Command::SetCut { from, to, is_cut: true } => sim.is_cut(from, to),
+            _ => true,
+        };
+        let is_action = |link: &Value| ["fault", "other", "lost"].contains(&link["code"].as_str().unwrap());
+        // The first link at which the fault is over must be an action.
+        let end = (step..=last).find(|&at| !is_in_force(&self.0[at].0) && links.iter().any(|link| step_of(link) == at));
+        is_action(link) && end.is_some_and(|end| !links.iter().any(|link| step_of(link) == end && is_action(link)))
+    }
+
     fn check_link(&self, link: &Value, session: &Session) -> bool {
         let (step, args) = (usize::try_from(number(&link["step"])).unwrap(), &link["args"]);
         let ((before, _), (after, trace)) = (&self.0[step.saturating_sub(1)], &self.0[step]);
@@ -127,6 +145,7 @@ impl Past {
                 |what| matches!(what, What::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
             trace.iter().any(|it| it.replica == id() && is_it(it.what))
         };
+        let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
         match link["code"].as_str().unwrap() {
             "sent" => {
                 let expected = (node(&args["to"]), Verdict::Asks, number(&args["entries"]));
@@ -232,8 +251,9 @@ impl Past {
                 let counted = peers.iter().filter(|it| it.is_voter && voters.contains(it.id) && it.matched > Some(offset));
                 let is_unsynced = after.sync_interval_us(id()) == 0
                     && after.first_unsynced(id(), after.now_us()).is_some_and(|first| first <= offset);
-                let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
+                let counts_older = session.base().protocol.changes().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule));
                 has_role(after, id(), RoleKind::Leader, term())
+                    && says("is older than") == (number(&entry["term"]) < term() && !counts_older)
                     && (says("is older than") || says("not yet synced") == is_unsynced)
                     && commit(after, id()) <= offset
                     && nodes(&args["counted"]) == counted.map(|it| it.id).collect()
@@ -244,6 +264,13 @@ impl Past {
             }),
             "voters" => nodes(&args["voters"]) == after.voters().all(),
             "violated" => after.violations().first().is_some_and(|it| it.step == step as u64),
+            "other" if says("no record of being elected") => {
+                after.fault(id()).is_some() && states().any(|sim| sim.status(id()).is_some_and(|status| status.leader == Some(id())))
+                    && before.status(id()).is_some_and(|status| status.leader != Some(id()))
+            }
+            "other" if says("no longer blocked") => {
+                matches!(trace[0].what, What::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
+            }
             "stalled" | "other" => true,
             code => panic!("{code} has no check"),
         }
@@ -281,6 +308,8 @@ pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
             |text: &str| text.len() > 10 && !text.contains(". ") && !text.contains("othing has happened");
         let is_event = |link: &&Value| {
             !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
+                && (link["code"] != "other"
+                    || session.actions().iter().all(|placed| placed.step + 1 != number(&link["step"])))
         };
         if links.iter().filter(is_event).count() > 8
             || (1..links.len()).any(|index| links[..index].contains(&links[index]))
@@ -293,6 +322,9 @@ pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
             let (step, code) = (usize::try_from(number(&link["step"])).unwrap(), link["code"].as_str().unwrap());
             let has_true_messages = link["messages"].as_array().unwrap().iter().all(|it| past.check_message(it, step));
             report.reach(code, || link["text"].to_string());
+            if past.hides_end(link, links) {
+                report.fault(session, "a fault seems to last".into(), || format!("{link}\n{}", text(chain)));
+            }
             if !has_true_messages || !past.check_link(link, session) {
                 report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
             }

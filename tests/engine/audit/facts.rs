@@ -1,8 +1,9 @@
 //! Reads the raw state of a cluster, and numbers in text. Nodes count from 1.
 
-use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
+use raftwerk::raft::classic::Reads;
+use raftwerk::raft::{Entry, Log, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
 use raftwerk::session::Session;
-use raftwerk::sim::{PPM, Sim};
+use raftwerk::sim::{PPM, Sim, Want};
 use raftwerk::view::narration::narration;
 use regex::Regex;
 use std::collections::BTreeSet;
@@ -99,7 +100,18 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
 }
 
 pub fn headline(session: &Session) -> String {
-    in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim())
+    without_read(session, in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim()))
+}
+
+/// Checks and removes a headline's last sentence, if it is about a read.
+pub fn without_read(session: &Session, headline: String) -> String {
+    let Some((rest, read)) = headline.split_once(" The read ") else { return headline };
+    let ProtocolSettings::Classic(raft) = &session.base().protocol else { panic!("{headline}") };
+    let mut current =
+        session.sim().clients().iter().filter_map(|client| client.requests().find(|request| !request.is_settled()));
+    assert!(current.any(|request| request.want == Want::Read), "{headline}");
+    assert!(raft.reads != Reads::Local && read.contains("lease") == (raft.reads == Reads::Lease), "{headline}");
+    rest.to_owned()
 }
 
 /// A run with separate quorum sizes never speaks of a majority. The templates do.

@@ -3,6 +3,7 @@
 use super::facts::{
     Nodes, Template, counts_older_entries, has_role, holders, id, in_standard_terms, leaders, log, majority,
     named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
+    without_read,
 };
 use super::report::Report;
 use super::{disks, losses, stalls};
@@ -266,7 +267,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         in_standard_terms(&narration.headline.plain(&[]), sim).replace("epoch", "term"),
         in_standard_terms(&narration.brief.plain(&[]), sim),
     );
-    let text = disks::audit_remarks(session, text, report);
+    let text = disks::audit_remarks(session, without_read(session, text), report);
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }

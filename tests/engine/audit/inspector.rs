@@ -3,7 +3,7 @@
 use super::report::Report;
 use super::{cases, disks, runs};
 use crate::seeds::seeds;
-use raftwerk::raft::{Log, Replica, ReplicaId, RoleKind, Value, Verdict};
+use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Value, Verdict};
 use raftwerk::reports::inspector::{EventView, When, event_view};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -74,7 +74,20 @@ fn expected(
             let last = (term_at(log, own.end_offset), own.end_offset);
             (entry(term, end), entry(last.0, last.1), Some((term, end) >= last))
         }
-        "last entry" | "last record" | "previous entry" => {
+        "last entry" | "last record" => panic!("this message is not compared with the receiver's {name}"),
+        "fetch offset" => (vec![sent["fetchOffset"]], vec![own.end_offset], None),
+        _ if name.starts_with("at index") => {
+            let (Mail::Peer(message), index, mut carried) = (mail, numbers(name)[0], Vec::new()) else { return None };
+            message.fields(from, &mut |_, value| {
+                if let Value::Records(Some(records)) = value {
+                    carried.push(
+                        records.entries()[usize::try_from(index - sent["prevLogIndex"] - 1).unwrap()].epoch.into(),
+                    );
+                }
+            });
+            (carried, term_at(log, index).into_iter().collect(), None)
+        }
+        "previous entry" | "previous record" | "entry at snapshot end" => {
             let end = any(&["prevLogIndex", "fetchOffset", "lastIncludedIndex"])
                 .filter(|&it| it >= log.start().end_offset)?;
             (entry(term, end), entry(term_at(log, end), end), (end > 0).then_some(term == term_at(log, end)))
@@ -90,6 +103,49 @@ fn expected(
         "leader" => (any(&["leaderId"]).into_iter().collect(), own.leader.map(number).into_iter().collect(), None),
         _ => return None,
     })
+}
+
+/// Whether a card lists exactly the changes of a node's term, vote, leader, commit index and log.
+fn lists_changes(changes: &[String], states: [&Sim; 2], id: ReplicaId) -> bool {
+    let ([Some(old), Some(new)], [Some(was), Some(is)]) =
+        (states.map(|sim| sim.log(id)), states.map(|sim| sim.status(id)))
+    else {
+        return changes.is_empty();
+    };
+    let listed = |names: &[&str]| {
+        changes.iter().find(|change| names.iter().any(|name| change.contains(name))).map(|change| numbers(change))
+    };
+    let changed =
+        |old: Option<u64>, new: Option<u64>| (old != new).then(|| old.into_iter().chain(new).collect::<Vec<_>>());
+    let first = u64::from(states[0].settings().protocol.family() == Family::PAPER);
+    let only_in = |log: &Log, other: &Log| {
+        let mut offsets =
+            (new.start().end_offset..log.end_offset()).filter(|&at| term_at(log, at + 1) != term_at(other, at + 1));
+        Some([offsets.next()?].into_iter().chain(offsets.next_back()).map(|at| at + first).collect::<Vec<_>>())
+    };
+    listed(&["term ", "epoch "]) == changed(Some(was.epoch.into()), Some(is.epoch.into()))
+        && listed(&["vote "]) == changed(was.voted.map(number), is.voted.map(number))
+        && listed(&["leader "]) == changed(was.leader.map(number), is.leader.map(number))
+        && listed(&["commit index", "high watermark"]) == changed(was.committed, is.committed)
+        && listed(&["deleted"]) == only_in(old, new)
+        && listed(&["appended"]) == only_in(new, old)
+}
+
+/// Whether the sentence about a commit names the voters that have acknowledged the entry, and the entry's term.
+fn counts_replicas(evidence: &str, sim: &Sim, leader: ReplicaId) -> bool {
+    let Some((tally, rest)) = evidence.split_once('(') else { return true };
+    let (end, voters) = (numbers(tally)[0], sim.votes(leader).unwrap().voters);
+    let peers = sim.replica(leader).and_then(Replica::peers).unwrap();
+    let counted: ReplicaSet = peers
+        .iter()
+        .filter(|peer| peer.is_voter && voters.contains(peer.id) && peer.matched >= Some(end))
+        .map(|peer| peer.id)
+        .collect();
+    let sets = voters.both().map_or_else(|| vec![voters.all()], Vec::from);
+    let shares = sets.into_iter().flat_map(|set| [set.intersection(counted).len(), set.len()]).map(u64::from);
+    let entry = [end - u64::from(rest.contains("record")), term_at(sim.log(leader).unwrap(), end).unwrap()];
+    shares.chain(counted.iter().map(number)).chain(entry).eq(numbers(evidence).into_iter().skip(1))
+        && (voters.is_majority(counted) || !sim.settings().protocol.changes().is_empty())
 }
 
 fn content(view: &EventView) -> String {
@@ -120,7 +176,9 @@ fn audit(
     assert_eq!(has_run, view.reaction.is_some(), "{view:?}");
     if let Some((reaction, was)) = view.reaction.as_ref().zip(sim.replica(to).map(Replica::status)) {
         let (is, effect) = (delivered.sim().status(to).unwrap(), reaction.effect.plain(&[]));
-        report.reach(view.title.split(" from ").next().unwrap(), || format!("{effect} {:?}", reaction.reason));
+        report.reach(view.title.split(" from ").next().unwrap(), || {
+            format!("{effect} {:?} {:?}", reaction.changes, reaction.reason)
+        });
         let responds = |verdict| {
             delivered
                 .last_step()
@@ -147,6 +205,11 @@ fn audit(
                     || view.rows.is_empty()
                     || mail.summary().verdict != Verdict::Asks
                     || reaction.reason.as_ref().is_some_and(|it| it.passed == Some(false)),
+            ),
+            ("all changes are listed", lists_changes(&reaction.changes, [sim, delivered.sim()], to)),
+            (
+                "a commit names its replicas",
+                reaction.evidence.as_ref().is_none_or(|text| counts_replicas(&text.plain(&[]), delivered.sim(), to)),
             ),
             ("a victory is stated", has_won == effect.contains("becomes the leader")),
             ("a granted vote is not called rejected", !(responds(Verdict::Granted) && effect.contains("rejects"))),
@@ -184,7 +247,7 @@ fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
     let rpcs = "PreVote RequestVote AppendEntries InstallSnapshot ReadIndex Vote BeginQuorumEpoch EndQuorumEpoch Fetch \
                 FetchSnapshot AddVoter RemoveVoter UpdateVoter ApiVersions";
     let messages = rpcs.split(' ').flat_map(|rpc| [rpc.to_owned(), format!("{rpc} response")]);
-    let checked = ["term", "epoch", "vote", "last entry", "last record", "previous entry"];
+    let checked = ["term", "epoch", "vote", "last entry", "last record", "previous entry", "previous record"];
     let rows = checked.into_iter().flat_map(|row| [true, false].map(|passed| format!("{row} Some({passed})")));
     report.finish(messages.chain(["TimeoutNow", "TransferLeader"].map(String::from)).chain(rows));
 }

@@ -27,6 +27,7 @@ mod reported;
 pub mod runs;
 mod stalls;
 mod tables;
+mod timeline;
 mod traffic;
 mod verdicts;
 mod violations;

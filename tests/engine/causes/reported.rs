@@ -5,11 +5,11 @@ use crate::audit::runs::demonstrations;
 use crate::common::new_run;
 use crate::properties::script::Script;
 use raftwerk::cause::Topic;
-use raftwerk::raft::{Family, ReplicaId};
+use raftwerk::raft::{Ask, Family, ProtocolSettings, ReplicaId};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, SyncMode};
+use raftwerk::sim::{Action, Command, Durations, LinkConditions, PPM, SyncMode};
 use raftwerk::view::narration::narration;
 
 const FOUR_CRASHES: &str =
@@ -30,6 +30,15 @@ const SLOW_LINKS_AND_SYNC: &str =
 const WAITING_WRITE: &str =
     "1.AAEDAQQA3AsBuBcC9AMPAAAFAQIFAy0tAQPC5uoBgIl6AAMMBQABARcBAgEFDAUAAgEAAAADBS4dCGcAgvShAwHp-82YAwV-M-Xg";
 const FORCED_TIMEOUT: &str = "1.AAEDAQQA3AsBuBcC9AMPAAADAQIFAhgBAoCS9AEAAgMBAAAFAgEDBQAAAAACriQIGgCAkvQBAdywrtoMPUc4tA";
+const OLDER_ENTRY: &str = "1.AAEDAQEPAAADAQIFBwAZAQEBAQEHAP2xRwAAAAAABwMBAAABFwEBAQwBAAEBAAEAAQEAGAMBAAADAAAABxwqZH--d6wIJQDF11IBsePR6w0_6jWyw";
+const RESTARTED_VOTER: &str =
+    "1.AAEEAAAAAwECBQQAJgEQBADW1lAAgJvuAgQDAQAAAQACAAADAAECAAAAAARzBEwrCEIA_8HTAwGRrZbkDgeTrEUA";
+const REPLACED_PARTITION: &str =
+    "1.AAEDAQEPAAADAQIFAwAZFwMA_bFHgJL0AQMDAQAAARcCAQEBAhcBAQEAAAADHCpyCEUA_rjrAwH_97PCCgoLNQfA";
+const WIPED_LEADER: &str = "1.AAEEAAAAAwECBQQAJgEuBADW1lAAwJaxAgQDAQAAAQABAAEBAQACAAAAAARzBBgHCCwAwtFmAd3Ro5UK-88Iyg";
+const WIPED_LEADER_AND_CRASH: &str =
+    "1.AAEEAAAAAwECBQQAJgEuBADW1lAAwJaxAgQDAQAAAQABAAEBAQACAAAAAARzBBgHCFcA1vG-AwGbpOimDAa0AWPw";
+const LONG_PAUSE: &str = "1.AAEDAQEPAAMAAQEBAgEDAQIFAwAd4QEDANuvUYDaxAkDAwEAAAEUARUBAAAAAw50wgiqAwCbjtMKAY2M1TUJ8IdIg";
 
 fn open(link: &str) -> Session {
     Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
@@ -165,4 +174,89 @@ fn a_new_configuration_names_the_voters_that_it_replaces() {
             .unwrap();
     while session.sim().violations().is_empty() && session.has_future() && session.step() {}
     check(&session, None, &[], &["its voters were [1, 2, 3, 4] until now"]);
+}
+
+#[test]
+fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
+    let mut session = open(OLDER_ENTRY);
+    for _ in 0..20 {
+        let chain = text(&causes(&session, Some(Topic::Uncommitted)).unwrap());
+        assert!(chain.contains("only together with a newer entry"), "{chain}");
+        assert!(!chain.contains("required") && !chain.contains("in flight"), "{chain}");
+        session.step();
+    }
+    session.act(Command::Ask { replica: LEADER, ask: Ask::Register }).unwrap();
+    session.run_ms(1_000);
+    check(&session, Some(Topic::Commit), &[], &["its own entry of term 2, and with it x = 1"]);
+}
+
+#[test]
+fn a_fault_is_followed_by_its_end() {
+    check(&open(RESTARTED_VOTER), None, &["crash"; 2], &["Node 2 restarts"]);
+    check(&open(REPLACED_PARTITION), None, &["partition"], &["into (node 1) and (nodes 2, 3)"]);
+    let links = |at_ms, is_cut| {
+        let ends = (1..5).flat_map(|node| [(LEADER, ReplicaId(node)), (ReplicaId(node), LEADER)]);
+        ends.map(|(from, to)| (at_ms, Command::SetCut { from, to, is_cut })).collect()
+    };
+    let blocked = play(Family::PAPER, 1, &[links(6_000, true), links(12_000, false)], 14_000);
+    check(
+        &blocked,
+        Some(Topic::StepDown),
+        &["blocked_links"],
+        &["no longer blocked on the links 1 ⇄ 2, 1 ⇄ 3, 1 ⇄ 4 and 1 ⇄ 5."],
+    );
+    let loss = |loss_ppm| Command::SetLink {
+        link: None,
+        conditions: LinkConditions { loss_ppm, ..LinkConditions::default() },
+    };
+    for family in Family::ALL {
+        let session = play(family, 1, &[vec![(6_000, loss(PPM)), (16_000, loss(0))]], 30_000);
+        check(&session, Some(Topic::Leader), &["message_loss"], &["The message loss ends on all links."]);
+    }
+}
+
+#[test]
+fn a_wiped_leader_stops_because_it_has_forgotten_its_election() {
+    let phrases = ["Node 1 restarts with an empty disk", "a message names it as the leader of epoch 1"];
+    check(&open(WIPED_LEADER), Some(Topic::Event), &[], &phrases);
+    assert!(narration(&open(WIPED_LEADER), false).brief.plain(&[]).contains(phrases[1]));
+    check(&open(WIPED_LEADER_AND_CRASH), None, &["data_loss", "crash"], &phrases);
+}
+
+#[test]
+fn a_frozen_leader_is_the_cause_of_its_step_down_after_any_time() {
+    check(&open(LONG_PAUSE), Some(Topic::StepDown), &["pause"], &["Node 1 resumes"]);
+    for (family, seconds) in
+        Family::ALL.into_iter().flat_map(|family| [5_u32, 10, 20, 60, 300].map(|time| (family, time)))
+    {
+        let (mut run, replica, duration_us) =
+            (new_run(family, 3, seconds.into()), LEADER, seconds.min(60) * 1_000_000_u32);
+        if let ProtocolSettings::Classic(raft) = &mut run.protocol {
+            raft.rules.check_quorum = true;
+        }
+        let slow = |sync_us, apply_us| Action::SetDurations {
+            replica,
+            durations: Durations::new(sync_us, apply_us, 0, SyncMode::default()),
+        };
+        for (kind, freeze) in [
+            ("pause", Command::Pause { replica }.into()),
+            ("sync_time", slow(duration_us, 0)),
+            ("apply_time", slow(0, duration_us)),
+            ("disk_stall", Action::StallDisk { replica, duration_us }),
+        ] {
+            let mut session = Session::from_run(run.clone()).unwrap();
+            assert!(session.elect(LEADER));
+            session.run_ms(2_000);
+            session.perform_all(&[freeze]).unwrap();
+            if kind == "pause" {
+                session.run_ms(u64::from(seconds) * 1_000);
+                session.act(Command::Resume { replica }).unwrap();
+            } else {
+                session.append(1, 1);
+                session.run_ms(u64::from(duration_us) / 1_000);
+            }
+            session.run_ms(5_000);
+            check(&session, Some(Topic::StepDown), &[kind], &[]);
+        }
+    }
 }

@@ -154,3 +154,44 @@ fn a_question_leaves_the_values_and_hides_the_effect() {
     assert_eq!(visit.rows(), ["term: 1 | 1", "vote: for 2 | voted for 1", "last entry: none | none"]);
     assert!(visit.inspection().event.unwrap().reaction.is_none());
 }
+
+/// The rows, the evidence and the changes on the card of a message in a linked run.
+fn card(link: &str, from: u8, to: u8, number: u32) -> String {
+    let mut visit = Visit::new(link);
+    visit.send(Effect::Inspect((ReplicaId(from - 1), ReplicaId(to - 1), number, false).into()));
+    let reaction = visit.inspection().event.unwrap().reaction.unwrap();
+    let lines = visit.rows().into_iter().chain(reaction.evidence.map(|text| text.plain(&[]))).chain(reaction.changes);
+    lines.collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
+}
+
+#[test]
+fn a_fetch_is_compared_with_the_end_of_the_leaders_log() {
+    let card = card("1.AWNkYWBgYGZkYmVkAEJmRgYgBcTFHAIM0y4JM75__20KHwAIdy0og", 3, 1, 4);
+    assert!(card.contains("fetch offset: 0 | end offset 1") && !card.contains("last record"), "{card}");
+}
+
+#[test]
+fn a_conflict_shows_both_terms_and_the_deleted_entries() {
+    let card = card("1.ASWIuQ3AIADEzlwiJVWqLE7LFgzBAAyBxBZ8cmHZGD7J-DKBIAm8depGEzPHmv15FetPbql4AAdArr4Q", 1, 2, 3);
+    assert!(card.contains("at index 1: term 2 | term 1 decides") && card.contains("entries 1–3 deleted"), "{card}");
+}
+
+#[test]
+fn a_commit_gives_its_index_and_its_majority() {
+    let card = card(
+        "1.AUWMwQmAUAxDkxRBqOhZcBy3cCFBkL-BGziF_rlsPWgCITxIaOQAGNU4-Mnxy40AFYYYXTGBlEEpmZIpmdAxbqLYO52WUsdzK_u8tvHJqx53_wAIi29Tg",
+        2,
+        1,
+        3,
+    );
+    assert!(
+        card.contains("N is 1. The leader counts 2 of 3 voters (nodes 1, 2) as storing entry 1, from term"),
+        "{card}"
+    );
+}
+
+#[test]
+fn a_rejection_shows_the_adopted_term_and_resets_no_timer() {
+    let card = card("1.AUWIMQ4AEBTFXvNIJAaD2zuO1YlsPosubYqhScbJQhLBVyYmjnyzl1trjl0PL90-sg", 1, 2, 1);
+    assert!(card.contains("term 1 → 2") && !card.contains("reset"), "{card}");
+}

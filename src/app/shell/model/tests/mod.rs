@@ -1,6 +1,7 @@
 mod attempts;
 mod beats;
 mod callouts;
+mod clients;
 mod course;
 mod forms;
 mod inspector;

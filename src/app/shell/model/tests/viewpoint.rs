@@ -4,12 +4,13 @@ use super::tab::{BrowserTab, Random, run_link};
 use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
-use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::node_table::view::columns::{Room, State};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Viewpoint;
 use crate::app::stage::viewpoint::view::observations::Observations;
+use crate::app::stage::viewpoint::view::table::known_table;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::seeds::seeds;
@@ -175,5 +176,23 @@ fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
         assert!(
             format!("{:?}", tab.page().notice).contains(&format!("“{value}”")) && tab.page().look.viewpoint.is_none()
         );
+    }
+}
+
+#[test]
+fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
+    for seed in seeds(40) {
+        let random = &mut Random::new(seed);
+        let (mut session, replica) = (random_run(seed, random), ReplicaId(random.pick(&[0, 1, 2])));
+        let _ = session.act(Command::Crash { replica, keep_unflushed: false });
+        session.act(Command::Restart { replica, is_wiped: random.pick(&[false, true]) }).unwrap();
+        let seen = Observations::new(&session, replica);
+        assert!(session.sim().ids().all(|id| seen.last_heard(id).is_none()), "seed {seed}");
+        assert_eq!(seen.events().len() - seen.forgotten(), 2, "seed {seed}");
+        let table = known_table(&session, replica, Room { width_rem: 40.0, is_large: true }, true);
+        let mut others = table.rows.iter().filter(|row| row.id != replica).flat_map(|row| &row.cells);
+        assert!(others.all(|cell| cell.slot.state == State::Unknown), "seed {seed}");
+        let own_end = session.sim().status(replica).unwrap().end_offset;
+        assert_eq!((table.spare, table.columns.last().unwrap().last), (0, own_end), "seed {seed}");
     }
 }

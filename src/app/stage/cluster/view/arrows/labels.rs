@@ -164,6 +164,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();
     let count_copies = |flight: &Flight| flights.iter().filter(|other| is_same_broadcast(other, flight)).count().max(1);
+    let had_label: Vec<bool> = arrows.iter().map(|arrow| arrow.label.is_some()).collect();
     for arrow in arrows.iter_mut() {
         let Some(mut label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
         // After a step back, the arrow may no longer reach its label.
@@ -185,9 +186,11 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
     if arrows.len() > ARROWS_MAX {
         return;
     }
-    // In a broadcast, the arrow that arrives last keeps a label longest.
+    // A displaced label stays with its arrow. In a new broadcast, the arrow that arrives last keeps a label longest.
     let mut order: Vec<_> = (0..arrows.len()).collect();
-    order.sort_by_key(|&index| (arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1)));
+    order.sort_by_key(|&index| {
+        (!had_label[index], arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1))
+    });
     // A count is omitted only if it has room nowhere, and heartbeats come last.
     let passes = [
         (false, Fit::Clear, true),

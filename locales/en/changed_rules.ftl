@@ -1,11 +1,11 @@
 ### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
 
-callout-voted--kept-vote = Changed rule: my vote for node { $node } still stands in { $term }.
-callout-voted-for-self--kept-vote = Changed rule: my vote for myself still stands in { $term }.
+callout-voted--kept-vote = Changed rule: my vote for node { $node } still counts in { $term }.
+callout-voted-for-self--kept-vote = Changed rule: my vote for myself still counts in { $term }.
 callout-tally--quorum = I have { $have } of { $all } { $votes }, and a quorum is { $need }.
 callout-lost-contact--quorum = Only { $have } of { $all } voters stayed in contact, and a quorum is { $need }.
-callout-replicated--quorum = I count { $have } of { $all } copies, a quorum, and it is from my { $own }.
-callout-too-few-replicas--quorum = I count { $have } of { $all } copies, and a quorum is { $need }.
+callout-replicated--quorum = I count { $have } of { $all } replicas, a quorum, and it is from my { $own }.
+callout-too-few-replicas--quorum = I count { $have } of { $all } replicas, and a quorum is { $need }.
 
 ## Separate quorum sizes
 

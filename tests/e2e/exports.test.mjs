@@ -35,6 +35,18 @@ test("W05 W17 W18 images from a phone are complete, named and independent of inj
   for (const name of names) assert.equal(await viewer.locator("g g text", { hasText: name }).count(), 1, name);
 });
 
+test("an image and an embed contain the callout, which a screen reader gets once", async (t) => {
+  const page = await visit(t, LINKS.election, { real: true });
+  const { link } = await ask(page, "step");
+  const result = await page.locator(".callout .result").first().textContent();
+  assert.equal((await page.locator("main").ariaSnapshot()).match(/gets my vote/g).length, 1);
+  assert.equal(await page.locator(".narration > .says").textContent(), "");
+  await openShare(page);
+  assert.ok((await download(page, "Image (SVG)")).bytes.includes(result));
+  const embed = await visit(t, `?embed#${link.replace("#", "")}`, { viewport: { width: 640, height: 400 } });
+  await embed.locator(".callout").waitFor();
+});
+
 test("an image contains the node table, in the page's font", async (t) => {
   const page = await visit(t, LINKS.repair, { real: true });
   // The table is drawn again once its width is measured, so the entry is found and read in one call.

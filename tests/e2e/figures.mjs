@@ -58,9 +58,12 @@ export async function showFigure(page, language, { name, lesson, chapter, choice
   await page.locator(".lesson .says").first().waitFor();
   // A lesson ignores keys just after a change.
   await pass(page, 400);
+  const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|直接看(问题|结果))$/ });
+  if (await skip.isVisible()) await skip.click();
+  await pass(page, 400);
   if (choice) await page.keyboard.press(String(choice));
   for (let presses = 0; !(await page.locator(".lesson").textContent()).includes(result.slice(-25)); presses += 1) {
-    if (presses === 5) throw new Error(`${name} never shows: ${result}`);
+    if (presses === 8) throw new Error(`${name} never shows: ${result}`);
     await page.keyboard.press("PageDown");
     await pass(page, 400);
   }
@@ -73,5 +76,5 @@ export const describe = (page) => page.evaluate(() => {
   const node = (it) => [it.ariaLabel, it.querySelector(".stored-value")?.textContent, it.querySelector(".fuse[d]") && it.ariaDescription].filter(Boolean).join(", ");
   const cell = (it) => it.matches(".value") ? `${it.closest("table").rows[0].cells[it.cellIndex].textContent} ${words(it)}` : words(it);
   const row = (it) => [...it.cells].map(cell).filter(Boolean).join(", ");
-  return [...all(".stage .node").map(node), ...all(".node-table tbody tr").map(row), ...all(".story-clients li").map(words)].join("; ");
+  return [...all(".stage .node").map(node), ...all(".node-table tbody tr").map(row), ...all(".story-clients li, .quotation:not(:empty)").map(words)].join("; ");
 });

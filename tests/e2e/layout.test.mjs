@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ask, button, forceTimeout, inspector, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
-import { LINKS, setUp } from "./visitor.mjs";
+import { LINKS, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
@@ -77,13 +77,13 @@ async function inspect(page, name, viewport, options) {
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${label.replaceAll(" ", "_")}.png` });
   const isDesigned = viewport === LAPTOP || viewport === PHONE;
   const entryHeights = viewport === LAPTOP && await page.locator(".page.protocol").count() === 0 ? ENTRY_HEIGHTS : [];
-  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
+  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned, ownArrow: options.ownArrow })];
   return faults.map((fault) => `${label}: ${fault}`);
 }
 
 for (const lang of ["en", "zh"]) {
-  for (const { name, chapters } of lessons.filter((lesson) => lesson.name in references)) {
-    if (!isSampled(`${name} ${lang}`, 18)) continue;
+  for (const { name, chapters, beats } of lessons.filter((lesson) => lesson.name in references)) {
+    if (!isSampled(`${name} ${lang}`, beats ? 2 : 18)) continue;
     test(`each chapter shows what it refers to, and no node moves: ${name} ${lang}`, async (t) => {
       const faults = [];
       /** The places of the nodes in the first chapter, for each screen and number of nodes. */
@@ -98,7 +98,7 @@ for (const lang of ["en", "zh"]) {
       };
       for (const [index, words] of references[name].entries()) {
         const label = `${name} ${index + 1} ${lang}`;
-        const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP });
+        const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP, reducedMotion: beats ? "reduce" : "no-preference" });
         await page.locator(".lesson").waitFor();
         // A challenge has a cluster and a panel of its own.
         const isChallenge = index === chapters?.length;
@@ -106,6 +106,16 @@ for (const lang of ["en", "zh"]) {
         const why = read(`lessons/${lang}.json`)[name].chapters[index]?.why;
         const asks = isChallenge ? {} : chapters?.[index].asks;
         const controls = [".lesson .do > *", ".node .body"];
+        // With reduced motion, each beat waits to be checked.
+        const { opening = [], answer = [] } = beats?.[0][index] ?? {};
+        const checkBeats = async (passage) => {
+          for (const beat of passage) {
+            const inView = [...controls, ".beats .says", PANELS.log, ...(beat.is_decision ? [".callout rect"] : []), ...("offset" in beat ? [".framed"] : [])];
+            for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} beat ${beat.position}`, viewport, inView);
+            await page.keyboard.press("PageDown");
+          }
+        };
+        await checkBeats(opening.slice(0, -1));
         for (const viewport of [LAPTOP, PHONE]) {
           await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
         }
@@ -119,6 +129,7 @@ for (const lang of ["en", "zh"]) {
             await page.keyboard.press("PageDown");
             await pass(page, 320);
           }
+          await checkBeats(answer);
           for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
         }
         if (why) {
@@ -154,6 +165,30 @@ for (const lang of ["en", "zh"]) {
         });
       }
     }
+  }
+}
+
+for (const lang of ["en", "zh"]) {
+  for (const [query, minSize, viewport] of [["", 12, LAPTOP], ["", 12, PHONE], ["&projector", 16, { width: 1280, height: 720 }]]) {
+    test(`a callout at any node is whole, and covers neither a node nor its arrow: ${viewport.width} ${lang}`, async (t) => {
+      const [page, faults] = [await visit(t, `?lang=${lang}${query}`, { viewport, reducedMotion: "reduce" }), []];
+      for (const replicas of [3, 5, 9]) {
+        for (let voter = 1; voter <= replicas; voter += 1) {
+          // The response to the opposite node crosses the free middle of the ring.
+          const candidate = (voter - 1 + Math.floor(replicas / 2)) % replicas + 1;
+          const starts = Array.from({ length: replicas }, (_, index) => ({ epoch: 1, log: [[1, index + 1 === voter ? 2 : 1]] }));
+          await ask(page, { scenario: scenario({ replicas, starts }) });
+          await forceTimeout(page, candidate);
+          await page.locator(".message[role=button]").nth(voter - (voter > candidate ? 2 : 1)).dispatchEvent("click");
+          await inspector(page).locator(".primary").click();
+          await page.keyboard.press("Escape");
+          assert.match(await page.locator(".quotation").textContent(), new RegExp(`^\\D+${voter}\\D+${candidate}`));
+          const options = { minSize, inView: [".callout rect", ".message.answer .trail"], ownArrow: ".message.answer .trail" };
+          faults.push(...await inspect(page, `callout ${voter} of ${replicas} ${lang}`, viewport, options));
+        }
+      }
+      assert.deepEqual(faults, []);
+    });
   }
 }
 

@@ -136,9 +136,11 @@ test("an answer moves no choice, and the primary button follows the text", async
   const it = await open(browser, `${server.address}?lesson=log-repair`);
   const { page } = it;
   const columns = () => page.locator(".choices button").evaluateAll((all) => all.map((it) => [it.offsetLeft, it.offsetWidth, it.offsetHeight]));
+  await button(page, "Skip to the question").click();
   await button(page, "yes").waitFor();
   const before = await columns();
   await button(page, "yes").click();
+  await button(page, "Skip to the result").click();
   await until(page, "the answer", async () => await solid(page).count() > 0);
   assert.deepEqual(await columns(), before);
   assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /You said “yes”/);

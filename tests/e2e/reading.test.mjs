@@ -67,11 +67,11 @@ test("a selected figure runs its chapter in place, and nothing loads the simulat
   const requests = [];
   const page = await visit(t, "read/zh/log-repair.html", { real: true, before: (it) => it.on("request", (request) => requests.push(request.url())) });
   assert.deepEqual(requests.filter((url) => !/(\.html|\.svg|\.woff2|reading\.(css|js))$/.test(url)), []);
-  const expectQuestion = (index) => page.frameLocator("iframe").locator(".lesson").getByText(text("zh")["log-repair"].chapters[index].asks).waitFor();
+  const expectFirstBeat = (index) => page.frameLocator("iframe").locator(".lesson").getByText(text("zh")["log-repair"].chapters[index].says.split("。")[0]).waitFor();
   await page.locator("#chapter-2 > .scene figure").click();
-  await expectQuestion(1);
+  await expectFirstBeat(1);
   await page.locator("#chapter-1 > .scene figure a").press("Enter");
-  await expectQuestion(0);
+  await expectFirstBeat(0);
   await button(page, "关闭模拟器").click();
   assert.equal(await page.locator("iframe").count(), 0);
   await page.locator("#chapter-1 > .scene figure a:focus").waitFor();

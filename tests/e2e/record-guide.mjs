@@ -59,7 +59,10 @@ const teaching = manualPage("tutorials/class.md");
 /** The URL, the steps, and options: the size if it is not that of a laptop, and a `clip` or an `element` to crop to. */
 const PICTURES = {
   "sandbox": ["", splitBrain],
-  "repair": ["?lesson=log-repair&chapter=2", (page) => page.locator(".legend .statement").waitFor()],
+  "repair": ["?lesson=log-repair&chapter=2", async (page) => {
+    await button(page, "Continue").click();
+    await until(page, "the rejection", () => page.locator(".callout", { hasText: "✗" }).isVisible());
+  }],
   "paste": ["", async (page) => {
     await menu(page, "Custom initial state");
     await page.getByLabel("Paste logs").fill("Leader log: [1:x=3] [1:y=7] [3:z=1]\nFollower 1: [1:x=3] [1:y=7] [2:x=4]\nFollower 2: [1:x=3]");

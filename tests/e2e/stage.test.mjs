@@ -93,12 +93,12 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
 test("a failed consistency check marks both entries, and its response names the index", async (t) => {
   const page = await visit(t, "?lesson=log-repair&chapter=1", { viewport: LAPTOP });
   await page.locator(".lesson").waitFor();
-  const statement = page.locator(".legend .statement", { hasText: "≠" });
+  const statement = page.locator(".quotation", { hasText: "but I have term" });
   for (let steps = 0; await statement.count() === 0; steps += 1) {
     assert.ok(steps < 40);
     await ask(page, "step");
   }
-  assert.match(await statement.textContent(), /^Consistency check at index 3: term \d+ ≠ term \d+ ✗$/);
+  assert.match(await statement.textContent(), /It expects term 6 at index 3, but I have term 5 there/);
   assert.equal(await page.locator(".slot[data-offset='2'] > .checked").count(), 2);
   await page.locator(".message-label", { hasText: "no match at index 3" }).waitFor();
 });

@@ -12,5 +12,6 @@ pub mod message_filter;
 pub mod observation;
 pub mod replay;
 pub mod rpc;
+pub mod table_parts;
 pub mod values;
 pub mod wording;

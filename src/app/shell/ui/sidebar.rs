@@ -153,11 +153,7 @@ pub fn sidebar(
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
     let quotation = page.callout.as_ref().zip(page.session()).map(|(callout, session)| callout.quotation(session));
-    let is_quoted = quotation.is_some()
-        && !has_bubble
-        && page.context().is_sandbox()
-        && !page.look.is_close
-        && inspection.is_none();
+    let is_quoted = quotation.is_some() && !has_bubble && !page.look.is_close && inspection.is_none();
     html! {
         <>
             <>{ drawer }</>

@@ -2,6 +2,7 @@
 
 use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
+use crate::app::stage::cluster::ui::drawing::Annotation;
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::view::layout::{Floor, Spot};
 use crate::app::stage::cluster::view::placement::{distance, float};
@@ -21,7 +22,7 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 }
 
 /// The tail and the halos of the counted nodes, which lie below the arrows and the nodes.
-pub fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
+fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
     let halo = |spot: &Spot| html! { <circle class="counted-halo" transform={moved(spot.at)} r={px(1.08 * spot.measures.outer)} /> };
     html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ bubble.map(tail) }</g> }
 }
@@ -42,10 +43,19 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
 }
 
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
-pub fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
+fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
     let mark = |&Spot { at: (x, y), radius, .. }: &Spot| {
         let transform = format!("{} scale({:.2})", moved((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
         html! { <g class="counted" {transform}><circle r="10" /><path d="M-5 0l3.5 4L5 -4" /></g> }
     };
     html! { <g aria-hidden="true">{ for counted_spots(callout, scene, floor).map(mark) }{ bubble.map(body) }</g> }
+}
+
+/// `bubble` is `None` if the cluster view has no room for the text.
+pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Annotation {
+    Annotation {
+        background: background(callout, bubble, scene, floor),
+        foreground: foreground(callout, bubble, scene, floor),
+        covered: bubble.map(|bubble| bubble.rect),
+    }
 }

@@ -30,6 +30,7 @@ pub struct LastEntry {
     pub length: u64,
 }
 
+#[derive(Clone, Copy)]
 pub struct Event<'a> {
     pub callout: &'a Callout,
     pub before: &'a Sim,
@@ -40,6 +41,8 @@ pub struct Event<'a> {
     pub replicas: &'a Replicas,
     /// Whether its response waits for a sync.
     pub is_delayed: bool,
+    /// The state with the configuration under which the node decided.
+    pub configured: &'a Sim,
 }
 
 pub fn number(id: ReplicaId) -> u64 {
@@ -136,7 +139,7 @@ impl Event<'_> {
     }
 
     pub fn voter_sets(&self) -> Vec<Nodes> {
-        voter_sets(if self.before.replica(self.callout.node).is_some() { self.before } else { self.after }, self.node())
+        voter_sets(self.configured, self.node())
     }
 
     /// The count, the size and the quorum of each voter set.

@@ -15,12 +15,15 @@ use raftwerk::raft::{Replica, RoleKind, Traffic, Verdict};
 use raftwerk::reports::Callout;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Command, Sim, What};
 use std::sync::LazyLock;
 
 const WORDS_MAX: usize = 20;
 /// Random runs rarely produce these.
-const RARE: [&str; 1] = ["In term {n}, I already voted for it under another directory ID."];
+const RARE: [&str; 2] = [
+    "The previous entry is in my snapshot, so it needs no check.",
+    "In term {n}, I already voted for it under another directory ID.",
+];
 
 static CLAIMS: LazyLock<Vec<(Template, Claim)>> = LazyLock::new(|| {
     results::ALL.iter().chain(reasons::ALL).map(|&(text, claim)| (Template::new(text), claim)).collect()
@@ -52,14 +55,19 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
         };
         report.reach(template.text, || format!("{result} {}", reason.text));
         let values: Vec<u64> = numbers(&text).into_iter().map(|number| number as u64).collect();
-        if !claim(event, &values) {
+        // An event can change the voters before its decision or after it.
+        if !claim(event, &values) && !claim(&Event { configured: event.after, ..*event }, &values) {
             report.fault(session, template.text.to_owned(), detail);
         }
     }
 }
 
-/// A decision that shows in the state or in a response, and therefore needs a callout.
+/// A decision that shows in the state or in a response, and therefore needs a callout. Snapshots and edits get none.
 fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
+    let is_imposed = after.last_step().iter().any(|event| match event.what {
+        What::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
+        what => matches!(what, What::Command(Command::Edit { .. })),
+    });
     let responds = after.last_step().iter().any(|event| {
         matches!(event.what, What::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
     });
@@ -73,7 +81,7 @@ fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
             (false, false) => (is_same_start && is.end_offset != was.end_offset).then_some("a changed log"),
         }
     });
-    change.or(responds.then_some("a vote"))
+    change.filter(|_| !is_imposed).or(responds.then_some("a vote"))
 }
 
 fn audit_run(mut run: Run, report: &mut Report) {
@@ -96,7 +104,16 @@ fn audit_run(mut run: Run, report: &mut Report) {
         if let Some(callout) = &Callout::last(&session) {
             // A message that has waited for a disk is one of those delivered earlier.
             let current = &received[if received.len() > earlier { earlier } else { 0 }..];
-            let event = Event { callout, before, after, current, received: &received, replicas: &replicas, is_delayed };
+            let event = Event {
+                callout,
+                before,
+                after,
+                current,
+                received: &received,
+                replicas: &replicas,
+                is_delayed,
+                configured: if before.replica(callout.node).is_some() { before } else { after },
+            };
             audit_callout(&session, &event, report);
         } else if let Some(decision) =
             visible_decision(before, after).filter(|_| session.last_trace().extended.is_empty())

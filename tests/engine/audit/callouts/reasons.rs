@@ -2,7 +2,7 @@
 
 use super::event::{Claim, Event, LastEntry, number};
 use crate::audit::facts::log;
-use raftwerk::raft::{Replica, RoleKind, Verdict};
+use raftwerk::raft::{Replica, RoleKind, TaskKind, Verdict};
 use raftwerk::sim::What;
 
 /// The standard comparison of logs, with the word that the reason uses for it.
@@ -75,10 +75,10 @@ pub static ALL: &[(&str, Claim)] = &[
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
     ("I already voted for myself in term {n}.", |event, values| has_voted(event, event.node().into(), values[0])),
-    ("Changed rule: my vote for node {n} still stands in term {n}.", |event, values| {
+    ("Changed rule: my vote for node {n} still counts in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, values[0], values[1])
     }),
-    ("Changed rule: my vote for myself still stands in term {n}.", |event, values| {
+    ("Changed rule: my vote for myself still counts in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, event.node().into(), values[0])
     }),
     ("In term {n}, I already voted for it under another directory ID.", |event, values| {
@@ -175,8 +175,18 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("Node {n} rejected my request, so its nextIndex goes from {n} to {n}.", |event, values| {
         let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
+        // With pipelining, a poll that was due first advances nextIndex.
+        let mut earlier = event
+            .after
+            .last_step()
+            .iter()
+            .take_while(|line| !matches!(line.what, What::Task { kind: TaskKind::Message(_), .. }));
+        let has_sent_first = earlier.any(|line| matches!(line.what, What::Sent { .. }));
         event.got(|response| number(response.from) == values[0] && response.summary.verdict == Verdict::Refused)
-            && peers.iter().any(|peer| number(peer.id) == values[0] && peer.next == Some(values[1] - 1))
+            && peers.iter().any(|peer| {
+                number(peer.id) == values[0]
+                    && (peer.next == Some(values[1] - 1) || has_sent_first && peer.next < Some(values[1]))
+            })
             && values[2] == event.subject()
     }),
     ("It conflicts there: the leader has term {n}, and I had term {n}.", |event, values| {
@@ -197,17 +207,17 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Changed rule: I delete everything after the request, even without a conflict.", |event, _| {
         event.changes(&["cut_at_conflict"])
     }),
-    ("I count {n} of {n} copies, a majority, and it is from my term {n}.", |event, values| {
+    ("I count {n} of {n} replicas, a majority, and it is from my term {n}.", |event, values| {
         matches!(event.tallies(true)[..], [[have, all, need]] if [have, all] == values[..2] && have >= need)
             && event.has_term(values[2])
             && event.term_at(event.after, event.subject()) == Some(values[2])
             && event.marks_replicas()
             && event.follows(true)
     }),
-    ("I count {n} of {n} copies, and a majority is {n}.", |event, values| {
+    ("I count {n} of {n} replicas, and a majority is {n}.", |event, values| {
         event.tallies(true) == [values] && values[0] < values[2] && event.marks_replicas() && event.follows(false)
     }),
-    ("I count {n} of {n} copies, but from term {n}, not my term {n}.", |event, values| {
+    ("I count {n} of {n} replicas, but from term {n}, not my term {n}.", |event, values| {
         let has_majority = event.tallies(true).iter().all(|[have, _, need]| have >= need);
         let all: crate::audit::facts::Nodes = event.voter_sets().into_iter().flatten().chain(event.counted()).collect();
         (has_majority || event.changes(&["only_voters", "removed_does_not_count"]))
@@ -218,7 +228,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.marks_replicas()
             && event.follows(false)
     }),
-    ("Changed rule: with non-voters, my count of copies is {n}. I need {n}.", |event, values| {
+    ("Changed rule: with non-voters, my count of replicas is {n}. I need {n}.", |event, values| {
         event.changes(&["only_voters", "removed_does_not_count"])
             && [event.counted().len() as u64, event.tallies(true)[0][2]] == values
             && event.follows(values[0] >= values[1])

@@ -34,7 +34,9 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I reject node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("Node {n}’s log diverges.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("I win term {n}.", |event, values| {
-        event.is().role == RoleKind::Leader && event.was() != event.is() && event.has_term(values[0])
+        event.is().role == RoleKind::Leader
+            && event.before.replica(event.callout.node).is_none_or(|was| was.status() != event.is())
+            && event.has_term(values[0])
     }),
     ("I start an election.", |event, _| {
         event.is().role == RoleKind::Candidate && event.is().epoch == event.was().epoch + 1
@@ -45,7 +47,10 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
     ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
-    ("I resign.", |event, _| event.has_left(RoleKind::Leader)),
+    // A candidate that is shutting down resigns as soon as it wins.
+    ("I resign.", |event, _| {
+        event.has_left(RoleKind::Leader) || event.has_left(RoleKind::Candidate) && event.is().role == RoleKind::Resigned
+    }),
     ("I append {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
     ("Changed rule: I append anyway.", |event, _| {
         event.changes(&["check_prev", "refuse_old_term"]) && event.is().end_offset > event.was().end_offset

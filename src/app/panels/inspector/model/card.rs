@@ -3,14 +3,14 @@
 use super::details::{Deed, Details, details};
 use crate::app::common::view::flights::{find, message_of};
 use crate::app::common::view::replay::Transition;
+use crate::app::common::view::table_parts::Withheld;
+use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
 use crate::app::panels::inspector::view::event::{EventView, When, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::node_table::view::variables::{TERM_KEYS, VOTE_KEYS};
-use crate::app::stage::node_table::view::withheld::Withheld;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Overlay, Viewpoint};

@@ -1,6 +1,6 @@
 //! Lists what an event changes at its node. The sentence about its effect names only the most important change.
 
-use super::replay::Replay;
+use crate::app::common::view::replay::Replay;
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::executor::MICROS_PER_MILLI;

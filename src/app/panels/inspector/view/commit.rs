@@ -1,6 +1,6 @@
 //! Gives the values behind a leader's decision on a commit, which the rules call "N" or "that offset".
 
-use super::replay::Replay;
+use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording;
 use crate::explain::acknowledged;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Value};

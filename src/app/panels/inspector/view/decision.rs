@@ -1,7 +1,8 @@
 //! Chooses, among the checks of an event, the one that decided it.
 
+use crate::decision::{is_enforced, rule_name};
 use crate::raft::ProtocolSettings;
-use crate::raft::checks::{Check, ProtocolRule};
+use crate::raft::checks::Check;
 
 /// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
 const PENDING: [&str; 11] = [
@@ -43,18 +44,6 @@ const SIGNIFICANT: [&str; 22] = [
     "long-poll",
     "follow-leader",
 ];
-
-/// The id of a rule without its protocol. A changed rule has the name of the standard one.
-pub fn rule_name(protocol: &ProtocolSettings, rule: &'static ProtocolRule) -> &'static str {
-    let mut all = protocol.family().rulebook().iter().flat_map(|(_, rules)| rules.iter().copied());
-    let standard = rule.source.is_empty().then(|| all.find(|&it| protocol.changed_rule(it) == Some(rule)));
-    standard.flatten().unwrap_or(rule).id.split_once('-').map_or("", |(_, name)| name)
-}
-
-/// A replica still evaluates a disabled rule, but ignores the result.
-fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
-    check.rule.switch.is_none_or(|switch| !protocol.switched_off().contains(&switch))
-}
 
 /// Whether a check let the event continue. `None` for an action, a disabled rule or a quorum that is still incomplete.
 pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {

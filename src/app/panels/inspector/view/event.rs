@@ -3,7 +3,7 @@
 use super::changes::changes;
 use super::commit::evidence;
 use super::comparison::{Comparison, Topic, comparisons};
-use super::decision::{deciding, rule_name, verdict};
+use super::decision::{deciding, verdict};
 use crate::app::common::view::flights::{find, message_of, subject_of};
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::rpc::Namer;
@@ -11,6 +11,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;
 use crate::app::panels::events::view::preview::effect;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
+use crate::decision::rule_name;
 use crate::raft::Verdict;
 use crate::raft::checks::Check;
 use crate::session::Session;

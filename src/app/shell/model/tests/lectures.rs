@@ -40,12 +40,12 @@ impl BrowserTab {
         card(self.page().context(), &self.page().narration().unwrap()).unwrap().presented(self.page().look.hides_prose)
     }
 
-    /// Presses Page Down or Page Up, and again to skip an animation.
+    /// Presses Page Down or Page Up, and again to get past an animation or beats.
     fn turn(&mut self, is_next: bool) {
         let key = AppMsg::Key(Key::Shortcut(Shortcut::Page(is_next)));
         self.send(key.clone());
-        if self.page().time.is_going() {
-            self.send(key);
+        while self.page().time.is_going() || is_next && self.page().school.unfinished_passage().is_some() {
+            self.send(key.clone());
         }
     }
 
@@ -219,8 +219,10 @@ fn a_revealed_answer_is_stated_once_with_or_without_the_prose() {
     for step in [chapters("log-repair", number, number), own("No. It is stale."), own("Node 2 is stale.")] {
         for guess in [Guess::ShowMe, Guess::Choice(0)] {
             let mut tab = BrowserTab::open(&format!("?projector{}", link([step.clone()])));
+            tab.send(Effect::SkipBeats);
             let question = tab.slide().question;
             tab.play(Effect::Lesson(SchoolMsg::Guess(guess)));
+            tab.send(Effect::SkipBeats);
             for is_hidden in [false, true] {
                 let Card { asked, headline, text, .. } = tab.slide();
                 assert_eq!((&asked, text.is_empty()), (&question, is_hidden));

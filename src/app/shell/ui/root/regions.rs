@@ -12,6 +12,7 @@ use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::footer::footer;
+use crate::app::stage::callout::ui::annotation;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::view::arrows::CROWDED;
 use crate::app::stage::node_table::ui::legend::legend;
@@ -53,12 +54,13 @@ impl Root {
         let session = self.app.page().session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
+        let callout = run.callout.map(|callout| annotation(callout, self.bubble.as_ref(), scene, floor));
         let compared_table = table_rem.and_then(|width_rem| source.compared_table(width_rem));
 
         html! {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
-                    callout={run.callout.cloned()} bubble={self.bubble.clone()}
+                    annotation={callout.unwrap_or_default()}
                     badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 { comparison::here(run) }
                 { comparison::beside(run, &self.beside, source.badges(Side::Compared), compared_table, source.controls(), self.pointed, send) }

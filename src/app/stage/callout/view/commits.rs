@@ -4,7 +4,7 @@ use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
-use crate::raft::{Replica, ReplicaSet};
+use crate::raft::{Replica, ReplicaSet, Voters};
 
 /// The end of the entries that the leader has decided on.
 fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
@@ -16,10 +16,10 @@ fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
 }
 
 /// The nodes that the leader counts as replicas of an entry.
-fn replicas(speaker: Speaker<'_>, offset: u64) -> Option<ReplicaSet> {
+fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<ReplicaSet> {
     let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
     let [earlier, current] = [speaker.before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
-    let (earlier, current, voters) = (earlier?, current?, speaker.voters()?);
+    let (earlier, current) = (earlier.unwrap_or_default(), current?);
     let confirmed = |id| match current.iter().find(|peer| peer.id == id) {
         // In KRaft, a node with another disk than the listed one is an observer.
         Some(peer) => {
@@ -48,7 +48,14 @@ fn replicas(speaker: Speaker<'_>, offset: u64) -> Option<ReplicaSet> {
 pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, sim) = (speaker.decision, speaker.session.sim());
     let offset = decided_end(decision)?.checked_sub(1)?;
-    let (counted, voters) = (replicas(speaker, offset)?, sim.settings().protocol.committers(speaker.voters()?));
+    let count_among = |voters| Some((replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
+    let (mut counted, mut voters) = count_among(speaker.voters()?)?;
+    // A leader can append a configuration and then count under it, in one event.
+    if decision.checks.last(&["append-configuration"]).is_some()
+        && voters.is_majority(counted) == (decision.outcome == Outcome::AwaitReplicas)
+    {
+        (counted, voters) = count_among(sim.votes(decision.node)?.voters)?;
+    }
     let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
     let (own, index) = (speaker.current_term()?, speaker.index(offset));
     let is_older = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();

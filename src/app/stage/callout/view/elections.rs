@@ -1,7 +1,7 @@
 //! What a node says when it votes, counts votes or steps down.
 
 use super::speaker::{Reason, Speaker, Statement, joint_count};
-use crate::app::stage::node_table::view::variables::VOTE_KEYS;
+use crate::app::common::view::table_parts::VOTE_KEYS;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::raft::RoleKind;

@@ -1,7 +1,19 @@
 //! Breaks text into lines, which SVG does not do by itself. Widths are in units of the font size.
 
-use crate::app::stage::cluster::view::shapes::text_width;
 use unicode_width::UnicodeWidthChar;
+
+/// An estimate for the page's font and its fallbacks. An average width would waste the room that a phone lacks.
+pub(super) fn line_width(text: &str) -> f64 {
+    let width = |letter: char| match letter {
+        ' ' | 'i' | 'j' | 'l' | 'I' | ',' | '.' | ':' | '’' => 0.25,
+        'f' | 'r' | 't' | '-' | '(' | ')' => 0.36,
+        'm' | 'w' | 'M' | 'W' | '✓' | '✗' => 0.85,
+        _ if letter.width() == Some(2) => 1.0,
+        _ if letter.is_uppercase() => 0.7,
+        _ => 0.56,
+    };
+    text.chars().map(width).sum()
+}
 
 /// Whether a line may start with this text. A number stays with the word before it, and punctuation never comes first.
 fn can_start_line(text: &str) -> bool {
@@ -16,7 +28,7 @@ pub(super) fn wrap(text: &str, width: f64) -> Vec<String> {
     let breaks = text.char_indices().map(|(at, _)| at).filter(|&at| can_start_line(&text[at..]));
     let (mut lines, mut start, mut end) = (Vec::new(), 0, 0);
     for next in breaks.chain([text.len()]) {
-        if end > start && text_width(text[start..next].trim()) > width {
+        if end > start && line_width(text[start..next].trim()) > width {
             lines.push(text[start..end].trim().to_owned());
             start = end;
         }

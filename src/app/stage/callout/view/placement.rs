@@ -3,28 +3,36 @@
 //! Nodes never move for a callout. If there is no room beside its node, it stands further away and has a longer tail.
 
 use super::content::Callout;
-use super::lines::wrap;
+use super::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, Rect};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::layout::{Floor, Spot};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
-use crate::app::stage::cluster::view::placement::{Point, along, distance, distance_to_segment, float};
+use crate::app::stage::cluster::view::placement::{Point, WORDS_FROM_REM, along, distance, distance_to_segment, float};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::text_width;
 
-const FONT_SIZES_REM: [f64; 3] = [1.0, 0.875, 0.75];
+/// Each font size, with the padding beside and above the text.
+const SIZES_REM: [(f64, Point); 4] =
+    [(1.0, (0.75, 0.45)), (0.875, (0.55, 0.35)), (0.75, (0.45, 0.3)), (0.75, (0.25, 0.1))];
 /// The following lengths are in units of the font size.
-const LINE_WIDTHS: [f64; 8] = [18.0, 15.5, 13.0, 11.0, 9.5, 8.0, 6.5, 24.0];
+const LINE_WIDTHS: [f64; 11] = [18.0, 15.5, 13.0, 12.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0, 24.0];
 pub const LINE_HEIGHT: f64 = 1.2;
-const PADDING: Point = (0.3, 0.35);
 /// The distance between the places that are tried.
 const GRID_REM: f64 = 0.25;
 const SHORTEST_TAIL_REM: f64 = 0.8;
+/// How far the corners of a node reach, as a multiple of its radius.
+const BODY: f64 = 1.12;
 
 /// What a place costs, as a tail that is this many rem longer.
 mod cost {
-    pub const SMALLER_FONT: f64 = 3.0;
-    pub const LINE: f64 = 0.5;
+    pub const SMALLER_FONT: f64 = 2.5;
+    pub const LINE: f64 = 0.9;
+    /// For each rem by which the tail is too short to be seen.
+    pub const SHORT_TAIL: f64 = 4.0;
+    /// Another node is nearer, and could be taken for the speaker.
+    pub const NEARER_NODE: f64 = 1.5;
+    pub const TIMER: f64 = 12.0;
     pub const TAIL_BEHIND_NODE: f64 = 8.0;
     pub const OWN_LABEL: f64 = 8.0;
     /// The part of its own arrow's route that is still ahead.
@@ -68,7 +76,10 @@ impl Surroundings<'_> {
         for (place, (&Spot { at: (x, y), radius, measures, .. }, node)) in
             floor.spots.iter().zip(&scene.nodes).enumerate()
         {
-            let term = self.text_line((x, y + radius.max(1.15 * rem)), measures.half / rem);
+            let term = self.text_line(
+                (x, y + radius.max(1.15 * rem)),
+                if radius < WORDS_FROM_REM * rem { 0.6 } else { measures.half / rem },
+            );
             self.reserved.push(term);
             let Some(badges) = badges.get(node.id.index()) else { continue };
             let has_caption = badges.caption.is_some()
@@ -95,7 +106,7 @@ impl Surroundings<'_> {
             let (drawn, dot) =
                 (arrow.progress(layout.at_us), |part| Rect { centre: arrow.route.at(part), half: (2.0, 2.0) });
             if is_own_arrow(callout, arrow) {
-                self.reserved.extend((0..=12).map(|step| dot(drawn * f64::from(step) / 12.0)));
+                self.reserved.extend((0..=24).map(|step| dot(drawn * f64::from(step) / 24.0)));
                 self.avoided.extend([0.6, 0.75, 0.9].map(|part| (dot(part), cost::OWN_ROUTE)));
                 self.avoided.extend(arrow.label.as_ref().map(|label| (label.rect, cost::OWN_LABEL)));
             } else {
@@ -114,8 +125,9 @@ impl Surroundings<'_> {
     /// `None` if the place is taken, or costs at least `limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
         let gap_rem = (rect.distance(self.speaker.at) - self.speaker.measures.ring) / self.floor.ground().rem;
-        let tail_cost = Some((gap_rem - SHORTEST_TAIL_REM).abs()).filter(|&cost| cost < limit)?;
-        let covers_node = self.floor.spots.iter().any(|spot| rect.distance(spot.at) < spot.measures.ring);
+        let tail_cost = Some((gap_rem - SHORTEST_TAIL_REM).max((SHORTEST_TAIL_REM - gap_rem) * cost::SHORT_TAIL))
+            .filter(|&cost| cost < limit)?;
+        let covers_node = self.floor.spots.iter().any(|spot| rect.distance(spot.at) < BODY * spot.radius);
         if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
             return None;
         }
@@ -123,7 +135,11 @@ impl Surroundings<'_> {
         let others = self.floor.spots.iter().filter(|spot| spot.at != self.speaker.at);
         let crossed = others.filter(|spot| distance_to_segment(spot.at, root, tip) < spot.measures.outer).count();
         let covered: f64 = self.avoided.iter().filter(|(other, _)| other.overlaps(&rect)).map(|(_, cost)| cost).sum();
-        Some(tail_cost + covered + float(crossed) * cost::TAIL_BEHIND_NODE).filter(|&cost| cost < limit)
+        let nodes_within =
+            |reach: f64| float(self.floor.spots.iter().filter(|spot| rect.distance(spot.at) < reach).count());
+        let crowding = nodes_within(self.speaker.measures.outer) * cost::TIMER
+            + nodes_within(rect.distance(self.speaker.at)) * cost::NEARER_NODE;
+        Some(tail_cost + covered + crowding + float(crossed) * cost::TAIL_BEHIND_NODE).filter(|&cost| cost < limit)
     }
 
     /// The best place for a bubble of a size, if it costs less than `limit`.
@@ -151,12 +167,14 @@ pub fn place(callout: &Callout, scene: &Scene, floor: &Floor, badges: &[Badges],
     surroundings.add_marks(scene, badges);
     surroundings.add_arrows(callout, arrows);
     let (mut best, mut lowest_cost) = (None, f64::INFINITY);
-    for (rank, font_size) in FONT_SIZES_REM.map(|size| size * floor.ground().rem).into_iter().enumerate() {
+    let rem = floor.ground().rem;
+    for (rank, (size_rem, (beside, above))) in SIZES_REM.into_iter().enumerate() {
+        let font_size = size_rem * rem;
         for width in LINE_WIDTHS {
             let (heading, reason) = (wrap(&callout.heading(), width), wrap(&callout.reason.text, width));
-            let widest = heading.iter().chain(&reason).map(|line| text_width(line)).fold(0.0, f64::max);
+            let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
             let lines = float(heading.len() + reason.len());
-            let half = ((widest / 2.0 + PADDING.0) * font_size, (lines * LINE_HEIGHT / 2.0 + PADDING.1) * font_size);
+            let half = (widest * font_size / 2.0 + beside * rem, lines * LINE_HEIGHT * font_size / 2.0 + above * rem);
             let shape_cost = float(rank) * cost::SMALLER_FONT + lines * cost::LINE;
             if shape_cost < lowest_cost
                 && let Some((rect, cost)) = surroundings.best_place(half, lowest_cost - shape_cost)

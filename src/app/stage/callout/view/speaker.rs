@@ -1,8 +1,8 @@
 //! The deciding node, and the phrases that its reasons share.
 
+use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::scene::node_label;
-use crate::app::stage::node_table::view::variables::TERM_KEYS;
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;

@@ -65,6 +65,6 @@ fn a_callout_covers_neither_a_node_nor_its_own_arrow() {
 
 #[test]
 fn no_line_starts_with_a_number_or_with_punctuation() {
-    assert_eq!(wrap("It ends in term 3, and mine in term 4.", 8.0), ["It ends in", "term 3, and", "mine in term 4."]);
+    assert_eq!(wrap("It ends in term 3, and mine in term 4.", 6.8), ["It ends in", "term 3, and", "mine in term 4."]);
     assert_eq!(wrap("它是空的，我止于任期 3。", 4.2), ["它是空", "的，我止", "于任", "期 3。"]);
 }

@@ -7,12 +7,9 @@ use super::lasso::Lasso;
 use super::message::{MessageArrow, MessageHead, MessageLabel};
 use super::node::Node;
 use crate::app::common::ui::browser;
-use crate::app::stage::callout::ui::{background, foreground};
-use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::ui::svg::{Press, px};
-use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
+use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED, Rect};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::scene::{Link, Scene};
@@ -22,6 +19,15 @@ use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// What another feature draws below and above the cluster.
+#[derive(Clone, Default, PartialEq)]
+pub struct Annotation {
+    pub background: Html,
+    pub foreground: Html,
+    /// The area that the foreground hides. A label there is omitted, rather than partly covered.
+    pub covered: Option<Rect>,
+}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
@@ -57,10 +63,7 @@ pub struct StageProps {
     #[prop_or_default]
     pub referenced: ReplicaSet,
     #[prop_or_default]
-    pub callout: Option<Callout>,
-    /// The place of the callout, if there is room for it.
-    #[prop_or_default]
-    pub bubble: Option<Bubble>,
+    pub annotation: Annotation,
     pub on_press: Callback<Press>,
 }
 
@@ -80,8 +83,7 @@ pub fn Stage(props: &StageProps) -> Html {
         filtered,
         badges,
         referenced,
-        callout,
-        bubble,
+        annotation,
         on_press,
     } = props;
     let is_chosen = |thing: Chosen| *chosen == Some(thing);
@@ -118,10 +120,7 @@ pub fn Stage(props: &StageProps) -> Html {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
     });
     let has_visible_label = |arrow: &&Rc<Arrow>| {
-        arrow
-            .label
-            .as_ref()
-            .is_some_and(|label| bubble.as_ref().is_none_or(|bubble| !bubble.rect.overlaps(&label.rect)))
+        arrow.label.as_ref().zip(annotation.covered).is_none_or(|(label, covered)| !covered.overlaps(&label.rect))
     };
     let hidden = layout.unplaced + filtered;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
@@ -140,7 +139,7 @@ pub fn Stage(props: &StageProps) -> Html {
         <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
             { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
-            { callout.as_ref().map(|callout| background(callout, bubble.as_ref(), scene, floor)) }
+            { annotation.background.clone() }
             { motion.bundles() }
             <g class="arrows">{ for layout.arrows.iter().filter(has_elements).map(arrow) }</g>
             <g>{ for arriving }</g>
@@ -161,7 +160,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if !scene.altered.is_empty() {
                 <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
             }
-            { callout.as_ref().map(|callout| foreground(callout, bubble.as_ref(), scene, floor)) }
+            { annotation.foreground.clone() }
             if size.is_none() {
                 <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen} on_press={on_press.clone()} />
                 <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(Act::CutOff { nodes, with_client }))} />

@@ -29,6 +29,8 @@ pub struct NarrationProps {
     pub is_going: bool,
     /// Whether a callout says the same as the line below the headline.
     pub is_line_replaced: bool,
+    /// A screen reader then announces the callout instead of that line.
+    pub has_callout: bool,
     pub explained: Option<String>,
     /// Whether the run is at its start: then the next thing is to let time begin.
     pub is_start: bool,
@@ -55,6 +57,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         names,
         is_going,
         is_line_replaced,
+        has_callout,
         explained: art,
         is_start,
         has_past,
@@ -82,7 +85,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             if *is_line_replaced {
                 <p class="says" aria-live="polite" />
             } else if narration.brief.is_empty() {
-                <p class="says" aria-live="polite">{ says(&narration.full) }</p>
+                <p class="says" aria-live={if *has_callout { "off" } else { "polite" }}>{ says(&narration.full) }</p>
             } else {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>{ says(&narration.brief) }</p>
@@ -142,7 +145,7 @@ pub fn panel(
 
     let invites = has_buttons && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
     html! {
-        <Narration is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
+        <Narration has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
             safeguard={offered_safeguard(run, controls)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />

@@ -43,7 +43,8 @@ pub const fn mark_class(mark: Mark) -> &'static str {
     match mark {
         Mark::Changed => "changed",
         Mark::Carried => "carried",
-        Mark::Checked | Mark::Framed => "checked",
+        Mark::Checked => "checked",
+        Mark::Framed => "checked framed",
         Mark::Unsynced => "unsynced",
         Mark::Next => "next-index",
         Mark::Matched => "match-index",

@@ -1,7 +1,7 @@
 //! Compares the logs of a simulation with the leader's log and with the committed entries.
 
 use super::columns::{Logs, Slot, State};
-use super::withheld::Withheld;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same, stored_log};
 use crate::label;

@@ -8,4 +8,4 @@ pub mod variables;
 
 #[cfg(test)]
 mod tests;
-pub mod withheld;
+mod withheld;

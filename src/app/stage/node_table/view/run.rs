@@ -3,10 +3,10 @@
 use super::entries::RunLogs;
 use super::table::{Mark, NodeTable, Outline};
 use super::variables::Reader;
-use super::withheld::Withheld;
 use crate::app::common::view::changes::last_moment;
 use crate::app::common::view::checks::{Check, current_check};
 use crate::app::common::view::rpc::carried;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::arrows::CROWDED;
 use crate::explain::{Change, entry_on, is_same, stored_log};

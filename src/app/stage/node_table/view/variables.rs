@@ -1,5 +1,6 @@
 //! The variables of all nodes, under the names of Figure 2 or of Kafka.
 
+use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::captions::{Caption, membership};
@@ -7,10 +8,6 @@ use crate::label;
 use crate::raft::{Family, Payload, PeerView, Replica, ReplicaId, ReplicaSet, RoleKind, Value};
 use crate::session::Session;
 use crate::sim::Sim;
-
-/// The keys of the term and of the vote, in Raft and in KRaft.
-pub const TERM_KEYS: [&str; 2] = ["currentTerm", "leaderEpoch"];
-pub const VOTE_KEYS: [&str; 2] = ["votedFor", "votedId"];
 
 /// Shown for a variable that does not exist, such as volatile state after a crash.
 pub const ABSENT: &str = "–";

@@ -3,19 +3,10 @@
 use super::columns::State;
 use super::table::Outline;
 use super::variables::StateCell;
+use crate::app::common::view::table_parts::Withheld;
 
 /// The variables that show what a node knows to be committed.
 const COMMIT_KEYS: [&str; 4] = ["commitIndex", "highWatermark", "lastApplied", "machine"];
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Withheld {
-    #[default]
-    Nothing,
-    /// How each log compares with the leader's, or with the committed entries.
-    Conflicts,
-    /// Also what is committed.
-    Commits,
-}
 
 impl Withheld {
     pub(super) const fn state(self, state: State) -> State {

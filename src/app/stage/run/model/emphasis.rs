@@ -2,8 +2,8 @@
 
 use super::context::RunContext;
 use crate::app::common::view::flights::find;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::node_table::view::withheld::Withheld;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;

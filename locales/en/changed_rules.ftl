@@ -5,7 +5,7 @@ callout-voted-for-self--kept-vote = Changed rule: my vote for myself still count
 callout-tally--quorum = I have { $have } of { $all } { $votes }, and a quorum is { $need }.
 callout-lost-contact--quorum = Only { $have } of { $all } voters stayed in contact, and a quorum is { $need }.
 callout-replicated--quorum = I count { $have } of { $all } replicas, a quorum, and it is from my { $own }.
-callout-too-few-replicas--quorum = I count { $have } of { $all } replicas, and a quorum is { $need }.
+callout-too-few-replicas--quorum = I count { $have } of { $all } replicas so far, and a quorum is { $need }.
 
 ## Separate quorum sizes
 

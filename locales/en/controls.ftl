@@ -305,7 +305,7 @@ challenge-actions-left = { $count } { $count ->
         [one] action
        *[other] actions
     } and { $seconds } s left
-challenge-obstacle = The picture shows the decision that stood in the way.
+challenge-obstacle = The picture shows the obstacle.
 challenge-out-of-time = The time is up.
 challenge-out-of-actions = No actions are left, and waiting would not reach the goal.
 challenge-forbidden = This run has an action that the challenge does not allow.
@@ -386,10 +386,10 @@ lessons-next-lesson = Next lesson
 lessons-show-the-answer = Show the answer
 lessons-correct = Correct!
 lessons-one-solution = Here is one solution.
-# A lesson’s text states its rule after exactly these characters.
 lessons-skip-to-question = Skip to the question
 lessons-skip-to-result = Skip to the result
 lessons-hidden-until-answer = Answer the question to see this.
+# A lesson’s text states its rule after exactly these characters.
 lessons-rule = Rule:
 lessons-explore = Explore this run
 lessons-you-did-it = You did it.

@@ -68,7 +68,7 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await it.done();
 });
 
-for (const { name } of lessons) {
+for (const { name, beats } of lessons) {
   test(`the main button alone leads through every chapter to the challenge: ${name}`, async () => {
     const it = await open(browser, `${server.address}?lesson=${name}`);
     const { page } = it;
@@ -81,7 +81,7 @@ for (const { name } of lessons) {
       const show = button(page, "Just show me");
       await (await show.count() > 0 ? show : solid(page)).click();
       presses += 1;
-      assert.ok(presses < 20);
+      assert.ok(presses < (beats ? 35 : 20));
     }
     assert.equal(await page.locator(".question").textContent(), words[name].challenge.asks.replace(/\{(\d)\}/g, "$1"));
     await it.done();

@@ -2,7 +2,7 @@
 
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
-use crate::raft::{AnyNote, ReplicaId, RoleKind, Verdict};
+use crate::raft::{AnyNote, Replica, ReplicaId, RoleKind, Verdict};
 use crate::sim::{Sim, What};
 
 /// The conditions for a vote, in both protocols.
@@ -126,8 +126,10 @@ impl<'a> Event<'a> {
         if self.checks.last(&["commit", "high-watermark"]).is_some() {
             return Some(self.finding(Outcome::Commit, own_term?));
         }
+        // A new KRaft leader has no high watermark, but what it has applied is committed.
+        let leader = self.sim.replica(self.node)?;
+        let committed = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
         // A leader repeats these checks for every Fetch, but only a new replica makes them a decision.
-        let committed = self.sim.status(self.node)?.committed.unwrap_or(0);
         let confirmed = self.checks.last(&["match-index", "fetch-offset"])?.number(&["matchIndex", "fetchOffset"])?;
         let check = self.checks.last_failed(&["majority-match", "majority-offset", "own-term", "own-epoch"])?;
         let has_majority = check.name == "own-term" || check.number(&["majorityOffset"]) > Some(committed);

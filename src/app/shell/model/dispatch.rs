@@ -78,6 +78,8 @@ impl Page {
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
             PageMsg::Prefer(preference) => self.choices.prefer(preference, outside),
             PageMsg::Record(first, last) => {
+                // The beats would play on beyond the recorded range.
+                self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), outside);
                 let effects = self.runs.session_mut().map(|session| self.share.start(first, last, session));
                 self.apply_all(effects.into_iter().flatten(), outside);
             }

@@ -56,6 +56,10 @@ pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Optio
     Some(json!([number, answer]).to_string())
 }
 
+fn is_playing(page: &Page) -> bool {
+    page.time.is_playing() || page.time.is_going() && page.school.unfinished_passage().is_some()
+}
+
 /// Where the run stands.
 fn state(page: &Page) -> Value {
     let Some(session) = page.session() else {
@@ -67,7 +71,7 @@ fn state(page: &Page) -> Value {
         "now_us": session.playhead_us().to_string(),
         "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
         "link": session.run().to_link(),
-        "is_playing": page.time.is_playing(),
+        "is_playing": is_playing(page),
     })
 }
 
@@ -94,7 +98,7 @@ fn do_for_host(page: &mut Page, word: &str, what: &Value, outside: &mut dyn Outs
         }
         ("state", Value::Null) => Ok(()),
         ("play" | "pause", Value::Null) => {
-            if page.time.is_playing() != (word == "play") {
+            if is_playing(page) != (word == "play") {
                 page.handle(Effect::Time(TimeMsg::PlayPause).into(), 0, outside);
             }
             Ok(())
@@ -129,6 +133,7 @@ fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusa
         }
         _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
     }
+    page.school.follow_position(session);
     Ok(())
 }
 

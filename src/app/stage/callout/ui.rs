@@ -10,6 +10,9 @@ use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{moved, point};
 use yew::prelude::*;
 
+/// The radius of a halo, as a multiple of that of the election timer.
+const HALO: f64 = 1.08;
+
 fn counted_spots<'a>(callout: &Callout, scene: &'a Scene, floor: &'a Floor) -> impl Iterator<Item = &'a Spot> {
     let counted = callout.reason.counted;
     scene.nodes.iter().zip(&floor.spots).filter(move |(node, _)| counted.contains(node.id)).map(|(_, spot)| spot)
@@ -21,10 +24,14 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
     html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }
 }
 
-/// The tail and the halos of the counted nodes, which lie below the arrows and the nodes.
+/// The ring of the speaker, the tail and the halos of the counted nodes, which lie below the arrows and the nodes.
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
-    let halo = |spot: &Spot| html! { <circle class="counted-halo" transform={moved(spot.at)} r={px(1.08 * spot.measures.outer)} /> };
-    html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ bubble.map(tail) }</g> }
+    let halo = |spot: &Spot| html! { <circle class="counted-halo" transform={moved(spot.at)} r={px(HALO * spot.measures.outer)} /> };
+    let speaker = scene.nodes.iter().zip(&floor.spots).find(|(node, _)| node.id == callout.node);
+    let ring = speaker.map(
+        |(_, spot)| html! { <circle class="speaker" transform={moved(spot.at)} r={px(HALO * spot.measures.outer)} /> },
+    );
+    html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }
 
 fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {

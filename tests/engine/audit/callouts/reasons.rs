@@ -11,7 +11,7 @@ fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool
     event.logs(|theirs, own| {
         has_values(theirs, own)
             && event.follows(theirs >= own)
-            && (says("behind"), says("ahead")) == (theirs < own, theirs > own)
+            && (says("behind") || says("shorter"), says("ahead") || says("longer")) == (theirs < own, theirs > own)
     })
 }
 
@@ -41,8 +41,8 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Its log is {*}: it ends in term {n}, and mine in term {n}.", |event, values| {
         compares(event, |theirs, own| [theirs.term, own.term] == values && theirs.term != own.term)
     }),
-    ("Its log is {*}: both end in term {n}, but length {n} against my {n}.", |event, values| {
-        compares(event, |theirs, own| theirs.term == own.term && [own.term, theirs.length, own.length] == values)
+    ("Its log is {*}: length {n} against my {n}. Both end in term {n}.", |event, values| {
+        compares(event, |theirs, own| theirs.term == own.term && [theirs.length, own.length, own.term] == values)
     }),
     ("Its log is behind: it is empty, and mine ends in term {n}.", |event, values| {
         compares(event, |theirs, own| theirs.length == 0 && own.term == values[0])
@@ -117,7 +117,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && values[0] < values[1]
             && event.follows(false)
     }),
-    ("I received term {n}, which is higher than my term {n}.", |event, values| {
+    ("I received term {n}, which is higher than my old term {n}.", |event, values| {
         event.got(|message| u64::from(message.summary.epoch) == values[0])
             && u64::from(event.was().epoch) == values[1]
             && values[0] > values[1]
@@ -214,10 +214,10 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.marks_replicas()
             && event.follows(true)
     }),
-    ("I count {n} of {n} replicas, and a majority is {n}.", |event, values| {
+    ("I count {n} of {n} replicas so far, and a majority is {n}.", |event, values| {
         event.tallies(true) == [values] && values[0] < values[2] && event.marks_replicas() && event.follows(false)
     }),
-    ("I count {n} of {n} replicas, but from term {n}, not my term {n}.", |event, values| {
+    ("It has {n} of {n} replicas, but is from term {n}, not my term {n}.", |event, values| {
         let has_majority = event.tallies(true).iter().all(|[have, _, need]| have >= need);
         let all: crate::audit::facts::Nodes = event.voter_sets().into_iter().flatten().chain(event.counted()).collect();
         (has_majority || event.changes(&["only_voters", "removed_does_not_count"]))

@@ -42,7 +42,7 @@ pub static ALL: &[(&str, Claim)] = &[
         event.is().role == RoleKind::Candidate && event.is().epoch == event.was().epoch + 1
     }),
     ("I am not elected.", |event, _| event.was().role == RoleKind::Candidate && event.is().role != RoleKind::Leader),
-    ("I cannot start an election.", |event, _| {
+    ("I start no election yet.", |event, _| {
         event.was().role == RoleKind::Prospective && event.is().epoch == event.was().epoch
     }),
     ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
@@ -68,11 +68,12 @@ pub static ALL: &[(&str, Claim)] = &[
         event.is().end_offset == event.offset(values[0]) && event.is().end_offset < event.was().end_offset
     }),
     ("I commit index {n}.", |event, values| commits(event, values) && event.is().role == RoleKind::Leader),
-    ("Changed rule: I commit index {n}.", |event, values| {
+    ("Changed rule: committing index {n}.", |event, values| {
         commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
     }),
     ("I cannot commit index {n}.", |event, values| {
-        event.is().role == RoleKind::Leader && event.is().committed <= Some(event.offset(values[0]))
+        let applied = event.after.replica(event.callout.node).map(|replica| replica.listener().next_offset());
+        event.is().role == RoleKind::Leader && event.is().committed.max(applied) <= Some(event.offset(values[0]))
     }),
     ("I mark index {n} as committed.", |event, values| commits(event, values) && event.is().role != RoleKind::Leader),
 ];

@@ -27,10 +27,11 @@ pub struct Attempt {
 struct Failure {
     outcome: Outcome,
     position: u64,
-    /// The position after the earlier decision that stopped the attempt.
+    /// The position after the decision that stopped the attempt.
     obstacle: Option<u64>,
     /// The number of the student's actions.
     actions: usize,
+    unmet: Option<usize>,
 }
 
 impl Attempt {
@@ -134,13 +135,22 @@ impl Attempt {
         self.failure?.obstacle
     }
 
+    /// The index of the first check of the goal that does not hold, or did not when the attempt failed.
+    pub fn unmet(&self, session: &Session) -> Option<usize> {
+        self.failure.map_or_else(|| self.challenge.unmet(session), |failure| failure.unmet)
+    }
+
     /// Judges the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
     pub fn watch(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
         let (position, actions) =
             (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
-        self.failure
-            .take_if(|failure| position < failure.obstacle.unwrap_or(failure.position) || actions < failure.actions);
+        self.failure.take_if(|failure| {
+            let is_earlier = position < failure.position.min(failure.obstacle.unwrap_or(u64::MAX));
+            let is_still_stuck =
+                failure.outcome == Outcome::OutOfActions && self.challenge.actions_left(session) == Some(0);
+            actions < failure.actions || is_earlier && !is_still_stuck
+        });
         if self.failure.is_some() {
             return None;
         }
@@ -152,7 +162,13 @@ impl Attempt {
         let outcome = self.challenge.judge(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
         let is_unreached = matches!(outcome, Outcome::OutOfActions | Outcome::OutOfTime);
         let obstacle = is_unreached.then(|| self.challenge.obstacle(session)).flatten();
-        self.failure = (outcome != Outcome::Solved).then_some(Failure { outcome, position, obstacle, actions });
+        self.failure = (outcome != Outcome::Solved).then_some(Failure {
+            outcome,
+            position,
+            obstacle,
+            actions,
+            unmet: self.challenge.unmet(session),
+        });
         Some(outcome)
     }
 

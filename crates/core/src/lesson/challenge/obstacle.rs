@@ -2,11 +2,42 @@
 
 use super::{Challenge, Check, is_manual};
 use crate::decision::{Decision, Outcome};
-use crate::raft::RoleKind;
+use crate::raft::{ReplicaId, RoleKind};
 use crate::session::{Condition, Session};
 
+/// The decision without which a goal stays unmet.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Need {
+    Leader(ReplicaId),
+    AnyElection,
+    Commit,
+}
+
+impl Need {
+    /// `None` for a goal that depends on something else, such as a crash or a setting.
+    fn of(goal: &Check, session: &Session) -> Option<Self> {
+        Some(match *goal {
+            Check::Is(Condition::Role { node: node @ 1.., role: RoleKind::Leader }) => {
+                Self::Leader(ReplicaId(node - 1))
+            }
+            Check::Is(Condition::Committed { .. } | Condition::Value { .. }) | Check::Progress => {
+                if session.leader().is_some() { Self::Commit } else { Self::AnyElection }
+            }
+            // In the challenges, it also takes a new leader to overwrite an entry or to violate safety.
+            Check::Is(
+                Condition::Role { role: RoleKind::Leader, .. }
+                | Condition::Leaders(_)
+                | Condition::Elected(_)
+                | Condition::EntryTerm { .. }
+                | Condition::Broken,
+            ) => Self::AnyElection,
+            _ => return None,
+        })
+    }
+}
+
 /// Whether a refusal or a missing majority has never been overcome.
-fn still_stands(decision: &Decision, later: &[(u64, Decision)], session: &Session) -> bool {
+fn is_unresolved(decision: &Decision, later: &[(u64, Decision)], session: &Session) -> bool {
     let mut later = later.iter().map(|(_, decision)| decision);
     let candidate = match decision.outcome {
         Outcome::RejectVote => decision.peer,
@@ -24,18 +55,18 @@ impl Challenge {
     /// The position after the decision that best explains why the goal is unmet. `None` if no node has refused
     /// anything, for example because the student has not provoked the election that the goal needs.
     pub(super) fn obstacle(&self, session: &Session) -> Option<u64> {
-        let wanted_leader = match self.goal[self.unmet(session)?] {
-            Check::Is(Condition::Role { node, role: RoleKind::Leader }) => node.checked_sub(1),
-            // A refusal does not stand in the way of something that must not happen.
-            Check::Flaw(_) | Check::Not(_) => return None,
-            _ => None,
-        };
+        // The student may have paused before the last action took effect.
+        let last_action_us = session.actions().iter().rfind(|placed| is_manual(placed))?.at_us;
+        let session = &mut session.clone();
+        self.play(session, last_action_us + self.turn_ms * 1_000);
+        let need = Need::of(&self.goal[self.unmet(session)?], session)?;
         let decisions = Decision::since(session, session.actions().iter().find(|placed| is_manual(placed))?.step);
         let ranked = decisions.iter().enumerate().filter_map(|(index, (position, decision))| {
             let subject = if decision.outcome == Outcome::RejectVote { decision.peer? } else { decision.node };
-            let is_wanted = wanted_leader.is_none_or(|wanted| wanted == subject.0);
+            let is_about_commit = matches!(decision.outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas);
+            let is_wanted = !matches!(need, Need::Leader(wanted) if wanted != subject);
             let is_obstacle = if is_wanted {
-                still_stands(decision, &decisions[index + 1..], session)
+                is_about_commit == (need == Need::Commit) && is_unresolved(decision, &decisions[index + 1..], session)
             } else {
                 decision.outcome == Outcome::Win
             };

@@ -1,6 +1,7 @@
 //! The content of the visible panels at the current moment.
 
 use crate::app::common::view::replay::Transition;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording;
 use crate::app::panels::events::view::preview::previews;
 use crate::app::panels::events::view::rows::{NextEvent, next_events};
@@ -57,9 +58,10 @@ pub struct Contents {
     pub forecasts: Option<Vec<Forecast>>,
 }
 
-fn rules(session: &Session, last: Option<&Transition>) -> Rules {
+fn rules(session: &Session, last: Option<&Transition>, withheld: Withheld) -> Rules {
     let applied = last.map(|last| applied_rules(session, &last.checks)).unwrap_or_default();
     let caption = match last.map(|last| last.node) {
+        _ if withheld == Withheld::Commits => label!("lessons-hidden-until-answer"),
         None => label!("rules-start"),
         Some(Some(id)) if !applied.is_empty() => {
             label!("rules-by", node = wording::node(session, id), event = session.begun())
@@ -85,6 +87,8 @@ impl Contents {
         // Replaying the last event is the costly part, and the table's highlights are not worth it during playback.
         let needs_last = has_rules || has_executors || shows(Pane::State) && !is_playing;
         let last = needs_last.then(|| Transition::last(session)).flatten();
+        // The rules of the last event would say whether it has committed an entry.
+        let last = last.filter(|_| run.withheld() != Withheld::Commits);
         let before = last.as_ref().map(|last| &last.before);
         // The known future would reveal the answer to an open question.
         let is_asking = run.is_asking();
@@ -110,7 +114,7 @@ impl Contents {
             next,
             table: shows(Pane::State)
                 .then(|| Rc::new(run_table(run, session, before.filter(|_| !is_playing), widths.table, has_votes))),
-            rules: has_rules.then(|| Rc::new(rules(session, last.as_ref()))),
+            rules: has_rules.then(|| Rc::new(rules(session, last.as_ref(), run.withheld()))),
             activity: Rc::new(sequence.as_ref().map(|it| Activity::of(session, it)).unwrap_or_default()),
             sequence,
             executors: has_executors.then(|| Rc::new(modes.executors(session, before, shows(Pane::Modes)))),

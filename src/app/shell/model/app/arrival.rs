@@ -185,6 +185,10 @@ impl App {
             Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
             None => Effect::Lesson(SchoolMsg::Missing).into(),
         });
+        // A frame may be out of view, and its host expects it to start paused.
+        if self.outside.route.other.get("embed").is_some() {
+            self.page.time.stop();
+        }
     }
 
     fn show_screen(&mut self, Route { screen, experiment, .. }: Route) {

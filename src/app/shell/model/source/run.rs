@@ -2,6 +2,7 @@
 
 use super::interface::{Side, Source};
 use crate::app::common::view::rpc::MessageId;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
@@ -128,7 +129,11 @@ impl Source for RunSource<'_> {
         let run = self.run;
         let session = run.session.filter(|_| run.is_sandbox() || run.look.is_close)?;
         let has_future = run.is_sandbox() && !run.is_asking();
-        Some(if run.is_moving { Vec::new() } else { nearby_events(session, run.look.is_close, has_future) })
+        Some(if run.is_moving || run.withheld() == Withheld::Commits {
+            Vec::new()
+        } else {
+            nearby_events(session, run.look.is_close, has_future)
+        })
     }
 
     fn tools(&self) -> Tools {

@@ -2,6 +2,7 @@
 
 use super::Visit;
 use super::lessons::{UNITS, node, unit};
+use super::tab::BrowserTab;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::protocol_view::model::panels::run_table;
 use crate::app::shell::model::message::PageMsg;
@@ -189,4 +190,41 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let mut visit = Visit::at_question("no-answer", 0);
     visit.send(Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(node(1), 0)))));
     assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
+}
+
+#[test]
+fn stepping_past_an_open_question_shows_no_callout() {
+    let mut visit = Visit::at_question("old-entry", 1);
+    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+    assert_eq!(visit.page.session().unwrap().position(), unit("old-entry").beats[0][1].answer[0].position);
+    assert_eq!(visit.page.callout, None);
+}
+
+#[test]
+fn a_host_pauses_and_plays_beats() {
+    let mut visit = Visit::new("");
+    visit.begin("log-repair", 1, 0);
+    for (command, is_going) in [("play", true), ("pause", false), ("pause", false), ("play", true)] {
+        visit.send(PageMsg::Host(serde_json::json!([1, format!("\"{command}\"")]).to_string()));
+        assert_eq!(visit.page.time.is_going(), is_going);
+    }
+}
+
+#[test]
+fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
+    let mut visit = Visit::at_question("old-entry", 3);
+    visit.play(NO);
+    visit.click(true);
+    visit.send(Effect::Time(TimeMsg::PlayPause));
+    assert_eq!(visit.beat(), Some(1));
+    visit.send(Effect::Lesson(SchoolMsg::Leave));
+    visit.play(Effect::Lesson(SchoolMsg::Resume));
+    assert!(visit.beat() == Some(0) && visit.quotation().contains("No vote for node 5"));
+}
+
+#[test]
+fn an_embedded_lesson_waits_at_its_first_beat() {
+    for (url, is_going) in [("?lesson=log-repair", true), ("?embed&lesson=log-repair", false)] {
+        assert_eq!(BrowserTab::open(url).page().time.is_going(), is_going, "{url}");
+    }
 }

@@ -1,7 +1,7 @@
 //! When a callout appears.
 
 use super::Visit;
-use super::lessons::{node, restart, time_out, unit};
+use super::lessons::{isolate, node, restart, time_out, unit};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::Act;
@@ -103,7 +103,7 @@ fn the_view_of_a_node_has_only_its_own_callouts() {
 #[test]
 fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
     let cases = [
-        ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is behind"),
+        ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is shorter"),
         ("who-leads", vec![restart(4), time_out(4), time_out(4)], "Node 4: “I am not elected. I have 2 of 5 votes"),
         ("who-leads", vec![restart(4), restart(2), time_out(2)], "Node 2: “I win term 1."),
     ];
@@ -114,5 +114,41 @@ fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
         assert_eq!(visit.card().verdict, Some(Verdict::Incorrect));
         visit.play(Effect::Branches(FuturesMsg::Undo));
         assert_eq!(visit.page.context().attempt().unwrap().failure(), None);
+    }
+}
+
+#[test]
+fn the_obstacle_is_found_after_an_early_pause_and_can_be_stepped_through() {
+    let mut visit = Visit::at_challenge("why-consensus");
+    visit.play(restart(3));
+    visit.send(time_out(3));
+    visit.send(PLAY);
+    assert_eq!(visit.outcome(), Some(Outcome::RejectVote));
+    visit.send(Effect::Time(TimeMsg::Back { is_event: true }));
+    assert_eq!((visit.outcome(), visit.card().verdict), (None, Some(Verdict::Incorrect)));
+    visit.send(STEP);
+    assert!(
+        visit.card().text.plain(&[]).ends_with("Node 3 has not applied both entries. The picture shows the obstacle.")
+    );
+}
+
+#[test]
+fn a_refusal_that_the_goal_does_not_depend_on_is_no_obstacle() {
+    let mut visit = Visit::at_challenge("what-a-node-knows");
+    visit.play(isolate(3));
+    visit.play(isolate(4));
+    visit.play(isolate(5));
+    visit.play(Effect::Act(Act::WriteHere(node(1))));
+    let attempt = visit.page.context().attempt().unwrap();
+    assert!(attempt.failure().is_some() && attempt.obstacle().is_none());
+}
+
+#[test]
+fn a_replay_has_its_callouts_again() {
+    let mut visit = Visit::new("");
+    for _ in 0..2 {
+        visit.send(PLAY);
+        assert!(matches!(visit.watch_callouts(15)[..], [(Outcome::Win, _), ..]));
+        visit.send(Effect::Time(TimeMsg::GoToStep(0)));
     }
 }

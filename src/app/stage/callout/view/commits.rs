@@ -51,7 +51,7 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let count_among = |voters| Some((replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
     let (mut counted, mut voters) = count_among(speaker.voters()?)?;
     // A leader can append a configuration and then count under it, in one event.
-    if decision.checks.last(&["append-configuration"]).is_some()
+    if decision.checks.last(&["append-configuration", "latest-voters"]).is_some()
         && voters.is_majority(counted) == (decision.outcome == Outcome::AwaitReplicas)
     {
         (counted, voters) = count_among(sim.votes(decision.node)?.voters)?;

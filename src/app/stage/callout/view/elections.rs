@@ -25,7 +25,12 @@ fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
                 label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
             }
             (theirs, own) if theirs != own => {
-                label!("callout-lengths", verdict = verdict, term = own_term, theirs = theirs, own = own)
+                label!(
+                    if theirs < own { "callout-shorter-log" } else { "callout-longer-log" },
+                    term = own_term,
+                    theirs = theirs,
+                    own = own
+                )
             }
             (_, length) if check.has_failed() => label!("callout-not-newer", length = length),
             (_, 0) => label!("callout-both-logs-empty"),

@@ -84,5 +84,6 @@ pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     } else {
         label!("callout-always-truncates")
     };
-    Some((label!("callout-truncate", index = index), Reason { entries: vec![(*node, offset)], ..text.into() }))
+    let entries = [*node].into_iter().chain(speaker.decision.peer).map(|id| (id, offset)).collect();
+    Some((label!("callout-truncate", index = index), Reason { entries, ..text.into() }))
 }

@@ -198,13 +198,14 @@ impl LessonChapter<'_> {
         }
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure(outcome, words, self.session);
-            if attempt.obstacle() == Some(self.session.position()) {
-                reason = language().both(&reason, &label!("challenge-obstacle"));
-            } else if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
+            if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 // Where the student only chooses a setting, the state of the cluster is the explanation.
                 let lack = lack.filter(|_| !attempt.challenge.tools.is_empty()).cloned();
                 reason =
                     language().both(&reason, &lack.unwrap_or_else(|| self.situation().plain(self.session.names())));
+            }
+            if attempt.obstacle() == Some(self.session.position()) {
+                reason = language().both(&reason, &label!("challenge-obstacle"));
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
             return card.buttons.insert(0, retry(Style::Primary));

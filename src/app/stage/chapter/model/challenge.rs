@@ -33,5 +33,5 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
 
 /// What the goal still lacks, if the text says so.
 pub fn lack<'a>(attempt: &Attempt, words: &'a ChallengeWords, session: &Session) -> Option<&'a String> {
-    words.lacks.get(attempt.challenge.unmet(session)?)
+    words.lacks.get(attempt.unmet(session)?)
 }

@@ -11,7 +11,7 @@ pub struct CalloutPauses {
     pub is_enabled: bool,
     /// The position of the current pause.
     pub(super) position: Option<u64>,
-    /// The outcome, rule and term of each decision that has been shown since the user last acted.
+    /// The outcome, rule and term of each decision that has been shown since the user last acted or went back.
     pub(super) shown: BTreeSet<(Outcome, &'static str, u32)>,
 }
 

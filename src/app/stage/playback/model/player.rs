@@ -228,6 +228,9 @@ impl Time {
 
     /// Does what is asked; gives what there is to say about it.
     pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
+        if matches!(msg, TimeMsg::Back { .. } | TimeMsg::GoTo(_) | TimeMsg::GoToStep(_) | TimeMsg::Last(_)) {
+            self.callouts.shown.clear();
+        }
         match msg {
             TimeMsg::PlayPause if self.is_going() => self.stop(),
             TimeMsg::PlayPause => self.play(),

@@ -135,7 +135,6 @@ impl School {
     pub fn leave(&mut self) {
         self.left = self.course.take().or_else(|| self.left.take());
         self.run.clear();
-        self.beat = None;
     }
 
     /// Time stands: if an answer was awaited, it is seen now. If a task begins, the run is the learner's from here on: nothing of

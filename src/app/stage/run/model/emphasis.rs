@@ -40,7 +40,7 @@ impl<'a> RunContext<'a> {
             Some(attempt) => session.playhead_us() < attempt.challenge.start_us(),
             None => session.position() == course.position(),
         });
-        session.playhead_us() == session.sim().now_us() && !is_chapter_moment && self.question().is_none()
+        session.playhead_us() == session.sim().now_us() && !is_chapter_moment && !self.is_asking()
     }
 
     /// Each node and offset that the callout compares or the beat names.

@@ -4,6 +4,7 @@ use super::course::School;
 use crate::label;
 use crate::lesson::Stage;
 use crate::lesson::beat::{Beat, sentences};
+use crate::session::Session;
 
 #[derive(Clone, Copy)]
 pub struct Passage<'a> {
@@ -63,10 +64,12 @@ impl School {
     }
 
     /// Selects the beat for a position that the user has reached with the playback controls.
-    pub(super) fn follow_position(&mut self, position: u64) {
-        let Some(passage) = self.unfinished_passage() else { return };
-        if passage.beat().position != position {
-            self.beat = passage.beats.iter().position(|beat| beat.position >= position);
-        }
+    pub(crate) fn follow_position(&mut self, session: &mut Session) {
+        let position = session.position();
+        let Some(passage) = self.unfinished_passage().filter(|passage| passage.beat().position != position) else {
+            return;
+        };
+        self.beat = passage.beats.iter().position(|beat| beat.position >= position);
+        self.arrive(session);
     }
 }

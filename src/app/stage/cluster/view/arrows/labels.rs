@@ -8,7 +8,7 @@ use crate::app::stage::cluster::view::messages::{Flight, Manner};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
 use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::text_width;
+use crate::app::stage::cluster::view::shapes::{on, text_width};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -138,7 +138,7 @@ impl Obstacles {
     }
 }
 
-/// A label for one more arrow. If there is no room, it lies on the middle of the arrow.
+/// A label for one more arrow. If there is no room at the arrow, it takes the nearest free place.
 pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor: &Floor, at_us: u64) -> Label {
     let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, floor, at_us), &arrows[own]);
     let wording = Wording::new(&arrow.flight, scene, &[]);
@@ -147,7 +147,11 @@ pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor:
     obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight).or(over_labels).unwrap_or_else(|| {
         let (title, font_size) = (wording.texts.last().cloned().unwrap_or_default(), font_size(floor));
         let (half, anchor) = (half_size(&title, &wording.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
-        let rect = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
+        let offsets =
+            (1..=12).flat_map(|ring| (0..16).map(move |turn| on(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
+        let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half });
+        let on_arrow = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
+        let rect = nearby.find(|rect| obstacles.is_free(rect)).unwrap_or(on_arrow);
         Label { title, detail: wording.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
     })
 }

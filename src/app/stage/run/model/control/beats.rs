@@ -55,10 +55,14 @@ impl RunControl<'_> {
 
     /// Continues when playback has reached the beat's event, or when its reading time is over.
     pub(super) fn follow_beat(&mut self, has_just_arrived: bool) {
-        match self.school.unfinished_passage() {
-            Some(_) if has_just_arrived => self.stay_at_beat(self.time.watched_ms()),
-            Some(_) => self.next_beat(),
-            None => {}
+        let Some((passage, session)) = self.school.unfinished_passage().zip(self.runs.session_mut()) else { return };
+        if passage.beat().position != session.position() {
+            // The user has run to something else, such as the next election.
+            self.school.follow_position(session);
+        } else if has_just_arrived {
+            self.stay_at_beat(self.time.watched_ms());
+        } else {
+            self.next_beat();
         }
     }
 

@@ -106,9 +106,8 @@ impl RunControl<'_> {
         let both = self.school.course_mut().zip(self.runs.session());
         if both.is_some_and(|(course, session)| course.watch_challenge(session, is_paused)) {
             self.time.stop();
-            let obstacle = self.context().attempt().and_then(Attempt::obstacle);
-            if let Some((position, session)) = obstacle.zip(self.runs.session_mut()) {
-                session.seek(position);
+            if let Some(position) = self.context().attempt().and_then(Attempt::obstacle) {
+                self.seek(position);
             }
         }
     }

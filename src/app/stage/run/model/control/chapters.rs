@@ -85,7 +85,8 @@ impl RunControl<'_> {
             SchoolMsg::Resume => {
                 self.school.course = self.school.left.take();
                 (self.school.is_away, self.school.part) = (false, None);
-                self.show_chapter(false);
+                // Beats that were interrupted start again.
+                self.show_chapter(self.school.beat.is_some());
             }
         }
     }

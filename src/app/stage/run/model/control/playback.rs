@@ -28,9 +28,10 @@ impl RunControl<'_> {
             return;
         }
         if let Some(session) = self.runs.session_mut() {
+            let before = session.position();
             *self.notice = self.time.update(msg, session);
-            if !self.time.is_going() {
-                self.school.follow_position(session.position());
+            if session.position() != before {
+                self.school.follow_position(session);
             }
             if matches!(msg, TimeMsg::Step { .. }) {
                 self.school.arrive(session);

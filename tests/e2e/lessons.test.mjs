@@ -138,6 +138,7 @@ test("an answer moves no choice, and the primary button follows the text", async
   const columns = () => page.locator(".choices button").evaluateAll((all) => all.map((it) => [it.offsetLeft, it.offsetWidth, it.offsetHeight]));
   await button(page, "Skip to the question").click();
   await button(page, "yes").waitFor();
+  assert.equal(await page.locator(".lesson .do :focus").count(), 0);
   const before = await columns();
   await button(page, "yes").click();
   await button(page, "Skip to the result").click();

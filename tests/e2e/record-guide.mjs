@@ -60,7 +60,8 @@ const teaching = manualPage("tutorials/class.md");
 const PICTURES = {
   "sandbox": ["", splitBrain],
   "repair": ["?lesson=log-repair&chapter=2", async (page) => {
-    await button(page, "Continue").click();
+    await button(page, "Skip to the question").click();
+    await button(page, "no").click();
     await until(page, "the rejection", () => page.locator(".callout", { hasText: "✗" }).isVisible());
   }],
   "paste": ["", async (page) => {

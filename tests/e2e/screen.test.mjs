@@ -215,7 +215,7 @@ test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", asy
   const it = await open(browser, server.address);
   const { page } = it;
   // Whoever steps hears the sentence about the step too; while time goes on, only the headline speaks.
-  const polite = page.locator("main [aria-live=polite]");
+  const polite = page.locator("main [aria-live=polite]", { hasText: /./ });
   assert.equal(await polite.count(), 2);
   await page.evaluate(() => {
     globalThis.said = [];

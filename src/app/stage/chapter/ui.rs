@@ -54,6 +54,9 @@ pub fn show_card(
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
     let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
     let sentence = |text| says(text, context.session.names(), context.on_sentence);
+    // The beats have buttons of their own, so that the focus never passes from one of them to *Just show me*.
+    let button_set =
+        if others.iter().any(|button| matches!(button.msg, Effect::SkipBeats)) { "beats" } else { "chapter" };
     let feedback = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
@@ -111,7 +114,7 @@ pub fn show_card(
                 } else if let Some(next) = &card.next_lesson {
                     <a class="button primary" href={address::of_lesson(next)}>{ label!("lessons-next-lesson") }</a>
                 }
-                if !others.is_empty() { { for others.iter().map(|it| button(it, context.send)) } }
+                if !others.is_empty() { <key={button_set}>{ for others.iter().map(|it| button(it, context.send)) }</> }
                 if let Some((name, url)) = card.source.clone() {
                     <a class="text-button" href={url} target="_blank" rel="noopener noreferrer">{ name }</a>
                 }

@@ -34,10 +34,11 @@ mod cost {
     pub const NEARER_NODE: f64 = 1.5;
     pub const TIMER: f64 = 12.0;
     pub const TAIL_BEHIND_NODE: f64 = 8.0;
-    pub const OWN_LABEL: f64 = 8.0;
+    pub const OWN_LABEL: f64 = 12.0;
     /// The part of its own arrow's route that is still ahead.
     pub const OWN_ROUTE: f64 = 1.5;
     pub const OTHER_ARROW: f64 = 0.8;
+    pub const OTHER_LABEL: f64 = 6.0;
     pub const CAPTION: f64 = 5.0;
 }
 
@@ -111,6 +112,8 @@ impl Surroundings<'_> {
                 self.avoided.extend(arrow.label.as_ref().map(|label| (label.rect, cost::OWN_LABEL)));
             } else {
                 self.avoided.push((dot(drawn), cost::OTHER_ARROW));
+                let label = arrow.label.as_ref().filter(|_| !arrow.flight.is_quiet);
+                self.avoided.extend(label.map(|label| (label.rect, cost::OTHER_LABEL)));
             }
         }
     }

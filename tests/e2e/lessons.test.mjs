@@ -132,6 +132,16 @@ test("a link from the sandbox carries a goal", async () => {
   await it.done();
 });
 
+test("the history does not answer a question about the current commits", async () => {
+  const { page, done } = await open(browser, `${server.address}?lesson=write-done&chapter=3&view=protocol`);
+  await page.locator(".question h1").waitFor();
+  await button(page, "History").click();
+  assert.doesNotMatch(await page.locator(".tab-panel").textContent(), /commit/);
+  await button(page, "Just show me").click();
+  assert.match(await page.locator(".tab-panel").textContent(), /commit/);
+  await done();
+});
+
 test("an answer moves no choice, and the primary button follows the text", async () => {
   const it = await open(browser, `${server.address}?lesson=log-repair`);
   const { page } = it;

@@ -3,6 +3,7 @@
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{send, toggle};
 use crate::app::common::view::message_filter::Spacing;
+use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording;
 use crate::app::panels::events::model::Bulk;
 use crate::app::panels::events::ui::history::history;
@@ -185,6 +186,9 @@ impl Panels<'_> {
             return Html::default();
         };
         if run.look.tab == Tab::Events {
+            if run.withheld() == Withheld::Commits {
+                return html! { <p class="note">{ label!("lessons-hidden-until-answer") }</p> };
+            }
             return history(session, &run.look.sieve, self.send);
         }
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short(session, id))).collect();

@@ -49,9 +49,10 @@ impl Markup {
             self.budget -= end.unwrap_or_else(|read| read);
             tag_end(text, false).ok().filter(is_markup)
         })?;
-        // Editors wrap tags between attributes. Otherwise, a ">" on a later line is a quotation mark.
+        // Formatters wrap a tag anywhere. But in quoted mail, "<" may precede a result whose next line starts with ">".
         let tag = &text[..length];
-        (opaque.is_some() || !tag.contains(&b'\n') || tag.contains(&b'=')).then_some(length)
+        (opaque.is_some() || !tag.contains(&b'\n') || tag.contains(&b'=') || !ends_inside_start_marker(tag))
+            .then_some(length)
     }
 }
 
@@ -66,6 +67,16 @@ fn find(text: &[u8], part: &[u8]) -> Option<usize> {
 fn has_marker(text: &[u8]) -> bool {
     let symbols: Vec<u8> = text.iter().copied().filter(u8::is_ascii_alphanumeric).collect();
     [START, END].iter().any(|marker| find(&symbols, marker.as_bytes()).is_some())
+}
+
+/// Whether the last words of a text are the beginning of the start marker.
+fn ends_inside_start_marker(text: &[u8]) -> bool {
+    let words = text.rsplit(|byte| !byte.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let mut ending = Vec::new();
+    words.take(START.len()).any(|word| {
+        ending.splice(..0, word.iter().copied());
+        starts_with(START.as_bytes(), &ending)
+    })
 }
 
 /// The length of the tag at the start of a text, or else the number of bytes that were read. With `reads_quotes`, a

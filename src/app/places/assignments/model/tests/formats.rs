@@ -237,6 +237,20 @@ fn markup_of_any_length_and_content_inside_a_result_is_skipped() {
 }
 
 #[test]
+fn a_tag_that_a_formatter_has_wrapped_is_skipped_anywhere_in_a_result() {
+    let result = random_result(&mut Draws::new(3, 0));
+    let code = result.encode();
+    for (start, end) in (0..code.len()).map(|at| code.split_at(at)) {
+        let tags =
+            ["<br\n/>", "</span\n><span\n  >", "<td\n  nowrap\n>", "</tr\r\n>"].map(|tag| [start, tag, end].concat());
+        // In quoted mail, a result in angle brackets can be wrapped in the same way.
+        for text in tags.into_iter().chain([format!("> <{start}\n> {end}>")]) {
+            assert_eq!(read(&text), [Ok(result.clone())], "{text}");
+        }
+    }
+}
+
+#[test]
 fn a_result_inside_markup_or_after_unclosed_markup_is_found() {
     let result = random_result(&mut Draws::new(2, 0));
     let code = result.encode();

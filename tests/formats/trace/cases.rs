@@ -255,7 +255,7 @@ fn l15_a_rejection_names_the_line_the_field_and_the_remedy() {
         (r#"{"node":[1],"term":2}"#, "a.log:1: `node` is [1]; print a node's"),
         (r#"{"node":1,"event":"send","message":{"type":"vote"}}"#, "a.log:1: `message.to` is missing"),
         (r#"{"node":1,"last":18446744073709551615}"#, "a.log:1: `last` must be at most"),
-        ("[\n {\n  \"node\": 1\n }\n]", "a.log:3: `node` is not in a complete object"),
+        ("[\n {\n  \"node\": 1\n },\n {", "a.log:3: `node` is not in a complete object"),
     ] {
         assert!(error(line).starts_with(reason), "{}", error(line));
     }

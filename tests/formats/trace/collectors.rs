@@ -202,3 +202,19 @@ fn l29_an_export_on_one_line_with_an_invalid_record_is_refused_with_its_position
         assert!(error.starts_with("export.json: ") && error.contains(&expected), "{error}");
     }
 }
+
+#[test]
+fn events_of_the_json_lines_format_are_read_as_an_indented_array_or_one_by_one() {
+    let events = [
+        json!({ "node": 1, "term": 1, "role": "candidate" }),
+        json!({ "node": 1, "term": 1, "role": "leader" }),
+        json!({ "node": 2, "term": 1, "role": "follower" }),
+        json!({ "node": 2, "term": 2, "role": "leader" }),
+    ];
+    let read = |text: String| outcome(&import(&[("a.json".to_owned(), text)]));
+    let expected = read(events.iter().map(|event| event.to_string() + "\n").collect());
+    assert_eq!(expected.len(), 2);
+    assert_eq!(read(format!("{:#}", json!(events))), expected);
+    assert_eq!(read(format!("{:#}\n", json!(events)).replace('\n', "\r\n")), expected);
+    assert_eq!(read(events.iter().map(|event| format!("{event:#}")).collect::<Vec<_>>().join("\n")), expected);
+}

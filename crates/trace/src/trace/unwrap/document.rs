@@ -1,6 +1,7 @@
-//! Collects JSON exports that are indented over many lines.
+//! Collects JSON documents that are indented over many lines.
 
 use super::envelope::{Unwrapped, of_export};
+use serde_json::Value;
 
 /// A larger document is read line by line.
 const BYTES_MAX: usize = 16_000_000;
@@ -13,6 +14,19 @@ pub(super) struct Document {
     is_plain: bool,
 }
 
+/// The records of an export, or the events of the JSON-lines format that a formatter has indented.
+fn records(text: &str) -> Option<Unwrapped<'static>> {
+    of_export(text).or_else(|| {
+        let events = match serde_json::from_str(text).ok()? {
+            Value::Array(events) => events,
+            event => vec![event],
+        };
+        let lines = events.iter().map(|event| event.is_object().then(|| event.to_string()));
+        let has_node = events.iter().any(|event| event.get("node").is_some());
+        lines.collect::<Option<_>>().filter(|_| has_node).map(Unwrapped::Batch)
+    })
+}
+
 impl Document {
     /// `None` unless the line is in a document. Only a document's own brackets are not indented.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
@@ -23,7 +37,7 @@ impl Document {
         self.lines.push(line.to_owned());
         self.bytes += line.len() + 1;
         let is_last = matches!(line.trim_end(), "]" | "}");
-        if let Some(records) = is_last.then(|| of_export(&self.lines.concat())).flatten()
+        if let Some(records) = is_last.then(|| records(&self.lines.concat())).flatten()
             && !matches!(records, Unwrapped::Invalid(_))
         {
             *self = Self::default();

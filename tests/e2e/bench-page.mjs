@@ -87,7 +87,10 @@ await other?.close();
   while (run.position() < 1_000_000) run.run({ maxEvents: 1_000_000 - Number(run.position()) });
   const it = await open(browser, `${server.address}${run.link("")}`, real);
   const { page } = it;
-  await page.getByRole("progressbar").waitFor({ state: "detached", timeout: 60_000 });
+  // A slow machine is asked whether to continue the replay.
+  await page.locator(".stage .node, .opening .primary").first().waitFor({ timeout: 60_000 });
+  if (await page.locator(".opening .primary").isVisible()) await button(page, "Continue").click();
+  await page.locator(".stage .node").first().waitFor({ timeout: 60_000 });
   const answer = (key) => page.evaluate((key) => new Promise((done) => {
     const start = performance.now();
     document.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey: true, bubbles: true }));

@@ -84,7 +84,9 @@ impl Replay {
             }
             budget = budget.saturating_sub(all - done);
         }
-        self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > ASK_MS;
+        // Past the middle, the rest takes less time than the user has already waited.
+        let (done, all) = self.steps();
+        self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > ASK_MS && done < all / 2;
         Ok(is_whole)
     }
 
@@ -106,4 +108,22 @@ pub(crate) fn open_now(run: &Snapshot) -> Option<Session> {
     let mut replay = Replay::new(run.branches().ok()?).ok().filter(Replay::is_going)?;
     while !replay.go_on(0.0).ok()? {}
     replay.finish().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Run;
+
+    #[test]
+    fn a_slow_replay_asks_only_while_most_of_it_is_ahead() {
+        for (fast_ticks, is_asking) in [(0, true), (2, false)] {
+            let mut run = Run::newcomer();
+            run.position = 4 * STEPS_A_TICK;
+            let mut replay = Replay::new(vec![run.into()]).unwrap();
+            (0..fast_ticks).for_each(|_| assert_eq!(replay.go_on(1.0), Ok(false)));
+            assert_eq!(replay.go_on(10.0 * ASK_MS), Ok(false));
+            assert_eq!(replay.progress().unwrap().is_asking, is_asking);
+        }
+    }
 }

@@ -11,8 +11,9 @@ mod exports {
     }
 
     #[wasm_bindgen]
-    pub fn begin() {
-        entry::begin();
+    #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow an optional string")]
+    pub fn begin(linked_lesson: Option<String>) {
+        entry::begin(linked_lesson.as_deref());
     }
 
     #[wasm_bindgen]

@@ -3,6 +3,8 @@
 // After each act the page hands over its run as a link fragment. A trap leaves the wasm instance unusable, so nothing here asks it
 // anything: the link comes from what was handed over, and starting again loads the page anew.
 
+import { Opening } from "./opening.js";
+
 /** What can go wrong before the catalogue has come, a language each. */
 const SAYS = {
   en: {
@@ -59,6 +61,8 @@ if (first) document.getElementById("page").replaceChildren(first.content);
 if (parameters.has("embed")) {
   document.getElementById("page").prepend(Object.assign(make("p", `${says().figure} ${location.href}`), { className: "print-fallback" }));
 }
+
+const opening = new Opening(parameters, Boolean(globalThis.singleFile));
 
 const tag = document.querySelector("script[data-wasm]");
 const here = (name) => new URL(tag.dataset[name], document.baseURI).href;
@@ -168,13 +172,20 @@ async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
   const [response] = await Promise.all([fetch(here("wasm")), painted]);
-  const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), import("./bridge/index.js")]);
+  const wanted = document.documentElement.lang;
+  const loadBridge = async () => {
+    const bridge = await import("./bridge/index.js");
+    bridge.prefetchLanguage(wanted);
+    return bridge;
+  };
+  // Compiling reports a download that fails.
+  if (response.ok) opening.follow(response, Number(tag.dataset.bytes)).catch(() => {});
+  const [program, glue, bridge] = await Promise.all([compile(response), import(here("js")), loadBridge()]);
   await pause();
   await glue.default({ module_or_path: program });
   globalThis.fetchAsset = bridge.fetchAsset;
-  const wanted = document.documentElement.lang;
-  await Promise.all([pause(), loadLanguage(glue, wanted)]);
-  glue.begin();
+  const [lesson] = await Promise.all([opening.lesson, pause(), loadLanguage(glue, wanted)]);
+  glue.begin(document.documentElement.lang === wanted ? lesson : undefined);
   await pause();
   glue.show();
   // It is drawn at the end of this task, before what comes next.
@@ -217,6 +228,7 @@ function show(heading, text, detail) {
     line.append(link);
     box.append(line);
   }
+  if (opening.article && !isConnected) box.appendChild(make("p", "")).append(opening.article);
   box.append(button, make("pre", detail));
   box.hidden = false;
   button.focus();

@@ -23,7 +23,19 @@ if (!location.hash) {
   try { isFirst &&= ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   try { isFirst &&= ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);
+  // An embed and a presentation have no header, not even before the program arrives.
+  const query = new URLSearchParams(globalThis.singleFile?.search ?? location.search);
+  document.documentElement.dataset.view = query.has("embed") ? "embedded" : query.has("projector") ? "projector" : "";
 }
+
+// boot.js reports every other failed download, but cannot report its own.
+addEventListener("error", ({ target }) => {
+  if (!target.matches?.("script[data-wasm]") || self.origin === "null") return;
+  const box = document.getElementById("panic");
+  document.getElementById("page").replaceChildren();
+  box.textContent = "Raftwerk did not load. Check your connection and reload the page. Raftwerk 没有加载成功。请检查网络后刷新页面。";
+  box.hidden = false;
+}, true);
 
 // Says why the page stands still where it may load no module, so that boot.js never runs: in a frame whose sandbox leaves out
 // allow-same-origin, and when it is opened as a file.

@@ -32,6 +32,11 @@ page-back-to-your-run = Back to your run
 page-start-a-new-run = Start a new run
 page-undo = Undo
 page-back-to-the-run = Back to the run
+page-back-to-the-question = Back to the question
+title-cluster = { $count ->
+        [one] { $protocol } with one node
+       *[other] { $protocol } with { $count } nodes
+    }
 page-new-cluster = New cluster
 page-new-cluster-preview = This is a preview of the new cluster. Your current run stays among your earlier runs, under Lessons.
 page-replay-in = Replay in
@@ -180,6 +185,15 @@ share-other-answers = Up to three other answers, one per line
 share-open-at = Open at
 share-this-moment = this moment
 share-the-start = the start
+share-this-chapter = this chapter
+share-the-task = the task
+share-this-step = this step
+share-your-run = your run
+share-this-lesson = Share this lesson
+share-this-task = Share this task
+share-link = Link
+share-ending = The answer stops at
+share-ending-option = { $time }: { $headline }
 share-image-or-video = Image or video
 share-for-slides = for slides
 share-embed = Embed
@@ -415,7 +429,6 @@ lessons-shared = This moment was shared with you.
 lessons-see-what-happens = See what happens
 lessons-for-a-class = For a class
 lessons-lesson = lesson
-lessons-copy-chapter-link = Copy chapter link
 lessons-copy-link-answers-hidden = Copy link, answers hidden
 lessons-copy-my-result = Copy my result
 lessons-print-questions-and-answers = Print questions and answers
@@ -437,6 +450,7 @@ lessons-continue = Continue the lesson
 lessons-position = { $number } of { $count }
 lessons-related-lesson = Related lesson
 lessons-sandbox = Sandbox
+lessons-loading = Loading the lesson…
 
 lessons-why-each-rule-matters = Why each rule matters
 

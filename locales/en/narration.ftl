@@ -72,6 +72,9 @@ headline-joint-pre-vote = { $node } has { $old } of { $old_need } required old p
 headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader } is the only voter and is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
+answer-won = { $node } won { $term }.
+answer-lost = { $node } did not win { $term }.
+answer-lost-pre-vote = { $node } did not win its pre-vote.
 headline-unapplied = { $write } is committed, but { $leader }, the leader, applies it only once an entry from { $term } commits.
 
 brief-elected-alone = The node’s own vote forms a majority.

@@ -4,6 +4,7 @@ failure-file-unreadable = Cannot read { $detail }. No changes were made.
 failure-saved-file-incomplete = This Raftwerk HTML file is incomplete: its end is missing. Download it again. No changes were made.
 failure-saved-file-damaged = The link inside this Raftwerk HTML file is damaged. Ask for a new copy. No changes were made.
 failure-saved-file-empty = This HTML file contains only Raftwerk itself, without a saved run, lesson or assignment. No changes were made.
+failure-saved-file-snapshot = This file is a browser’s snapshot of a page (MHTML), and has no Raftwerk link. To save your work as a file, select Share, then Download as HTML. No changes were made.
 failure-saved-file-too-large = This Raftwerk HTML file exceeds the limit of 20 MB, so it has been altered. Ask for a new copy. No changes were made.
 failure-saved-file-not-alone = Open a Raftwerk HTML file on its own, without other files. No changes were made.
 failure-picture = The image could not be exported ({ $detail }).

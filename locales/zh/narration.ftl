@@ -45,6 +45,9 @@ headline-joint-pre-vote = { $node } 在请求预投票：旧投票者 { $old }/{
 headline-joint-candidates = { $nodes } 是候选人。
 headline-leads-alone = { $leader } 作为唯一投票者担任{ $term } 的领导者。
 headline-leads = { $leader } 是{ $term } 的领导者。
+answer-won = { $node } 赢得了{ $term } 的选举。
+answer-lost = { $node } 没有赢得{ $term } 的选举。
+answer-lost-pre-vote = { $node } 没有通过预投票。
 headline-unapplied = { $write } 已提交，但要等{ $term } 的条目提交后，领导者{ $leader } 才会应用它。
 
 brief-elected-alone = 它自己的一票就是多数。

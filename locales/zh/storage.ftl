@@ -4,6 +4,7 @@ failure-file-unreadable = 无法读取 { $detail }。当前内容未改变。
 failure-saved-file-incomplete = 此 Raftwerk HTML 文件不完整：缺少结尾。请重新下载。未做任何更改。
 failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏。请索取新的副本。未做任何更改。
 failure-saved-file-empty = 此 HTML 文件只包含 Raftwerk 本身，没有保存的运行、课程或作业。未做任何更改。
+failure-saved-file-snapshot = 此文件是浏览器保存的页面快照（MHTML），其中没有 Raftwerk 链接。如需保存为文件，请选择“分享”，再选择“下载为 HTML”。未做任何更改。
 failure-saved-file-too-large = 此 Raftwerk HTML 文件超过 20 MB 的上限，说明它已被改动。请索取新的副本。未做任何更改。
 failure-saved-file-not-alone = 请单独打开 Raftwerk HTML 文件，不要同时选择其他文件。未做任何更改。
 failure-picture = 图片导出失败（{ $detail }）。

@@ -57,6 +57,8 @@ pub enum Failure {
     SavedFileDamaged,
     /// The HTML file is Raftwerk without any content.
     SavedFileEmpty,
+    /// A browser's snapshot of the page, whose address has no link.
+    SavedFileSnapshot,
     SavedFileTooLarge,
     /// A saved HTML file was opened together with other files.
     SavedFileNotAlone,
@@ -96,6 +98,7 @@ impl Failure {
             Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),
             Self::SavedFileIncomplete => ("failure-saved-file-incomplete", ""),
             Self::SavedFileDamaged => ("failure-saved-file-damaged", ""),
+            Self::SavedFileSnapshot => ("failure-saved-file-snapshot", ""),
             Self::SavedFileEmpty => ("failure-saved-file-empty", ""),
             Self::SavedFileTooLarge => ("failure-saved-file-too-large", ""),
             Self::SavedFileNotAlone => ("failure-saved-file-not-alone", ""),

@@ -1,54 +1,75 @@
-// How long a first visit waits on a 10 Mbit/s connection, from the start of navigation, with an empty cache.
+// How long a first visit waits, from the start of navigation, with an empty cache.
+// An optional argument names another checkout with dist/, whose visits take turns with these.
 
+import { join } from "node:path";
 import { launch, open, serve } from "./browser.mjs";
 
-const VISITS = 7;
-const NETWORK = { offline: false, latency: 20, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
+const VISITS = 5;
+const NETWORKS = [{ megabits: 10, latency: 20 }, { megabits: 1.6, latency: 150 }];
+const ENTRANCES = {
+  "bare page": "",
+  "run": "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA",
+  "lesson": "?lesson=two-leaders&chapter=2",
+};
 
-/** Runs in the page. It is usable once the program has replaced the first picture and drawn the nodes. */
+/** Runs in the page. Content counts from the first frame that has it, and a header alone is no content. */
 function watch() {
-  window.usableAt = new Promise((resolve) => {
-    new MutationObserver((_, observer) => {
-      if (!document.querySelector("main:not(.first) .stage .node")) return;
-      observer.disconnect();
-      requestAnimationFrame(() => resolve(performance.now()));
-    }).observe(document, { childList: true, subtree: true });
+  const drawn = (selector) => new Promise((resolve) => {
+    const check = () => {
+      if (document.querySelector(selector)?.checkVisibility({ visibilityProperty: true })) setTimeout(() => resolve(performance.now()));
+      else requestAnimationFrame(check);
+    };
+    requestAnimationFrame(check);
   });
+  const program = "main:not(.first) .stage .node";
+  window.moments = {
+    content: drawn(`html:not(.again) .first h1, .opening-screen h1, ${program}`),
+    still: drawn(`html:not(.again) .first h1, .opening-screen img, ${program}`),
+    usable: drawn(program),
+  };
 }
 
-async function throttle(page) {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Network.enable");
-  await devtools.send("Network.emulateNetworkConditions", NETWORK);
-}
-
-const server = await serve();
-const browser = await launch();
-const visits = [];
-while (visits.length < VISITS) {
+async function visit(browser, server, entrance, { megabits, latency }) {
+  const throttle = async (page) => {
+    const devtools = await page.context().newCDPSession(page);
+    const throughput = megabits * 1e6 / 8;
+    await devtools.send("Network.enable");
+    await devtools.send("Network.emulateNetworkConditions", { offline: false, latency, downloadThroughput: throughput, uploadThroughput: throughput });
+  };
   const sentBefore = server.sent();
-  const { page, done } = await open(browser, server.address, {
+  const { page, done } = await open(browser, server.address + entrance, {
     real: true, lessons: true, reducedMotion: "no-preference", serviceWorkers: "allow", script: watch, before: throttle,
   });
-  const times = await page.evaluate(async () => ({
-    usable: await window.usableAt,
-    picture: performance.getEntriesByName("first-contentful-paint")[0].startTime,
-    wasm: performance.getEntriesByType("resource").find(({ name }) => name.endsWith(".wasm")).responseEnd,
-  }));
+  const times = await page.evaluate(async () => {
+    const { content, still, usable } = window.moments;
+    return { content: await content, still: await still, usable: await usable };
+  });
   await page.evaluate(() => navigator.serviceWorker.ready);
-  visits.push({ ...times, size: (server.sent() - sentBefore) / 1_000 });
+  const size = (server.sent() - sentBefore) / 1_000;
   await done();
+  return { ...times, size };
+}
+
+const median = (visits, key) => Math.round(visits.map((it) => it[key]).sort((a, b) => a - b)[VISITS >> 1]);
+const ratio = (visits, others, key) => (median(visits, key) / median(others, key)).toFixed(2);
+
+const servers = [await serve(), ...process.argv[2] ? [await serve(join(process.argv[2], "dist"))] : []];
+const browser = await launch();
+for (const network of NETWORKS) {
+  const results = servers.map(() => Object.fromEntries(Object.keys(ENTRANCES).map((name) => [name, []])));
+  for (let round = 0; round < VISITS; round += 1) {
+    for (const [name, entrance] of Object.entries(ENTRANCES)) {
+      for (const [index, server] of servers.entries()) results[index][name].push(await visit(browser, server, entrance, network));
+    }
+  }
+  const [own, other] = results;
+  console.log(`First visit at ${network.megabits} Mbit/s with ${network.latency} ms latency, median of ${VISITS}:`);
+  for (const [name, visits] of Object.entries(own)) {
+    const against = other ? `, ${ratio(visits, other[name], "usable")} of the other checkout's ${median(other[name], "usable")} ms` : "";
+    console.log(`  ${name}: first content ${median(visits, "content")} ms, ${ratio(visits, own["bare page"], "content")} of the bare page; usable ${median(visits, "usable")} ms${against}`);
+  }
+  console.log(`  the lesson: still ${median(own.lesson, "still")} ms; usable in ${ratio(own.lesson, own.run, "usable")} of the run's time`);
+  console.log(`  the bare page transfers ${median(own["bare page"], "size")} kB, including the offline cache`);
 }
 await browser.close();
-await server.close();
-
-function summary(key, unit) {
-  const values = visits.map((visit) => Math.round(visit[key])).sort((a, b) => a - b);
-  return `${values[VISITS >> 1]} ${unit} (${values[0]} to ${values.at(-1)})`;
-}
-
-console.log(`First visit at 10 Mbit/s with ${NETWORK.latency} ms latency, median and range of ${VISITS}:
-  first picture: ${summary("picture", "ms")}
-  wasm downloaded: ${summary("wasm", "ms")}
-  usable: ${summary("usable", "ms")}; target 1600 ms
-  transferred, including the offline cache: ${summary("size", "kB")}`);
+await Promise.all(servers.map((server) => server.close()));

@@ -100,6 +100,33 @@ test("a saved file that is dropped or picked opens its content, and none of its 
   await lecturer.locator(".lesson").getByText("Make it impossible to elect a leader.").waitFor();
 });
 
+test("a saved homework opens after a browser or an editor has saved it again, and with a viewer's fragment", async (t) => {
+  const saved = source.replace(START_TAG, recorded("visits-1.4").files.homework.markup);
+  const opens = async (url) => {
+    const page = await visit(t, url, OFFLINE);
+    await page.getByRole("heading", { name: "Q&A 作业" }).waitFor();
+    assert.equal(await page.evaluate(() => getComputedStyle(document.body).margin), "0px");
+    return page;
+  };
+  await opens(store(Buffer.from(`\ufeff${saved}`, "utf16le")));
+  await opens(store(Buffer.from(saved.replace(/\P{ASCII}/gu, "?"), "latin1")));
+  const page = await opens(`${store(saved)}#page=1`);
+
+  const { data: snapshot } = await (await page.context().newCDPSession(page)).send("Page.captureSnapshot");
+  const online = await visit(t, "", STILL);
+  await dropFile(online, snapshot.replace(/(Snapshot-Content-Location: [^?]*)\S*/, "$1"));
+  await online.getByText("then Download as HTML").waitFor();
+  await dropFile(online, snapshot);
+  await online.getByRole("heading", { name: "Q&A 作业" }).waitFor();
+
+  // A complete page still names the blobs of the tab that saved it, and the console reports those.
+  const copy = await page.context().newPage();
+  await copy.goto(store(await page.content()));
+  await copy.locator("html:has([data-wasm]) .practice").waitFor();
+  await button(copy, "Sandbox").click();
+  await copy.locator(".page .node").first().waitFor();
+});
+
 test("a saved file that cannot be opened is rejected with the cause, and replaces nothing", async (t) => {
   const page = await visit(t, LINKS.write, STILL);
   await page.locator(".node.leader").waitFor();

@@ -15,12 +15,30 @@ export const singleFile = Reflect.get(globalThis, "singleFile");
 /** @param {string} name */
 export const assetUrl = (name) => singleFile?.urlOf(name) ?? new URL(assets.get(name) ?? name, document.baseURI).href;
 
+/** @type {Map<string, Promise<Response>>} The downloads that began before the program asked for them. */
+const prefetched = new Map();
+
+/**
+ * Starts to download the wording of a language beside the program.
+ * @param {string} code
+ */
+export function prefetchLanguage(code) {
+  for (const name of [...assets.keys()].filter((path) => path.startsWith(`locales/${code}/`))) {
+    const download = fetch(assetUrl(name));
+    // `fetchAsset` reports the failure.
+    download.catch(() => {});
+    prefetched.set(name, download);
+  }
+}
+
 /**
  * Downloads a text file. The Rust code calls this as a global function.
  * @param {string} name
  */
 export async function fetchAsset(name) {
-  const response = await fetch(assetUrl(name));
+  const download = prefetched.get(name) ?? fetch(assetUrl(name));
+  prefetched.delete(name);
+  const response = await download;
   // Some hosts answer a request for a missing file with index.html.
   if (/^<!doctype html>/i.test(await response.clone().text())) throw new Error(`${response.url}: not found`);
   return response;

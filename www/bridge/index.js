@@ -14,7 +14,7 @@ import { tolerateTranslation } from "./translation.js";
 import { connectUpdates } from "./updates.js";
 import { connectWorker } from "./worker.js";
 
-export { fetchAsset } from "./assets.js";
+export { fetchAsset, prefetchLanguage } from "./assets.js";
 
 /** @param {{ js: string, wasm: string }} program The URLs of the page's program. */
 export function connect(program) {

@@ -20,9 +20,9 @@ export async function connectUpdates() {
   const reportLanguage = async () => (await navigator.serviceWorker.ready).active?.postMessage({ language: root.lang });
   new MutationObserver(reportLanguage).observe(root, { attributeFilter: ["lang"] });
   void reportLanguage();
-  // On a first visit, the lessons join it once the page has loaded them.
+  // On a first visit, the lessons join it once the page has loaded any of them.
   new PerformanceObserver(async (loaded) => {
-    if (loaded.getEntries().some(({ name }) => /\/lessons\/all[-.]/.test(name))) (await navigator.serviceWorker.ready).active?.postMessage({ group: "lessons" });
+    if (loaded.getEntries().some(({ name }) => /\/lessons\/(all[-.]|linked\/)/.test(name))) (await navigator.serviceWorker.ready).active?.postMessage({ group: "lessons" });
   }).observe({ type: "resource", buffered: true });
   // A tab from the first visit has no controller, so it watches the registration instead.
   const ownVersion = navigator.serviceWorker.controller ?? registration.active ?? registration.waiting ?? registration.installing;

@@ -66,7 +66,7 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         step("explanations in Chromium", || run(node()?.arg("tests/e2e/bench-why.mjs")))?;
     }
     if wants(Part::Page) {
-        step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs")))?;
+        step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs").args(&against)))?;
         step("practice problems", || run(node()?.arg("tests/e2e/bench-practice.mjs")))?;
         step("grading an assignment", || run(node()?.arg("tests/e2e/bench-assignment.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs").args(&against)))?;

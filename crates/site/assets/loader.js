@@ -4,11 +4,15 @@
 /** Relative references are resolved against this address, which is never contacted. */
 const ROOT = "https://site.invalid/";
 /** @type {Record<string, string>} */
-const TYPES = { css: "text/css", gif: "image/gif", js: "text/javascript", json: "application/json", png: "image/png", svg: "image/svg+xml", wasm: "application/wasm" };
+const TYPES = { css: "text/css;charset=utf-8", gif: "image/gif", js: "text/javascript;charset=utf-8", json: "application/json", png: "image/png", svg: "image/svg+xml", wasm: "application/wasm" };
 /** @type {Record<string, RegExp>} The text before a reference, and the reference. */
 const REFERENCES = { css: /(url\("?)([^")]+)/g, js: /((?:from|import)\s*\(?")(\.[^"]+)/g };
 /** With one of these parameters, a URL names its own content. */
 const CONTENT_PARAMETERS = ["lesson", "practice", "assignment", "experiment", "screen"];
+/** The fragment of a run or a document starts with its version. Other fragments come from viewers and course platforms. */
+const LINK_FRAGMENT = /^#\d+(\.|%2E)/i;
+/** Marks what this script adds to the head, because *Save page as* keeps it, although its blob URLs expire. */
+const ADDED = "data-unpacked";
 const ADDRESS = location.href.replace(/[?#].*/, "");
 /** These URLs can change only their fragment, so the query follows a `#`. `Route` in the page has the same rule. */
 const HAS_QUERY_IN_FRAGMENT = /^(about|blob|data):/.test(ADDRESS);
@@ -105,7 +109,7 @@ const read = (file) => files.get([...urls].find(([, url]) => url === file)?.[0] 
  */
 function parsePage(path) {
   const page = new DOMParser().parseFromString(decoder.decode(files.get(path)), "text/html");
-  for (const element of page.querySelectorAll("meta[http-equiv], link[rel=manifest], link[rel=preload], noscript")) element.remove();
+  for (const element of page.querySelectorAll("meta[http-equiv], link[rel=manifest], link[rel$=preload], noscript")) element.remove();
   for (const attribute of ["href", "src", "data-js", "data-wasm"]) {
     for (const element of page.querySelectorAll(`[${attribute}]:not([href^="#"])`)) {
       const { name, search, hash } = resolve(element.getAttribute(attribute) ?? "", path);
@@ -134,7 +138,9 @@ async function show(page) {
   for (const element of [...scripts, ...document.querySelectorAll("title")]) element.remove();
   const styles = [...page.querySelectorAll("link[rel=stylesheet]")].map(loaded);
   document.documentElement.lang = page.documentElement.lang;
-  document.head.append(...page.head.children);
+  for (const element of [...page.head.children, ...scripts]) element.toggleAttribute(ADDED);
+  // The archive stays in the document, so that a copy from *Save page as* has it too.
+  document.head.append(...page.head.children, ...document.querySelectorAll("#raftwerk-files"));
   await Promise.all(styles);
   document.body.replaceWith(page.body);
   [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === currentUrl().hash)?.scrollIntoView();
@@ -150,7 +156,7 @@ async function show(page) {
 function goToStart() {
   const start = decodeURIComponent(document.getElementById("raftwerk-start")?.getAttribute("content") ?? "");
   const { search, searchParams, hash } = currentUrl();
-  const hasContent = hash || requestedPage() || CONTENT_PARAMETERS.some((name) => searchParams.has(name));
+  const hasContent = LINK_FRAGMENT.test(hash) || requestedPage() || CONTENT_PARAMETERS.some((name) => searchParams.has(name));
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   // A reloaded tab keeps what the user has done since. A frame gets its first URL again when its host reloads.
   const isReturning = window === top && (visit?.type ?? "navigate") !== "navigate";
@@ -169,6 +175,7 @@ function goToStart() {
 
 addEventListener("DOMContentLoaded", async () => {
   try {
+    for (const element of document.querySelectorAll(`[${ADDED}]`)) element.remove();
     const source = `<!doctype html>\n${document.documentElement.outerHTML}`;
     await unpack(document.getElementById("raftwerk-files")?.textContent ?? "");
     goToStart();

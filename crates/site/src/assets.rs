@@ -91,13 +91,14 @@ fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Bina
         ensure!(attribute(tag, "data-bindgen-target") == Some("web"), r#"a worker needs data-bindgen-target="web""#);
     } else {
         let stem = format!("{name}-{}", hash(&output.files));
+        let bytes = output.files.get(&format!("{name}_bg.wasm")).map_or(0, Vec::len);
         for suffix in [".js", "_bg.wasm"] {
             let content = output.files.remove(&format!("{name}{suffix}")).context("the bindings are incomplete")?;
             site.files.insert(format!("{stem}{suffix}"), content);
         }
-        // The same tag as `pattern_script` in Trunk.toml.
+        // The tag of `pattern_script` in Trunk.toml, with the size that the progress of the download needs.
         html = format!(
-            r#"<script type="module" src="./boot.js" data-js="{stem}.js" data-wasm="{stem}_bg.wasm"></script>"#
+            r#"<script type="module" src="./boot.js" data-js="{stem}.js" data-wasm="{stem}_bg.wasm" data-bytes="{bytes}"></script>"#
         );
     }
     site.files.append(&mut output.files);

@@ -13,6 +13,9 @@ const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "inde
 /// The program that reads logs and mail. It is cached when it is first used.
 pub(crate) const READER: &str = "raftwerk-logs";
 
+/// The folder with a file for each lesson and language. The offline copy and the single file have all lessons anyway.
+pub(crate) const LINKED_LESSONS: &str = "lessons/linked/";
+
 /// The group of a file that gets a hashed copy. A group shares one hash, so a host has all of a language or none of it.
 pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     match name.split('/').collect::<Vec<_>>()[..] {
@@ -29,6 +32,7 @@ fn is_cached(name: &str) -> bool {
         && (is_hashed(name) || on_demand_group(name).is_none())
         && !name.ends_with(".d.ts")
         && !name.starts_with("lessons/rules/")
+        && !name.starts_with(LINKED_LESSONS)
 }
 
 pub(crate) fn is_precompressed(name: &str) -> bool {

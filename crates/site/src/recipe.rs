@@ -27,6 +27,7 @@ impl Recipe<'_> {
             minify(&mut site)?;
         }
         site.hash_on_demand_files()?;
+        site.add_linked_lessons(self.root)?;
         site.join_stylesheets()?;
         if !self.is_for_editing {
             site.enable_offline()?;

@@ -3,7 +3,7 @@
 //! The archive has one line "OFFSET LENGTH NAME" per file, a zero byte, and the contents. It is compressed with gzip,
 //! prefixed with its length, and written in base 85, which is 6 % shorter than base 64.
 
-use crate::files::{Site, is_precompressed};
+use crate::files::{LINKED_LESSONS, Site, is_precompressed};
 use crate::pages::escape;
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -40,12 +40,22 @@ fn base85(bytes: &[u8]) -> String {
     text
 }
 
+/// Escapes a script's other characters, so that it keeps its hash if an editor saves the file in another encoding.
+fn ascii(script: &str) -> String {
+    let escape = |unit: u16| match u8::try_from(unit) {
+        Ok(byte) if byte.is_ascii() => char::from(byte).to_string(),
+        _ => format!("\\u{unit:04x}"),
+    };
+    script.encode_utf16().map(escape).collect()
+}
+
 impl Site {
     /// Files with equal contents, such as a hashed copy and its original, are stored once.
     fn archive(&self) -> Vec<u8> {
         let (mut index, mut contents, mut offsets) = (String::new(), Vec::new(), BTreeMap::new());
         for (name, content) in &self.files {
-            if SERVER_ONLY.contains(&name.as_str()) || name.starts_with("read/") || is_precompressed(name) {
+            let is_on_server_only = ["read/", LINKED_LESSONS].iter().any(|folder| name.starts_with(folder));
+            if SERVER_ONLY.contains(&name.as_str()) || is_on_server_only || is_precompressed(name) {
                 continue;
             }
             let offset = offsets.entry(content).or_insert_with(|| {
@@ -63,7 +73,7 @@ impl Site {
         encoder.write_all(&self.archive())?;
         let gzip = encoder.finish()?;
         // The block keeps the loader's names out of the global scope. Browsers normalise line ends before they hash.
-        let loader = format!("\"use strict\";{{\n{}}}", include_str!("../assets/loader.js").replace('\r', ""));
+        let loader = format!("\"use strict\";{{\n{}}}", ascii(&include_str!("../assets/loader.js").replace('\r', "")));
         let html = format!(
             include_str!("../assets/single-file.html"),
             hash = BASE64_STANDARD.encode(hmac_sha256::Hash::hash(loader.as_bytes())),

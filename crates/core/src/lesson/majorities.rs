@@ -8,7 +8,7 @@ use crate::session::Session;
 use crate::sim::Command;
 use serde::{Deserialize, Serialize};
 
-const NODES: u8 = 5;
+pub const NODES: u8 = 5;
 pub const MAJORITY: u32 = 3;
 /// The value of x in the entry that the student attacks.
 pub const VALUE: u64 = 7;

@@ -227,6 +227,23 @@ pub fn all(lessons: &str, words: &str) -> Option<Vec<Unit>> {
     lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| join(entry, text))).collect()
 }
 
+/// The file that holds one lesson in one language, as the site builder writes it.
+#[derive(Deserialize)]
+struct LessonFile {
+    is_story: bool,
+    /// The lesson's part of the shared files, as JSON.
+    runs: String,
+    text: String,
+}
+
+/// The lesson in a file of its own. `None` if the file is damaged.
+#[doc(hidden)]
+#[must_use]
+pub fn single(file: &str) -> Option<Unit> {
+    let LessonFile { is_story, runs, text } = serde_json::from_str(file).ok()?;
+    if is_story { Story::read(&runs, &text).map(Unit::from) } else { all(&runs, &text)?.pop() }
+}
+
 /// The lesson of a first visit, which is part of the page.
 #[must_use]
 pub fn first(words: &str) -> Option<Unit> {

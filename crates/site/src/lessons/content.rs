@@ -112,7 +112,7 @@ pub(super) struct Content {
     labels: BTreeMap<String, String>,
 }
 
-fn read_json<T: DeserializeOwned>(root: &Path, name: &str) -> Result<T> {
+pub(super) fn read_json<T: DeserializeOwned>(root: &Path, name: &str) -> Result<T> {
     serde_json::from_slice(&fs_err::read(root.join(name))?).with_context(|| format!("cannot read {name}"))
 }
 

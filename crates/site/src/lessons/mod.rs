@@ -3,6 +3,7 @@
 mod content;
 mod contents;
 mod lesson;
+mod linked;
 mod markup;
 mod story;
 
@@ -13,9 +14,13 @@ use content::Content;
 use std::path::Path;
 
 impl Site {
-    pub(crate) fn add_lessons(&mut self, root: &Path) -> Result<()> {
+    fn read_languages(&self, root: &Path) -> Result<Vec<Content>> {
         let codes = self.files.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix("-story.json"));
-        let languages = codes.map(|code| Content::read(root, code)).collect::<Result<Vec<_>>>()?;
+        codes.map(|code| Content::read(root, code)).collect()
+    }
+
+    pub(crate) fn add_lessons(&mut self, root: &Path) -> Result<()> {
+        let languages = self.read_languages(root)?;
         for content in &languages {
             self.add_language(content, &languages)?;
             for name in content.figures.keys() {

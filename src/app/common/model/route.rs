@@ -3,7 +3,6 @@
 //! Values stay text: the feature that uses a value validates it, so that its error can quote it.
 
 use crate::lesson::LessonStart;
-use crate::scenario::Run;
 
 /// The parameters that restore the view of a run.
 pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "select", "step"];
@@ -11,6 +10,10 @@ pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "selec
 pub const WHY: &str = "why";
 /// The parameter that shows the run as one node sees it.
 pub const NODE: &str = "node";
+/// The parameter that opens a chapter at one of its beats, or at its follow-up.
+pub const BEAT: &str = "beat";
+/// The parameter with the position at which the answer to a shared question stops.
+pub const UNTIL: &str = "until";
 
 /// The parameters of *Change a rule*.
 const CHANGE_PARAMETERS: [&str; 3] = ["change", "quorum", "verdict"];
@@ -157,7 +160,7 @@ impl Subject {
                 hides_answers,
             })
         });
-        let practice = assignment.or(problem).filter(|_| matches!(Run::from_link(fragment), Ok(None)));
+        let practice = assignment.or(problem).filter(|_| !is_link(fragment));
         practice.or(lesson).or(goal.filter(|_| !fragment.is_empty()).map(Self::Goal)).unwrap_or_default()
     }
 
@@ -206,6 +209,12 @@ pub fn query_mark(url: &str) -> &'static str {
     if ["about:", "blob:", "data:"].iter().any(|scheme| url.starts_with(scheme)) { "#?" } else { "?" }
 }
 
+/// Whether a fragment starts like that of a run or a document, which may still be damaged.
+fn is_link(fragment: &str) -> bool {
+    let rest = fragment.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    rest.len() < fragment.len() && [".", "%2E", "%2e"].iter().any(|dot| rest.starts_with(dot))
+}
+
 impl Route {
     /// Reads the query and the fragment of a URL.
     pub fn parse(url: &str) -> Self {
@@ -216,13 +225,16 @@ impl Route {
         let (screen, experiment) =
             (query.take("screen").and_then(|name| Screen::named(&name)), query.take("experiment"));
         let screen = if experiment.is_some() { Some(Screen::WhatIf) } else { screen };
+        let subject = Subject::take(&mut query, fragment);
+        // Viewers and course platforms append fragments of their own.
+        let is_foreign = !is_link(fragment) && (subject.is_practice() || matches!(subject, Subject::Lesson(_)));
         Self {
-            subject: Subject::take(&mut query, fragment),
-            fragment: fragment.to_owned(),
+            subject,
+            fragment: if is_foreign { String::new() } else { fragment.to_owned() },
             screen,
             change: query.take_all(CHANGE_PARAMETERS.into_iter().filter(|_| screen == Some(Screen::WhatIf))),
             experiment,
-            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE])),
+            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, BEAT, UNTIL])),
             other: query,
         }
     }

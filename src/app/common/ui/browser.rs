@@ -244,9 +244,11 @@ pub fn press(element: &web_sys::Element) {
     }
 }
 
-/// Loads a file of the page as text; nothing if it cannot be had.
-pub async fn load(path: &str) -> Option<String> {
-    let answer = JsFuture::from(super::languages::fetch_asset(path)).await.ok()?;
-    let answer = answer.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;
-    JsFuture::from(answer.text().ok()?).await.ok()?.as_string()
+/// Starts to download a file of the page at once. The result is its text, or `None` if the download fails.
+pub fn load(path: &str) -> impl Future<Output = Option<String>> + use<> {
+    let download = JsFuture::from(super::languages::fetch_asset(path));
+    async {
+        let response = download.await.ok()?.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;
+        JsFuture::from(response.text().ok()?).await.ok()?.as_string()
+    }
 }

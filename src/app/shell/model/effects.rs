@@ -55,6 +55,7 @@ impl Page {
             Effect::StartFollowUp => self.control().start_follow_up(),
             Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, outside),
             Effect::SkipBeats => self.control().show_chapter(false),
+            Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, run, name } => self.control().play_branch(from, *run, name, outside),

@@ -57,7 +57,8 @@ pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Optio
 }
 
 fn is_playing(page: &Page) -> bool {
-    page.time.is_playing() || page.time.is_going() && page.school.unfinished_passage().is_some()
+    let is_guided = page.school.unfinished_passage().is_some() || page.context().ending_ahead().is_some();
+    page.time.is_playing() || page.time.is_going() && is_guided
 }
 
 /// Where the run stands.
@@ -100,6 +101,10 @@ fn do_for_host(page: &mut Page, word: &str, what: &Value, outside: &mut dyn Outs
         ("play" | "pause", Value::Null) => {
             if is_playing(page) != (word == "play") {
                 page.handle(Effect::Time(TimeMsg::PlayPause).into(), 0, outside);
+            }
+            // A host decides for itself when to stop.
+            if word == "play" && page.context().ending_ahead().is_some() {
+                page.time.play();
             }
             Ok(())
         }

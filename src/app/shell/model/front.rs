@@ -2,10 +2,11 @@
 
 use super::page::Page;
 use crate::app::common::model::environment::Outside;
-use crate::app::common::model::route::{NODE, Parameters, Route, WHY};
+use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{read_view, selection_parameter, view_parameters};
+use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::walkthrough::Walkthrough;
-use crate::lesson::{Lesson, Words};
+use crate::lesson::{Course, Lesson, Words};
 
 impl Page {
     /// Opens the run in the URL fragment, or else the last saved run, or else a new one.
@@ -45,11 +46,39 @@ impl Page {
     /// `address` with the query that restores the current view and selection.
     #[must_use]
     pub fn address_of_view(&self, address: &str) -> String {
+        Route { view: self.shared_view(), ..Route::default() }.to_url(address)
+    }
+
+    fn shared_view(&self) -> Parameters {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
         view.set(WHY, self.panels.why.parameter());
         view.set(NODE, self.context().viewer());
-        Route { view, ..Route::default() }.to_url(address)
+        view
+    }
+
+    /// The link that the *Share* panel offers.
+    pub(crate) fn sharing(&self) -> Option<Sharing> {
+        let (run, session) = (self.context(), self.session()?);
+        let goal = self.school.course().filter(|course| course.is_goal()).map(|course| {
+            let fragment = Some(self.navigation.fragment.trim_start_matches('#')).filter(|link| !link.is_empty());
+            Route {
+                fragment: fragment.unwrap_or(course.run()).to_owned(),
+                ..Subject::Goal(self.lessons.goal.clone()).into()
+            }
+        });
+        let has_chosen_nodes =
+            self.school.course().and_then(Course::majorities).is_some_and(|(group, chosen)| chosen.is_complete(group));
+        let shareable = Shareable {
+            run,
+            session,
+            view: self.shared_view(),
+            goal,
+            has_attempt: self.runs.attempt().is_some() || has_chosen_nodes,
+            walkthrough: self.offered_walkthrough(),
+            is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
+        };
+        Some(shareable.sharing(&self.panels.fields))
     }
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.
@@ -58,6 +87,7 @@ impl Page {
         self.panels.why.requested = parameter(WHY);
         self.control().go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.look.requested_viewer = parameter(NODE);
+        (self.look.requested_beat, self.look.requested_ending) = (parameter(BEAT), parameter(UNTIL));
         self.project();
     }
 }

@@ -3,10 +3,12 @@
 use super::page::Page;
 use crate::app::common::model::environment::Outside;
 use crate::app::places::lessons::model::bookmark::{Resumption, resumes};
+use crate::app::places::lessons::model::groups;
 use crate::app::places::lessons::model::progress::LessonProgress;
 use crate::app::places::lessons::model::record::{hand_in, update_record};
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart};
+use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
 /// Starts a lesson with its stored answers and attempt.
@@ -18,11 +20,15 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
     page.control().begin_unit(unit, start);
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored.restore_answers(course);
+        let continues = resumed.is_some() || start.chapter > 0 && !start.has_class;
+        let chosen = groups::load(course, outside).filter(|_| continues);
+        course.restore_groups(chosen.unwrap_or_default());
+        let group = chosen.and(course.majorities()).map(|(group, chosen)| chosen.nodes(group));
         let has_moved = resumed.is_some_and(|it| it.is_at_follow_up) && course.enter_follow_up();
         let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
         let has_other_case = page.lessons.assign_challenge(course, outside);
         match (attempt, answer) {
-            (_, Some(guess)) if guess != Guess::Did => {
+            (_, Some(guess)) if guess != Guess::Did || group.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
                     attempt.return_to_shown();
                 }
@@ -36,6 +42,8 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                 page.control().continue_attempt(attempt);
             }
             (None, _) if has_moved || has_other_case => page.control().show_chapter(false),
+            // The opening plays again, unless the student has begun to choose.
+            (None, _) if group.is_some() => page.control().show_chapter(group == Some(ReplicaSet::default())),
             (None, _) => {}
         }
         page.lessons.start(stored, &page.school, &page.runs);
@@ -86,7 +94,8 @@ pub fn save(page: &mut Page, outside: &mut dyn Outside) {
         }
     }
     let has_attempt = lessons.save_attempt(school, runs, outside);
-    if !(lessons.save_progress(school, runs, outside) && has_attempt) {
+    let has_groups = school.lesson().is_none_or(|course| groups::save(course, outside));
+    if !(lessons.save_progress(school, runs, outside) && has_attempt && has_groups) {
         notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
     }
 }

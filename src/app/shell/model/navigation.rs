@@ -17,6 +17,7 @@ use crate::app::stage::playback::model::player::Time;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::question::Ending;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -162,16 +163,18 @@ impl Page {
             beside: self.beside.take(),
             later_us: self.later_us.take(),
             viewpoint: self.look.viewpoint.take(),
+            ending: self.look.ending.take().and_then(Ending::parameter),
         }
     }
 
     fn bring_back(
         &mut self,
-        SetAside { fragment, panels, beside, later_us, viewpoint, .. }: SetAside,
+        SetAside { fragment, panels, beside, later_us, viewpoint, ending, .. }: SetAside,
         outside: &mut dyn Outside,
     ) {
         outside.set_fragment(&fragment);
         self.look.show(panels.owner);
+        self.look.requested_ending = ending;
         self.look.viewpoint = viewpoint.or(self.look.viewpoint);
         (self.panels, self.beside, self.later_us) = (panels, beside.or(self.beside.take()), later_us);
     }

@@ -49,6 +49,8 @@ pub struct SetAside {
     pub beside: Option<Beside>,
     pub later_us: Option<u64>,
     pub viewpoint: Option<Viewpoint>,
+    /// The value of the parameter `until`.
+    pub ending: Option<String>,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -45,6 +45,8 @@ impl Page {
 
     /// Applies a link's selection and question once its run is open, and lets the features follow the run.
     fn follow_run(&mut self) {
+        self.control().go_to_requested_beat();
+        self.control().follow_question();
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if let Some(text) = self.protocol.requested.take() {
             read_selection(&mut self.look, session, &text);

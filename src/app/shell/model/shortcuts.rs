@@ -13,7 +13,7 @@ use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::lesson::{Guess, LessonStart, Stage};
+use crate::lesson::{Course, Guess, LessonStart, Stage};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
@@ -109,6 +109,17 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
     })
 }
 
+/// Whether the key is Page Up at the very start of a lesson.
+pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
+    let is_at_start =
+        |course: &Course| (course.place().0, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
+    matches!(key, Key::Shortcut(Shortcut::Page(false)))
+        && !is_covered(page)
+        && page.place() == Place::Lessons
+        && page.school.lesson().is_some_and(is_at_start)
+        && page.school.passage().is_none_or(|passage| passage.index == 0)
+}
+
 /// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
 pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
     let course = page.school.lesson().filter(|_| !is_covered(page) && page.place() == Place::Lessons)?;
@@ -122,11 +133,7 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
                 NextStep::PlayNode | NextStep::PathEnd => return None,
             }
         }
-        Key::Shortcut(Shortcut::Page(false))
-            if (course.place().0, course.stage()) == (0, Stage::Told)
-                && !course.is_at_follow_up()
-                && passage.is_none_or(|passage| passage.index == 0) =>
-        {
+        _ if leads_to_previous_lesson(page, key) => {
             let previous = page.lessons.units.iter().find(|unit| unit.lesson.next == course.name())?;
             (previous.lesson.name.clone(), previous.step_count().checked_sub(1)?)
         }

@@ -1,7 +1,7 @@
 //! Performs the model's changes of the browser's history, and finds the links that need no reload.
 
-use crate::app::common::model::route::{Route, Screen};
 use crate::app::common::ui::{address, browser};
+use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
 use gloo_utils::window;
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,18 +10,20 @@ pub fn is_framed() -> bool {
     window().parent().ok().flatten() != Some(window())
 }
 
-/// The route with which the page has loaded. Version 1.3 kept the screen in the state of the history entry.
-pub fn first_route() -> Route {
-    let (route, stored) = (address::current(), || Screen::named(&window().history().ok()?.state().ok()?.as_string()?));
-    Route { screen: route.screen.or_else(stored), ..route }
+pub fn current_entry() -> Entry {
+    let state = window().history().and_then(|history| history.state()).ok().and_then(|state| state.as_string());
+    Entry::parse(&window().location().href().unwrap_or_default(), state.as_deref())
 }
 
 /// A sandboxed frame may forbid the change, and then works without it.
 pub fn perform(change: HistoryChange) {
+    let state = |entry: &Entry| entry.state().map_or(JsValue::NULL, JsValue::from);
     let _ = window().history().and_then(|history| match change {
-        HistoryChange::Push(route) => history.push_state_with_url(&JsValue::NULL, "", Some(&address::url(&route))),
-        HistoryChange::Replace(route) => {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&address::url(&route)))
+        HistoryChange::Push(entry) => {
+            history.push_state_with_url(&state(&entry), "", Some(&address::url(&entry.address)))
+        }
+        HistoryChange::Replace(entry) => {
+            history.replace_state_with_url(&state(&entry), "", Some(&address::url(&entry.address)))
         }
         HistoryChange::Back => history.back(),
     });

@@ -30,6 +30,8 @@ pub enum RootMsg {
     Resized,
     /// The browser has moved to another history entry.
     HistoryMoved,
+    /// The browser accepts another change of the address.
+    AddressDue,
     /// Panics, to test the crash screen.
     Panic,
 }

@@ -106,12 +106,11 @@ fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
             Some(table) => share::ui::form::table_panel(table, !page.state_editor.pasted.is_pending(), send),
             None => share::ui::form::panel(
                 context,
-                &page.address_of_view(&browser::shared_address()),
-                page.offered_walkthrough().map(|it| {
-                    (
-                        SharedWalkthrough::new(it, step_count(it, &page.lessons.units), is_for_class(page)),
-                        page.shared_walkthrough().is_some(),
-                    )
+                page.sharing()?,
+                page.offered_walkthrough().map(|content| SharedWalkthrough {
+                    content: content.clone(),
+                    step_count: step_count(content, &page.lessons.units),
+                    presents: is_for_class(page),
                 }),
                 on.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
                 on.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),

@@ -3,12 +3,13 @@
 use super::root;
 use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
+use crate::lesson::unit;
 
-/// Creates the model.
-pub fn begin() {
+/// Creates the model. `linked_lesson` is the file of the lesson that the URL names, if it has been downloaded.
+pub fn begin(linked_lesson: Option<&str>) {
     browser::report_panics();
     crate::app::common::view::wording::speak(&browser::language());
-    root::begin();
+    root::begin(linked_lesson.and_then(unit::single));
 }
 
 /// Renders the page in place of its static first picture.

@@ -1,6 +1,7 @@
 //! Chooses the text for the current moment.
 
 use crate::app::common::view::wording::language;
+use crate::app::stage::narration::view::answer::election_result;
 use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, safeguard};
@@ -57,6 +58,10 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let addition = run.addition().filter(|_| narration.broken.is_none());
     if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
         (narration.headline, narration.lesson) = (headline, None);
+    }
+    if let Some(result) = (run.is_at_ending() && narration.broken.is_none()).then(|| election_result(session)).flatten()
+    {
+        (narration.headline, narration.lesson) = (result, None);
     }
     Some(narration)
 }

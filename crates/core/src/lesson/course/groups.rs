@@ -18,6 +18,18 @@ impl Course {
         Some((group, majorities))
     }
 
+    /// The student's choices, whichever step is current.
+    #[doc(hidden)]
+    pub const fn chosen_groups(&self) -> Majorities {
+        self.majorities
+    }
+
+    /// Adopts stored choices. The run has to be [prepared](Self::prepare_majorities) again.
+    #[doc(hidden)]
+    pub const fn restore_groups(&mut self, majorities: Majorities) {
+        self.majorities = majorities;
+    }
+
     /// Adds a node to the open step's group, or removes it. Returns false if there is no such step.
     #[doc(hidden)]
     pub fn toggle_node(&mut self, id: ReplicaId) -> bool {

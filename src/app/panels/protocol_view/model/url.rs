@@ -8,6 +8,7 @@ use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::look::{Look, LookMsg, Overlay, Tab};
 use crate::app::stage::run::model::panes::{PANE_NAMES, ProtocolView};
+use crate::app::stage::run::model::passage::BeatLink;
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::client_id;
@@ -60,12 +61,14 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
         "list" => value == "history",
         "spacing" => value == "time",
         "why" => parse_question(value).is_some(),
-        "step" => value.parse::<usize>().is_ok(),
+        "step" | "until" => value.parse::<u64>().is_ok(),
+        "beat" => BeatLink::parse(value).is_some(),
         "seed" => parameter("practice").is_some(),
         "answers" => value == "off" && parameter("lesson").is_some(),
         _ => parameter("lesson").is_some(),
     };
-    let names = ["view", "tab", "list", "spacing", "why", "step", "seed", "answers", "chapter", "variant"];
+    let names =
+        ["view", "tab", "list", "spacing", "why", "step", "until", "beat", "seed", "answers", "chapter", "variant"];
     let given = names.into_iter().filter_map(|name| Some((name, parameter(name)?)));
     given.filter(|(name, value)| !has_effect(name, value)).map(|(name, value)| format!("{name}={value}")).collect()
 }

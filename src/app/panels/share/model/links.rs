@@ -1,15 +1,18 @@
 //! Builds the links and the embed code for a run.
 
-use crate::app::common::model::route::{LessonLink, Route, Subject};
+use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
 use crate::app::common::view::wording::{self, PRODUCT, language};
 use crate::app::stage::run::model::look::Asks;
 use crate::label;
 use crate::lesson::{Course, LessonStart};
-use crate::scenario::{Chapter, plain};
+use crate::scenario::{Chapter, Run, plain};
 use crate::session::Session;
 
 /// The most answers that can be chosen from.
 const CHOICES_MAX: usize = 4;
+/// The width and the height of an embedded run and of an embedded lesson, in pixels.
+pub(crate) const FIGURE_SIZE: (u32, u32) = (640, 460);
+pub(crate) const LESSON_SIZE: (u32, u32) = (900, 560);
 
 /// The question for whoever opens a link, as a chapter at that moment. Its answers are sorted, so that their order does not tell
 /// which is right.
@@ -34,20 +37,23 @@ fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
     Some(Chapter { position, text, choices, right })
 }
 
-/// The links to this moment of a run and to its start, with a question for whoever opens them. `address` is that of the page.
+/// A run with the question that the sender has typed. The question with which the run arrived belongs to its own
+/// moment, and stays elsewhere only if `is_answering`.
+pub(super) fn with_question(mut run: Run, asks: &Asks, is_answering: bool) -> Run {
+    if matches!(run.chapters.as_slice(), [received] if received.position != run.position && !is_answering) {
+        run.chapters.clear();
+    }
+    if let Some(question) = chapter(run.position, asks) {
+        run.chapters = vec![question];
+    }
+    run
+}
+
+/// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the page.
 #[must_use]
 pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
-    let record = session.run();
-    [record.clone(), record.rewound()].map(|mut record| {
-        // The question that this run came with belongs to its moment.
-        if record.chapters.len() == 1 && record.chapters[0].position != record.position {
-            record.chapters.clear();
-        }
-        if let Some(asked) = chapter(record.position, asks) {
-            record.chapters = vec![asked];
-        }
-        url(address, |route| route.fragment = record.to_link())
-    })
+    [session.run(), session.run().rewound()]
+        .map(|run| url(address, |route| route.fragment = with_question(run, asks, false).to_link()))
 }
 
 /// What can be copied of a lesson: the link to its chapter, the same for a class that votes before it sees an answer, and what the
@@ -94,7 +100,7 @@ fn attribute(text: &str) -> String {
 /// The code that puts this moment into another page.
 #[must_use]
 pub fn figure(session: &Session, address: &str) -> String {
-    embed_code(&session.base().title, &session.run().to_link(), address, (640, 460))
+    embed_code(&session.base().title, &session.run().to_link(), address, FIGURE_SIZE)
 }
 
 /// The `iframe` for a URL fragment.
@@ -104,22 +110,10 @@ pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (
     iframe(title, &url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
 }
 
-/// The code that puts the current chapter of a lesson into another page.
-pub(crate) fn lesson_figure(course: &Course, address: &str) -> String {
-    iframe(course.title(), &chapter_link(course, address, false), (900, 560))
-}
-
-/// What an HTML file of a lesson or a goal opens, in the order of [`links`]. `current` is the route of the page.
-pub(crate) fn file_links(course: &Course, current: &Route, address: &str) -> Option<[String; 2]> {
-    let site = address.split('?').next().unwrap_or_default();
-    if let Subject::Goal(_) = current.subject {
-        let link = Route { fragment: current.fragment.clone(), ..current.subject.clone().into() }.to_url(site);
-        return Some([link.clone(), link]);
-    }
-    let start = course.is_lesson().then(|| course.start())?;
-    let variant = (start.variant > 0).then(|| (start.variant + 1).to_string());
-    let whole = LessonLink { name: course.name().to_owned(), chapter: None, variant, hides_answers: start.has_class };
-    Some([chapter_link(course, address, start.has_class), Route::from(Subject::Lesson(whole)).to_url(site)])
+/// The code that puts a shared route into another page. A figure has no room for the protocol view.
+pub(crate) fn route_figure(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
+    let view = [BEAT, UNTIL, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
+    iframe(title, &Route { view, ..route.clone() }.to_url(address), size)
 }
 
 fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
@@ -131,7 +125,10 @@ fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
     let (title, url) = (plain(title, 80), url(link, |route| route.other.set("embed", Some(""))));
     let (title, url) = (attribute(if title.is_empty() { PRODUCT } else { &title }), attribute(&url));
-    format!("<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\"></iframe>")
+    format!(
+        "<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" \
+         style=\"border: 0; max-width: 100%\"></iframe>"
+    )
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The *Share* panel: links, embed code, images and files.
 
 use super::downloads::{self, Format};
-use super::link::{link_and_file_controls, link_controls};
+use super::link::link_controls;
 use crate::app::common::model::fields::shown;
 use crate::app::common::model::route::Route;
 use crate::app::common::model::route::Subject;
@@ -9,87 +9,92 @@ use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::share::model::links;
+use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::panels::state_editor::view::summary;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
+use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-fn link_to(fragment: &str, presents: bool) -> String {
-    let mut route = Route { fragment: fragment.to_owned(), ..Route::default() };
+fn link_to(route: &Route, presents: bool) -> String {
+    let mut route = route.clone();
     route.other.set("projector", presents.then_some(""));
     address::shared(&route)
 }
 
-/// A walkthrough with its URL fragment and embed code, or with the reason why it has none.
+/// The walkthrough that is being played or edited.
 #[derive(Clone, PartialEq)]
 pub struct SharedWalkthrough {
-    content: Walkthrough,
-    step_count: usize,
+    pub content: Walkthrough,
+    pub step_count: usize,
     /// Whether the link starts in presentation mode, unless the user changes that.
-    presents: bool,
-    fragment_and_code: Result<(String, String), String>,
-}
-
-impl SharedWalkthrough {
-    pub fn new(content: &Walkthrough, step_count: usize, presents: bool) -> Self {
-        let address = browser::shared_address();
-        let has_panels =
-            content.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
-        let size = if has_panels { (1100, 680) } else { (640, 560) };
-        let both = |fragment: String| (fragment.clone(), links::embed_code(&content.title, &fragment, &address, size));
-        Self {
-            content: content.clone(),
-            step_count,
-            presents,
-            fragment_and_code: content.link().map(both).map_err(|error| language().bad_link(&error).1),
-        }
-    }
+    pub presents: bool,
 }
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
+    pub sharing: Sharing,
     pub walkthrough: Option<SharedWalkthrough>,
-    /// Whether that walkthrough is on screen, and therefore selected at first.
-    pub starts_with_walkthrough: bool,
     /// Opens the walkthrough editor.
     pub on_author: Callback<()>,
-    /// The links to this moment and to the start.
-    pub links: [String; 2],
-    /// In a lesson or a goal, the links that the HTML file opens instead, because those of the run lack the text.
-    pub file_links: Option<[String; 2]>,
-    /// The code of a figure at this moment.
+    /// The embed code of the selected link.
     pub code: String,
     pub title: String,
     /// The note or the question in the link.
     pub note: String,
-    /// What can be copied of a lesson, if one is taken.
-    pub class: Option<[String; 3]>,
-    /// The time at which one stands, in global microseconds.
+    /// In a lesson, its link for a class and the student's result.
+    pub class: Option<[String; 2]>,
+    /// The current virtual time, in microseconds.
     pub here_us: u64,
     pub on_title: Callback<String>,
     pub on_note: Callback<String>,
-    /// Something is taken away, with the first and the last event that are meant.
+    /// Requests an export, with the start and end times as typed.
     pub on_take: Callback<(Format, String, String)>,
     pub on_open: Callback<()>,
     pub on: Callback<Effect>,
 }
 
+fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
+    let option = |(index, target): (usize, &Target)| {
+        html! {
+            <button type="button" aria-pressed={(sharing.selected == index).to_string()} onclick={on_select.reform(move |_| index)}>{ target.label() }</button>
+        }
+    };
+    html! {
+        if sharing.targets.len() > 1 {
+            <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for sharing.targets.iter().enumerate().map(option) }</div></fieldset>
+        }
+    }
+}
+
+fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
+    let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
+    let (endings, selected) = (sharing.endings.clone(), sharing.ending);
+    html! {
+        if !options.is_empty() {
+            <label class="field ending">
+                <span>{ label!("share-ending") }</span>
+                <Select {options} {selected} on_change={on_select.reform(move |index: usize| endings[index].position)} />
+            </label>
+        }
+    }
+}
+
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps {
+        sharing,
         walkthrough,
-        starts_with_walkthrough,
         on_author,
-        links,
-        file_links,
         code,
         title,
         note,
@@ -102,42 +107,37 @@ pub fn Share(props: &ShareProps) -> Html {
         on,
     } = props;
     let form = use_form();
-    let (place, on_place) = form.field("target", if *starts_with_walkthrough { links.len() } else { 0 });
-    // The text that was copied last: another one is not, even if it stands in the same place.
+    // The text that was copied last, so that a changed link is not marked as copied.
     let copied = use_state_eq(String::new);
-    let link = links.get(place).unwrap_or(&links[0]);
-    let file_link = file_links.as_ref().and_then(|links| links.get(place)).unwrap_or(link);
-    let moment = |(which, says): (usize, String)| {
-        html! {
-            <button type="button" aria-pressed={(place == which).to_string()} onclick={on_place.reform(move |_| which)}>{ says }</button>
-        }
-    };
-    let targets = [label!("share-this-moment"), label!("share-the-start")]
-        .into_iter()
-        .chain(walkthrough.as_ref().map(|_| label!("walkthrough")));
-    let picker = html! {
-        <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for targets.enumerate().map(moment) }</div></fieldset>
-    };
-    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| place == links.len()) {
+    let (target, picker) = (sharing.target(), target_picker(sharing, &form.field(TARGET_FIELD, 0).1));
+    if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
         return html! {
             <section aria-label={label!("page-share")}>
                 { back(on) }
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
-                { share_walkthrough(walkthrough, form.field("presents", walkthrough.presents), on_author, &copied) }
+                { share_walkthrough(walkthrough, &sharing.route, form.field("presents", walkthrough.presents), on_author, &copied) }
             </section>
         };
     }
+    let (heading, link_label) = match target {
+        Target::Chapter | Target::Lesson => (label!("share-this-lesson"), label!("share-link")),
+        Target::Goal => (label!("share-this-task"), label!("share-link")),
+        _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
+    };
     html! {
         <section aria-label={label!("page-share")}>
             { back(on) }
-            <h1 class="headline" tabindex="-1">{ label!("page-share-this-moment") }</h1>
-            <p class="field">
-                <label for="question">{ label!("share-note-or-question") }</label>
-                <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| typed(&event))} />
-            </p>
+            <h1 class="headline" tabindex="-1">{ heading }</h1>
             { picker }
-            { link_and_file_controls(link, file_link, &label!("page-link-to-this-moment"), &copied) }
+            if target.is_run() {
+                <p class="field">
+                    <label for="question">{ label!("share-note-or-question") }</label>
+                    <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| typed(&event))} />
+                </p>
+            }
+            { ending_picker(sharing, &form.field(ENDING_FIELD, 0).1) }
+            { link_controls(&address::shared(&sharing.route), &link_label, &copied) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
                     <button class="button" type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = walkthrough.step_count) }</button>
@@ -154,24 +154,29 @@ pub fn Share(props: &ShareProps) -> Html {
 
 fn share_walkthrough(
     shared: &SharedWalkthrough,
+    route: &Route,
     (presents, on_presents): (bool, Callback<bool>),
     on_author: &Callback<()>,
     copied: &UseStateHandle<String>,
 ) -> Html {
     let file = shared.content.clone();
+    let error = route.fragment.is_empty().then(|| file.link().err()).flatten();
+    let has_panels = file.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
+    let size = if has_panels { (1100, 680) } else { (640, 560) };
+    let code = links::route_figure(&file.title, route, &browser::shared_address(), size);
     html! {
         <>
             <label class="presents">
                 <input type="checkbox" checked={presents} onchange={on_presents.reform(move |_| !presents)} />
                 { label!("author-presents") }
             </label>
-            { match &shared.fragment_and_code {
-                Ok((fragment, _)) => link_controls(&link_to(fragment, presents), &label!("walkthrough-link"), copied),
-                Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
+            { match &error {
+                None => link_controls(&link_to(route, presents), &label!("walkthrough-link"), copied),
+                Some(error) => html! { <p class="wrong" role="alert">{ language().bad_link(error).1 }</p> },
             } }
             <p class="buttons">
-                if let Ok((_, code)) = &shared.fragment_and_code {
-                    <CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} />
+                if error.is_none() {
+                    <CopyButton label={label!("share-copy-embed-code")} text={code} copied={copied.clone()} />
                 }
                 <button type="button" onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</button>
                 <button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</button>
@@ -197,7 +202,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
             <p class="note drafts">{ name.clone() }</p>
             { match link {
-                Ok(fragment) => link_controls(&link_to(fragment, false), &label!("editor-link"), &copied),
+                Ok(fragment) => link_controls(&address::shared(&Route { fragment: fragment.clone(), ..Route::default() }), &label!("editor-link"), &copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
@@ -220,8 +225,8 @@ fn row(says: String, what: String, inside: Html) -> Html {
     html! { <details ontoggle={show}><summary>{ says }<span>{ what }</span></summary>{ inside }</details> }
 }
 
-/// What a teacher needs of a lesson, and a learner at its end.
-fn for_class([chapter, hidden, result]: &[String; 3], copied: &UseStateHandle<String>) -> Html {
+/// The link for a class that votes first, the student's result, and the lesson to print or read.
+fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) -> Html {
     let copy =
         |label: String, text: &String| html! { <CopyButton {label} text={text.clone()} copied={copied.clone()} /> };
     let print = Callback::from(|_: MouseEvent| {
@@ -235,7 +240,6 @@ fn for_class([chapter, hidden, result]: &[String; 3], copied: &UseStateHandle<St
         <div class="takes">
             { row(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
                 <p class="buttons">
-                    { copy(label!("lessons-copy-chapter-link"), chapter) }
                     { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
                     { copy(label!("lessons-copy-my-result"), result) }
                     <button type="button" onclick={print}>{ label!("lessons-print-questions-and-answers") }</button>
@@ -323,22 +327,24 @@ pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, send: &Callb
     html! { <ShareTable name={summary(table)} {link} on={send.clone()} /> }
 }
 
-/// `address` is the page's URL with the current view. `walkthrough` can be shared too, and its flag selects it at first.
 pub fn panel(
     &PanelContext { run, session, send, .. }: &PanelContext<'_>,
-    address: &str,
-    walkthrough: Option<(SharedWalkthrough, bool)>,
+    sharing: Sharing,
+    walkthrough: Option<SharedWalkthrough>,
     on_author: Callback<()>,
     on_take: Callback<(Format, String, String)>,
 ) -> Html {
-    let (walkthrough, is_selected) = walkthrough.unzip();
-    let lesson = run.school.latest().filter(|course| course.is_lesson());
+    let (address, lesson) = (browser::shared_address(), run.school.latest().filter(|course| course.is_lesson()));
+    let class = lesson.map(|course| {
+        let [_, hidden, result] = links::lesson(course, session, &address);
+        [hidden, result]
+    });
+    let code = match run.school.latest().filter(|_| !sharing.target().is_run()) {
+        Some(course) => links::route_figure(course.title(), &sharing.route, &address, links::LESSON_SIZE),
+        None => links::route_figure(&session.base().title, &sharing.route, &address, links::FIGURE_SIZE),
+    };
     html! {
-        <Share links={links::links(session, address, &run.look.asks)} note={run.look.asks.text.clone()}
-            starts_with_walkthrough={is_selected == Some(true)} {walkthrough}
-            file_links={run.school.course().and_then(|course| links::file_links(course, &address::current(), address))}
-            class={lesson.map(|course| links::lesson(course, session, address))}
-            code={run.school.lesson().map_or_else(|| links::figure(session, &browser::shared_address()), |it| links::lesson_figure(it, &browser::shared_address()))}
+        <Share {sharing} {walkthrough} {class} {code} note={run.look.asks.text.clone()}
             title={session.base().title.clone()} here_us={session.playhead_us()}
             {on_author} on_title={send.reform(Effect::Rename)}
             on_note={send.reform(|text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })))}

@@ -13,16 +13,6 @@ const LONG: usize = 2_000;
 const LONGEST: usize = crate::scenario::link::FRAGMENT_MAX;
 
 pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
-    link_and_file_controls(link, link, label, copied)
-}
-
-/// `file_link` is what the HTML file opens.
-pub(super) fn link_and_file_controls(
-    link: &str,
-    file_link: &str,
-    label: &str,
-    copied: &UseStateHandle<String>,
-) -> Html {
     html! {
         if link.len() > LONGEST {
             <p class="note">{ language().link_is_long(link.len()) }</p>
@@ -33,7 +23,7 @@ pub(super) fn link_and_file_controls(
             <div class="do">
                 <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
                 <Qr link={link.to_owned()} />
-                <SingleFile link={file_link.to_owned()} />
+                <SingleFile link={link.to_owned()} />
             </div>
             <p class="field">
                 <label for="link">{ label.to_owned() }</label>

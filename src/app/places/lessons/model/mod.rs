@@ -2,6 +2,7 @@
 
 pub mod attempts;
 pub mod bookmark;
+pub mod groups;
 pub mod message;
 pub mod progress;
 pub mod ranking;

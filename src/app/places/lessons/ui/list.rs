@@ -40,12 +40,12 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
 
 /// Loads all lessons. `None` if they cannot be had.
 pub async fn load() -> Option<Units> {
-    let lessons = browser::load("lessons/all.json").await?;
-    let story = browser::load("lessons/story.json").await?;
     loop {
         let code = tongue().code;
-        let words = browser::load(&format!("lessons/{code}.json")).await?;
-        let story_text = browser::load(&format!("lessons/{code}-story.json")).await?;
+        let downloads =
+            ["all", "story", code, &format!("{code}-story")].map(|name| browser::load(&format!("lessons/{name}.json")));
+        let [lessons, story, words, story_text] = downloads;
+        let (lessons, story, words, story_text) = (lessons.await?, story.await?, words.await?, story_text.await?);
         // The user may have changed the language during the download.
         if code == tongue().code {
             let story = Story::read(&story, &story_text)?.into();

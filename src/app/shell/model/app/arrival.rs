@@ -3,7 +3,7 @@
 use super::history::Cause;
 use super::{App, Download, PracticePage};
 use crate::app::common::model::environment::{Outside, Units};
-use crate::app::common::model::route::{LessonLink, NODE, Parameters, Route, Screen, Subject, WHY};
+use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, WHY};
 use crate::app::panels::documents::model::state::Kind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
@@ -27,6 +27,8 @@ const TAB_PRACTICE: &str = "practice.1";
 
 impl App {
     pub(super) fn load(&mut self, route: Route) {
+        self.linked_lesson
+            .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
         self.page.choices.is_projector = route.other.get("projector").is_some();
         if route.subject.is_practice() {
             self.open_practice(route.subject);
@@ -54,7 +56,8 @@ impl App {
 
     fn restore_view(&mut self, route: &Route) {
         // Until its lesson has loaded, the run on the page is not the one that these parameters are about.
-        let applies = |name: &str| ![WHY, NODE].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
+        let applies =
+            |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
         self.page.settle(&mut self.outside);
     }
@@ -161,7 +164,7 @@ impl App {
     /// Completes the awaited route once its lesson or run is there. Returns how the user came to it.
     pub(super) fn finish_arrival(&mut self) -> Option<Cause> {
         let is_ready = if self.awaits_lesson() {
-            self.places.download == Download::Complete
+            self.places.download == Download::Complete || self.linked_lesson.is_some()
         } else {
             !self.page.runs.is_replaying() && self.page.runs.progress().is_none()
         };
@@ -170,7 +173,9 @@ impl App {
             Subject::Lesson(link) => {
                 self.begin_lesson(link);
                 self.page.look.requested_viewer = route.view.get(NODE);
-                self.page.project();
+                self.page.look.requested_beat = route.view.get(BEAT);
+                self.page.protocol.requested = route.view.get("select");
+                self.page.settle(&mut self.outside);
             }
             // The user has cancelled the replay.
             _ if route.fragment != self.outside.route.fragment => return Some(Cause::History),
@@ -183,7 +188,8 @@ impl App {
     }
 
     fn begin_lesson(&mut self, link: &LessonLink) {
-        let unit = self.places.units.iter().find(|unit| unit.lesson.name == link.name).cloned();
+        let linked = self.linked_lesson.take();
+        let unit = linked.or_else(|| self.places.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
         self.outside.route = self.outside.route.to(Subject::Lesson(link.clone()));
         self.send(match unit.zip(link.start()) {
             Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
@@ -263,7 +269,7 @@ impl App {
             self.continue_walkthrough();
         } else if self.page.look.overlay() == Overlay::Walkthrough {
             self.send(Effect::rejection(crate::label!("author-no-lessons")));
-        } else if self.places.practice_page.is_none() {
+        } else if self.places.practice_page.is_none() && self.awaited_key.is_none() {
             self.send(Effect::Lesson(SchoolMsg::Missing));
         }
     }

@@ -2,7 +2,8 @@
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::Outside;
-use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, WHY};
+use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
+use crate::app::stage::run::model::question::Ending;
 
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
@@ -59,6 +60,7 @@ impl App {
             .map(|course| page.school.awaited_step().unwrap_or(course.place().0) + 1);
         view.set("step", step.filter(|&step| step > 1));
         view.set(WHY, page.panels.why.parameter());
+        view.set(UNTIL, page.look.ending.and_then(Ending::parameter));
         // A chapter brings its own viewpoint.
         view.set(
             NODE,

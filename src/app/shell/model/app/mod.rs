@@ -6,13 +6,17 @@
 //!
 //! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
 //! *Share* from the state, `arrival.rs` shows one, and `history.rs` decides between push, replace and back.
+//! `address.rs` adds what another browser needs to show the same, such as the run itself.
 //! `www/bridge/links.js` recognises a pasted link of any kind.
 
+pub mod address;
 mod arrival;
 mod entrance;
+pub mod entry;
 pub mod history;
 mod location;
 pub mod routed;
+mod title;
 mod update;
 
 use super::message::PageMsg;
@@ -28,6 +32,8 @@ use crate::app::places::practice::model::Request;
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
+use crate::lesson::unit::Unit;
+use entry::Entry;
 use history::{BrowserHistory, Cause};
 use routed::Routed;
 
@@ -41,8 +47,8 @@ pub enum AppMsg {
     Follow(String),
     /// The user pasted or dropped a link with this query and fragment.
     Received(String),
-    /// The browser has moved to this URL.
-    Moved(String),
+    /// The browser has moved to this entry.
+    Moved(Box<Entry>),
     Lessons(ListMsg),
     /// The lessons in the current language; `None` if the download failed.
     LessonsLoaded(Option<Units>),
@@ -95,6 +101,12 @@ pub struct App {
     awaited: Option<(Route, Cause)>,
     /// Whether the simulator has opened a run. A visit to *Practice* alone never touches the user's runs.
     has_started: bool,
+    /// Whether the screen may have changed since the address was derived from it.
+    is_address_outdated: bool,
+    /// The lesson that was downloaded beside the program, until the link to it has opened.
+    linked_lesson: Option<Unit>,
+    /// A key that leads to another lesson, while the lessons are loading.
+    awaited_key: Option<Key>,
 }
 
 /// The state of the places that need no run.
@@ -111,7 +123,8 @@ pub struct Places {
 
 impl App {
     /// `is_framed` says that the page is in a frame of another page.
-    pub fn new(route: Route, is_framed: bool, browser: Box<dyn Outside>) -> Self {
+    pub fn new(entry: Entry, is_framed: bool, linked_lesson: Option<Unit>, browser: Box<dyn Outside>) -> Self {
+        let route = entry.restored().clone();
         let outside = Routed {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
             browser,
@@ -124,8 +137,18 @@ impl App {
             assignments: Assignments::default(),
             practice_page: None,
         };
-        let history = BrowserHistory::new(route.clone(), is_framed);
-        let mut app = Self { page: Page::empty(&outside), places, outside, history, awaited: None, has_started: false };
+        let history = BrowserHistory::new(entry, is_framed);
+        let mut app = Self {
+            page: Page::empty(&outside),
+            places,
+            outside,
+            history,
+            awaited: None,
+            has_started: false,
+            is_address_outdated: true,
+            linked_lesson,
+            awaited_key: None,
+        };
         app.load(app.entrance(route));
         app.remember_place();
         app
@@ -147,11 +170,6 @@ impl App {
     /// Whether closing the tab would lose work, because the storage rejected it.
     pub fn has_unsaved_work(&self) -> bool {
         self.page.has_unsaved_draft() || self.places.assignments.has_unsaved_work()
-    }
-
-    /// The changes of the history that the browser has yet to perform.
-    pub fn take_history_changes(&mut self) -> Vec<history::HistoryChange> {
-        self.history.take_changes()
     }
 
     fn send(&mut self, msg: impl Into<PageMsg>) {

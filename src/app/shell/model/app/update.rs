@@ -9,7 +9,7 @@ use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::shell::model::shortcuts::{adjacent_lesson, key_message};
+use crate::app::shell::model::shortcuts::{adjacent_lesson, key_message, leads_to_previous_lesson};
 use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::saved_runs::model::content;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -17,6 +17,19 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 impl App {
     /// `words` is the length of the current narration.
     pub fn update(&mut self, msg: AppMsg, words: usize) -> Draws {
+        let has_moved = matches!(msg, AppMsg::Moved(_));
+        let draws = self.update_route(msg, words);
+        self.is_address_outdated |= draws != Draws::Nothing || has_moved;
+        match self.awaited_key.take_if(|_| self.places.download != Download::Wanted) {
+            Some(key) if self.places.download == Download::Complete => {
+                self.update(AppMsg::Key(key), words);
+                Draws::All
+            }
+            _ => draws,
+        }
+    }
+
+    fn update_route(&mut self, msg: AppMsg, words: usize) -> Draws {
         // Playback does not change the route.
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.awaited) {
             return self.page.handle(PageMsg::Tick(elapsed_ms), words, &mut self.outside);
@@ -60,6 +73,11 @@ impl App {
         match msg {
             AppMsg::Page(msg) => return self.update_page(msg, cause, words),
             AppMsg::Key(_) if self.awaits_lesson() => return None,
+            AppMsg::Key(key)
+                if self.places.download != Download::Complete && leads_to_previous_lesson(&self.page, key) =>
+            {
+                (self.awaited_key, self.places.download) = (Some(key), Download::Wanted);
+            }
             AppMsg::Key(key) => {
                 let Some(lesson) = adjacent_lesson(&self.page, key) else {
                     return self.update_page(key_message(&self.page, key)?, cause, words);
@@ -77,12 +95,11 @@ impl App {
                 return self.update_page(Effect::Runs(RunsMsg::Given(link)).into(), Cause::Other, words);
             }
             AppMsg::Follow(url) | AppMsg::Received(url) => self.arrive(Route::parse(&url), cause),
-            AppMsg::Moved(url) => {
-                let entry = Route::parse(&url);
+            AppMsg::Moved(entry) => {
                 if !self.history.moved(&entry, from) {
                     return None;
                 }
-                self.arrive(entry, cause);
+                self.arrive(self.route_of(&entry), cause);
             }
             AppMsg::Lessons(ListMsg::Search(text)) => self.places.search = text,
             AppMsg::Lessons(ListMsg::Show(target)) => self.send(PageMsg::ShowSearchTarget(target)),

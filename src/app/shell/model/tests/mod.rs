@@ -1,3 +1,4 @@
+mod address;
 mod attempts;
 mod beats;
 mod callouts;
@@ -11,7 +12,9 @@ mod lecture_editor;
 mod lectures;
 pub mod lessons;
 mod path;
+mod questions;
 mod releases;
+mod reloads;
 mod routes;
 mod safeguards;
 mod story;

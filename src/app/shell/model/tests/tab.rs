@@ -1,8 +1,8 @@
 //! A browser tab with its history and storage.
 
 use super::lessons::UNITS;
-use crate::app::common::model::route::Route;
 pub use crate::app::common::model::test_storage::Storage;
+use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
 use crate::app::shell::model::app::{App, AppMsg, Download};
 use crate::app::shell::model::message::PageMsg;
@@ -23,8 +23,24 @@ pub static STORY: LazyLock<Unit> = LazyLock::new(|| {
 pub struct BrowserTab {
     pub app: App,
     pub storage: Storage,
-    entries: Vec<String>,
+    entries: Vec<HistoryEntry>,
     pub index: usize,
+    /// The real time, which advances by a second with every message.
+    now_ms: f64,
+}
+
+/// What a browser stores of an entry.
+struct HistoryEntry {
+    address: String,
+    /// The tab's own route.
+    url: String,
+    state: Option<String>,
+}
+
+impl From<Entry> for HistoryEntry {
+    fn from(entry: Entry) -> Self {
+        Self { address: entry.address.to_url(""), url: entry.route.to_url(""), state: entry.state() }
+    }
 }
 
 impl BrowserTab {
@@ -41,8 +57,14 @@ impl BrowserTab {
     }
 
     pub fn with(storage: Storage, url: &str) -> Self {
-        let app = App::new(Route::parse(url), false, Box::new(storage.clone()));
-        let mut tab = Self { app, storage, entries: vec![url.into()], index: 0 };
+        let app = App::new(Entry::parse(url, None), false, None, Box::new(storage.clone()));
+        let mut tab = Self {
+            app,
+            storage,
+            entries: vec![HistoryEntry { address: url.into(), url: url.into(), state: None }],
+            index: 0,
+            now_ms: 0.0,
+        };
         tab.serve();
         tab
     }
@@ -52,8 +74,18 @@ impl BrowserTab {
         Self::with(Storage { local: self.storage.local.clone(), ..Storage::default() }, url)
     }
 
+    /// The content of the address bar.
+    pub fn address(&self) -> &str {
+        &self.entries[self.index].address
+    }
+
+    fn entry(&self) -> Entry {
+        Entry::parse(self.address(), self.entries[self.index].state.as_deref())
+    }
+
+    /// The tab's own route in the current history entry.
     pub fn url(&self) -> &str {
-        &self.entries[self.index]
+        &self.entries[self.index].url
     }
 
     pub fn page(&self) -> &Page {
@@ -65,8 +97,9 @@ impl BrowserTab {
         self.page().session().unwrap().run().to_link()
     }
 
+    /// What *Copy link* gives.
     pub fn shared(&self) -> String {
-        self.app.shared_route().unwrap().to_url("")
+        self.app.shared_route().unwrap_or_else(|| self.page().sharing().unwrap().route).to_url("")
     }
 
     pub fn send(&mut self, msg: impl Into<AppMsg>) {
@@ -75,13 +108,14 @@ impl BrowserTab {
     }
 
     fn serve(&mut self) {
-        for change in self.app.take_history_changes() {
+        self.now_ms += 1_000.0;
+        for change in self.app.take_history_work(self.now_ms).changes {
             match change {
-                HistoryChange::Push(route) => {
+                HistoryChange::Push(entry) => {
                     self.index += 1;
-                    self.entries.splice(self.index.., [route.to_url("")]);
+                    self.entries.splice(self.index.., [entry.into()]);
                 }
-                HistoryChange::Replace(route) => self.entries[self.index] = route.to_url(""),
+                HistoryChange::Replace(entry) => self.entries[self.index] = entry.into(),
                 HistoryChange::Back => self.back(),
             }
         }
@@ -100,7 +134,7 @@ impl BrowserTab {
 
     pub fn go_to_entry(&mut self, index: usize) {
         self.index = index;
-        self.send(AppMsg::Moved(self.url().into()));
+        self.send(AppMsg::Moved(Box::new(self.entry())));
     }
 
     pub fn back(&mut self) {
@@ -109,7 +143,7 @@ impl BrowserTab {
 
     pub fn reload(&mut self) {
         self.send(PageMsg::Leave);
-        self.app = App::new(Route::parse(self.url()), false, Box::new(self.storage.clone()));
+        self.app = App::new(self.entry(), false, None, Box::new(self.storage.clone()));
         self.serve();
     }
 

@@ -3,7 +3,7 @@
 use super::Root;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
-use crate::app::common::view::wording::{PRODUCT, language};
+use crate::app::common::view::wording::language;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
@@ -16,7 +16,6 @@ use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Draws;
 use crate::app::stage::timeline;
 use crate::raft::ReplicaSet;
-use crate::scenario::plain;
 use gloo_render::request_animation_frame;
 use gloo_utils::document;
 use std::rc::Rc;
@@ -53,8 +52,11 @@ impl Root {
     pub(super) fn refresh(&mut self) {
         settings::apply(self.app.page().choices);
         self.leave_guard = self.app.has_unsaved_work().then(browser::ask_before_leaving);
-        if let Some(page) = &self.app.places().practice_page {
-            return document().set_title(&super::practice::title(page));
+        if !self.is_tick || !self.app.page().is_moving() {
+            document().set_title(&self.app.title());
+        }
+        if self.app.places().practice_page.is_some() {
+            return;
         }
         self.has_stale_panels = true;
         self.refresh_panels();
@@ -89,10 +91,6 @@ impl Root {
         }
         self.events = source.events().map(Rc::from);
         self.timeline = source.timeline().unwrap_or_default();
-        let Some(session) = self.app.page().session() else { return };
-        let lesson = self.app.page().school.course().map(|course| course.title().to_owned());
-        let title = lesson.unwrap_or_else(|| plain(&session.base().title, 80));
-        document().set_title(&if title.is_empty() { PRODUCT.to_owned() } else { format!("{title} · {PRODUCT}") });
     }
 
     pub(super) fn is_still(&self) -> bool {

@@ -23,6 +23,7 @@ use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::ui::list;
+use crate::app::shell::model::app::address::HistoryWork;
 use crate::app::shell::model::app::{App, AppMsg, Download, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::callout::view::placement::Bubble;
@@ -35,13 +36,14 @@ use crate::app::stage::run::model::effect::{Draws, Effect};
 use crate::app::stage::run::model::look::{LookMsg, Overlay};
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::events::TimelineEvent;
+use crate::lesson::unit::Unit;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
 use crate::text::Notice;
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use gloo_timers::callback::Timeout;
-use gloo_utils::{document, window};
+use gloo_utils::document;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -57,8 +59,8 @@ thread_local! {
 }
 
 /// Creates the model.
-pub fn begin() {
-    BEGUN.set(Some(App::new(history::first_route(), history::is_framed(), Box::new(Browser))));
+pub fn begin(linked_lesson: Option<Unit>) {
+    BEGUN.set(Some(App::new(history::current_entry(), history::is_framed(), linked_lesson, Box::new(Browser))));
 }
 
 pub struct Root {
@@ -102,6 +104,8 @@ pub struct Root {
     popup: Option<Popup>,
     is_loading_lessons: bool,
     grading: Option<Timeout>,
+    /// Updates the address once the browser allows it.
+    address_retry: Option<Timeout>,
     /// Starts the next slice of the replays for *Why?*.
     testing_causes: Option<Timeout>,
     /// Present while work could not be stored.
@@ -145,6 +149,7 @@ impl Component for Root {
             popup: None,
             is_loading_lessons: false,
             grading: None,
+            address_retry: None,
             testing_causes: None,
             leave_guard: None,
         };
@@ -183,7 +188,11 @@ impl Component for Root {
                 Draws::All
             }
             RootMsg::Resized => self.redraw(),
-            RootMsg::HistoryMoved => self.send(AppMsg::Moved(window().location().href().unwrap_or_default())),
+            RootMsg::HistoryMoved => self.send(AppMsg::Moved(Box::new(history::current_entry()))),
+            RootMsg::AddressDue => {
+                self.serve_history();
+                Draws::Nothing
+            }
             RootMsg::Panic => panic!("a deliberate panic"),
         };
         draws == Draws::All
@@ -231,9 +240,19 @@ impl Root {
         draws
     }
 
+    fn serve_history(&mut self) {
+        let HistoryWork { changes, retry_ms } = self.app.take_history_work(browser::now_ms());
+        changes.into_iter().for_each(history::perform);
+        self.address_retry = retry_ms.map(|delay_ms| {
+            let send = self.on.root.clone();
+            #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a short, positive delay")]
+            Timeout::new(delay_ms.ceil() as u32, move || send.emit(RootMsg::AddressDue))
+        });
+    }
+
     /// Does what the model is waiting for.
     fn serve_model(&mut self) {
-        self.app.take_history_changes().into_iter().for_each(history::perform);
+        self.serve_history();
         let places = self.app.places();
         if places.download == Download::Wanted && !std::mem::replace(&mut self.is_loading_lessons, true) {
             let send = self.on.app.clone();

@@ -1,29 +1,10 @@
 //! The place *Practice*: problems, worksheets and assignments.
 
-use crate::app::common::view::wording::PRODUCT;
 use crate::app::places::assignments::ui::screen::assignment_page;
-use crate::app::places::practice::model::name;
 use crate::app::places::practice::ui::screen::{kinds, problem_or_worksheet};
 use crate::app::shell::model::app::{AppMsg, Download, Places, PracticePage};
 use crate::label;
 use yew::prelude::*;
-
-/// The title of the browser tab.
-pub fn title(page: &PracticePage) -> String {
-    let heading = match page {
-        PracticePage::Problems(request) => {
-            let part = match request.worksheet {
-                None => label!("practice-number", seed = request.seed.unwrap_or(0)),
-                Some(_) if request.is_key => label!("practice-key"),
-                Some(_) => label!("practice-worksheet"),
-            };
-            format!("{} · {part}", name(request.kind))
-        }
-        PracticePage::Assignment(page) => page.heading(),
-        PracticePage::Invalid(..) => label!("practice-title"),
-    };
-    format!("{heading} · {PRODUCT}")
-}
 
 pub fn content(page: &PracticePage, places: &Places, on: &Callback<AppMsg>) -> Html {
     match page {

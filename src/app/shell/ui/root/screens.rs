@@ -37,14 +37,18 @@ const fn manual_topics(screen: Screen) -> &'static [manual::Topic] {
 impl Root {
     pub(super) fn content(&self) -> Html {
         if self.app.awaits_lesson() {
-            return html! { <main key={language().code()} class="page">{ self.header() }</main> };
+            return html! {
+                <main key={language().code()} class="page">
+                    { self.header() }
+                    <p class="words" role="status">{ crate::label!("lessons-loading") }</p>
+                </main>
+            };
         }
         if let Some(screen) = self.covering_screen() {
             return screen;
         }
         let inspection = self.contents.inspection.as_deref();
-        let is_asked = self.app.page().context().question().is_some()
-            || self.app.page().school.course().is_some() && !self.app.page().school.has_task();
+        let is_asked = self.app.page().school.course().is_some() && !self.app.page().school.has_task();
         let class = classes!(
             "page",
             inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
@@ -56,6 +60,7 @@ impl Root {
             (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
             self.app.page().school.has_task().then_some("doing"),
             is_asked.then_some("learning"),
+            self.app.page().look.ending.map(|_| "with-question"),
             self.app.page().school.passage().map(|_| "with-beats"),
             self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),

@@ -36,6 +36,10 @@ pub struct NarrationProps {
     pub is_start: bool,
     /// Whether an event has happened, so that *Why?* has something to explain.
     pub has_past: bool,
+    /// Whether the run came with a question, to which the user can return.
+    pub has_question: bool,
+    /// Whether the run has stopped at the answer to that question.
+    pub is_answer: bool,
     /// Whether to say how a message is delivered by hand.
     pub invites: bool,
     /// Whether there is a lesson to go back to.
@@ -61,6 +65,8 @@ pub fn Narration(props: &NarrationProps) -> Html {
         explained: art,
         is_start,
         has_past,
+        has_question,
+        is_answer,
         invites,
         has_lesson,
         undo,
@@ -77,7 +83,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
     html! {
         <>
-            <p class="title">{ title.clone() }</p>
+            <p class={classes!("title", has_question.then_some("asked"))}>{ title.clone() }</p>
             <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
                 <p class="do"><button class="button" type="button" onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</button></p>
@@ -101,7 +107,13 @@ pub fn Narration(props: &NarrationProps) -> Html {
                     <button class="button" type="button" onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</button>
                 }
                 if *has_past && !*is_going {
-                    <button class="button" type="button" onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</button>
+                    <button class={classes!("button", is_answer.then_some("primary"))} type="button" onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</button>
+                }
+                if *has_question {
+                    <button class="button" type="button" onclick={on.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</button>
+                }
+                if *is_answer {
+                    <button class="text-button" type="button" onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-continue") }</button>
                 }
                 if let Some(undo) = undo {
                     <button class="button" type="button" onclick={on.reform(|_| Effect::Branches(FuturesMsg::Undo))}>{ undo.clone() }</button>
@@ -143,10 +155,16 @@ pub fn panel(
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
-    let invites = has_buttons && !run.time.is_going() && !run.look.is_close && session.sim().flights().next().is_some();
+    let is_answer = has_buttons && run.is_at_ending();
+    let invites = has_buttons
+        && !is_answer
+        && !run.time.is_going()
+        && !run.look.is_close
+        && session.sim().flights().next().is_some();
     html! {
         <Narration has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
+            has_question={has_buttons && run.can_return_to_question()} {is_answer}
             safeguard={offered_safeguard(run, controls)}
             on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
     }

@@ -1,5 +1,6 @@
 //! Projections of the run.
 
+pub(crate) mod answer;
 pub(crate) mod brief;
 mod disks;
 pub(crate) mod headline;

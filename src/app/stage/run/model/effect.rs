@@ -50,6 +50,8 @@ pub enum Effect {
     Bid(Bidder, ReplicaId),
     /// Goes past the remaining beats, to the question or the result.
     SkipBeats,
+    /// Returns to the moment of the question in a link, and opens it again.
+    BackToQuestion,
     /// Hides or shows the prose of a chapter in presentation mode.
     ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.

@@ -5,6 +5,7 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`Look::panel` is a released field")]
 
+use super::question::Ending;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{Kinds, Sieve};
@@ -181,6 +182,12 @@ pub struct Look {
     pub(crate) viewpoint: Option<Viewpoint>,
     /// The `node` parameter of a link whose run is still opening.
     pub(crate) requested_viewer: Option<String>,
+    /// The `beat` parameter of a link whose lesson is still loading.
+    pub(crate) requested_beat: Option<String>,
+    /// The `until` parameter of a link whose run is still opening.
+    pub(crate) requested_ending: Option<String>,
+    /// Where the answer to the question in the link stops.
+    pub(crate) ending: Option<Ending>,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.

@@ -35,7 +35,39 @@ impl<'a> Passage<'a> {
     }
 }
 
+/// A place within a chapter, as the parameter `beat` names it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BeatLink {
+    /// The opening beat with this index.
+    Index(usize),
+    /// The end of the opening, where the question or the task is open.
+    Last,
+    FollowUp,
+}
+
+impl BeatLink {
+    pub fn parse(text: &str) -> Option<Self> {
+        match text {
+            "last" => Some(Self::Last),
+            "follow-up" => Some(Self::FollowUp),
+            number => number.parse::<usize>().ok()?.checked_sub(1).map(Self::Index),
+        }
+    }
+}
+
 impl School {
+    /// The value of the parameter `beat`, unless the chapter is at its start. A link never leads past a question.
+    pub(crate) fn beat_parameter(&self) -> Option<String> {
+        let course = self.course()?;
+        if course.is_at_follow_up() {
+            return Some("follow-up".to_owned());
+        }
+        match self.unfinished_passage().filter(|passage| !passage.is_answer) {
+            Some(passage) => (passage.index > 0).then(|| (passage.index + 1).to_string()),
+            None => (course.stage() != Stage::Told || self.passage().is_some()).then(|| "last".to_owned()),
+        }
+    }
+
     /// `None` if the chapter has no beats here.
     pub(crate) fn passage(&self) -> Option<Passage<'_>> {
         let course = self.course()?;

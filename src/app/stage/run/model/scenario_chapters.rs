@@ -1,12 +1,9 @@
-//! The chapters of a scenario, and the question that a link can carry.
-//!
-//! These chapters are only captions that follow the position.
+//! The chapters of a scenario, which are only captions that follow the position.
 
 use super::context::RunContext;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::scenario::Chapter;
 
-impl<'a> RunContext<'a> {
+impl RunContext<'_> {
     /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
     #[must_use]
     pub fn chapter(&self) -> Option<usize> {
@@ -14,15 +11,6 @@ impl<'a> RunContext<'a> {
         let chapters = &session.base().chapters;
         let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
         (chapters.len() > 1).then(|| begun.saturating_sub(1))
-    }
-
-    /// The question that came with a link, while it is unanswered.
-    #[must_use]
-    pub fn question(&self) -> Option<&'a Chapter> {
-        let session = self.session?;
-        let [asked] = session.base().chapters.as_slice() else { return None };
-        let is_open = self.school.answer().is_none() && session.begun() == asked.position && !self.time.is_going();
-        is_open.then_some(asked)
     }
 
     /// The message that leads to the next or the previous chapter.
@@ -34,10 +22,14 @@ impl<'a> RunContext<'a> {
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 
-    /// Whether a lesson, a chapter or the start of a run offers the primary action, instead of *Play*.
+    /// Whether a lesson, a chapter, a question or the start of a run offers the primary action, instead of *Play*.
     #[must_use]
     pub fn has_primary_action(&self) -> bool {
-        self.school.course().is_some() || self.turn_chapter(true).is_some() || self.is_at_start()
+        self.school.course().is_some()
+            || self.turn_chapter(true).is_some()
+            || self.is_at_start()
+            || self.is_at_ending()
+            || self.question().is_some()
     }
 
     /// Whether a run without chapters is paused at its start, in the simple view.

@@ -176,6 +176,11 @@ impl Runs {
         self.session().filter(|_| self.identity.has_failed()).into_iter().chain(others.map(|run| &*run.session))
     }
 
+    /// Whether the last save of the run on the page failed.
+    pub(crate) const fn is_unsaved(&self) -> bool {
+        self.identity.has_failed()
+    }
+
     /// A warning if a run could not be saved.
     pub(crate) fn warning(&self) -> Option<Notice> {
         self.unsaved().next().map(|_| Notice::NotKept)

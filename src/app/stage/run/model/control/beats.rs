@@ -4,6 +4,7 @@ use super::RunControl;
 use crate::app::stage::playback::model::callouts::callout_ms;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::model::speed::reading_ms;
+use crate::app::stage::run::model::passage::BeatLink;
 use crate::lesson::Stage;
 
 /// The shortest time for which the marks of a beat are on display, in milliseconds.
@@ -26,6 +27,28 @@ impl RunControl<'_> {
         }
         self.play_beat(0);
         true
+    }
+
+    /// Pauses at the beat that a link names, and reopens the question. A stored attempt at that task continues instead.
+    pub(crate) fn go_to_requested_beat(&mut self) {
+        let is_loaded = self.school.awaited_step().is_none();
+        let link = self.look.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatLink::parse);
+        let Some((link, course)) = link.zip(self.school.course_mut()) else { return };
+        let is_follow_up = link == BeatLink::FollowUp;
+        if self.runs.attempt().is_some() && course.is_at_follow_up() == is_follow_up {
+            return;
+        }
+        course.go_to(course.place().0);
+        if is_follow_up {
+            course.enter_follow_up();
+        }
+        self.show_chapter(false);
+        if let (BeatLink::Index(index), Some(passage)) = (link, self.school.passage())
+            && index < passage.beats.len()
+        {
+            self.seek(passage.beats[index].position);
+            self.school.beat = Some(index);
+        }
     }
 
     /// Plays to a beat. With reduced motion, it is a still.

@@ -77,7 +77,7 @@ impl RunControl<'_> {
             }
             SchoolMsg::Answer(answer) => {
                 self.school.answer = answer;
-                self.time.play();
+                self.play_to_ending();
             }
             SchoolMsg::Leave => self.play_freely(),
             SchoolMsg::Resume => {

@@ -7,6 +7,7 @@ mod branches;
 mod challenge;
 mod chapters;
 mod playback;
+mod question;
 mod steps;
 mod story;
 mod tools;

@@ -28,6 +28,9 @@ impl RunControl<'_> {
         if is_held && self.time.is_going() && matches!(msg, TimeMsg::PlayPause) {
             return;
         }
+        if matches!(msg, TimeMsg::PlayPause) && !self.time.is_going() {
+            return self.play_to_ending();
+        }
         if let Some(session) = self.runs.session_mut() {
             let before = session.position();
             *self.notice = self.time.update(msg, session);

@@ -1,0 +1,146 @@
+//! Writes each lesson into a file of its own, which a link to it downloads beside the program.
+//!
+//! The file also has what `www/opening.js` shows in the meantime. That script gets the titles, so that they need no request.
+
+use super::content::{Content, read_json};
+use super::story;
+use crate::files::{LINKED_LESSONS, Site, hash};
+use anyhow::{Context, Result};
+use serde::Serialize;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// `raftwerk::lesson::unit::single` reads the first three fields.
+#[derive(Serialize)]
+struct LessonFile {
+    is_story: bool,
+    runs: String,
+    text: String,
+    /// The path of the lesson's reading page, if it has one.
+    article: Option<String>,
+    chapters: Vec<Preview>,
+}
+
+/// The start of a chapter, without its answer.
+#[derive(Serialize)]
+struct Preview {
+    /// Only the chapters of the story have a title.
+    title: String,
+    sentence: String,
+    still: Option<Still>,
+}
+
+#[derive(Serialize)]
+struct Still {
+    path: String,
+    description: String,
+}
+
+fn first_sentence(text: &str) -> String {
+    let parts = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    parts.take(1).collect::<String>().trim().replace('*', "")
+}
+
+/// The figure of a chapter's opening. The others show what the student has to find out.
+fn still(content: &Content, lesson: &str, number: usize) -> Option<Still> {
+    ["", "-result"].into_iter().find_map(|suffix| {
+        let name = format!("{lesson}-{number}{suffix}");
+        let figure = content.figures.get(&name)?;
+        let is_opening = figure.play.as_deref().map_or(suffix.is_empty(), |play| play == "opening");
+        let path = format!("read/{}/figures/{name}.svg", content.language);
+        is_opening.then(|| Still { path, description: figure.description.clone() })
+    })
+}
+
+fn article(content: &Content, lesson: &str) -> String {
+    format!("read/{}/{lesson}.html", content.language)
+}
+
+fn story_file(root: &Path, content: &Content) -> Result<LessonFile> {
+    let compact = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
+    let mut chapters = Vec::new();
+    for (chapter, number) in content.story.iter().zip(1..) {
+        let episode = content.story_text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
+        chapters.push(Preview {
+            title: episode.title.clone(),
+            sentence: episode.says.first().map(|sentence| sentence.replace('*', "")).unwrap_or_default(),
+            still: still(content, story::NAME, number),
+        });
+    }
+    Ok(LessonFile {
+        is_story: true,
+        runs: compact("lessons/story.json")?,
+        text: compact(&format!("lessons/{}-story.json", content.language))?,
+        article: Some(article(content, story::NAME)),
+        chapters,
+    })
+}
+
+fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> LessonFile {
+    let readable = content.lessons.iter().find(|(lesson, _)| lesson.name == name).map(|(_, text)| text);
+    let chapters = readable.into_iter().flat_map(|text| &text.chapters).zip(1..).map(|(chapter, number)| Preview {
+        title: String::new(),
+        sentence: first_sentence(&chapter.says),
+        still: still(content, name, number),
+    });
+    LessonFile {
+        is_story: false,
+        runs: json!([runs]).to_string(),
+        text: json!({ name: text }).to_string(),
+        article: readable.map(|_| article(content, name)),
+        chapters: chapters.collect(),
+    }
+}
+
+impl Site {
+    pub(crate) fn add_linked_lessons(&mut self, root: &Path) -> Result<()> {
+        let all_runs: Vec<Value> = read_json(root, "lessons/all.json")?;
+        let mut files = BTreeMap::new();
+        let mut titles: BTreeMap<String, BTreeMap<String, Value>> = BTreeMap::new();
+        for content in self.read_languages(root)? {
+            let texts: Value = read_json(root, &format!("lessons/{}.json", content.language))?;
+            let mut add = |name: &str, title: Value, file: LessonFile| -> Result<()> {
+                files.insert(format!("{name}-{}", content.language), serde_json::to_vec(&file)?);
+                titles.entry(content.language.clone()).or_default().insert(name.to_owned(), title);
+                Ok(())
+            };
+            add(story::NAME, content.story_text.title.clone().into(), story_file(root, &content)?)?;
+            for runs in &all_runs {
+                let name = runs["name"].as_str().context("a lesson has no name")?;
+                add(name, texts[name]["title"].clone(), lesson_file(&content, name, runs, &texts[name]))?;
+            }
+        }
+        let version = hash(&files);
+        self.files
+            .extend(files.into_iter().map(|(stem, file)| (format!("{LINKED_LESSONS}{stem}-{version}.json"), file)));
+        let index = json!({ "version": version, "titles": titles }).to_string();
+        self.replace("opening.js", r#""LESSON_INDEX""#, &serde_json::to_string(&index)?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_preview_has_the_first_sentence_and_no_picture_of_an_answer() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        for language in ["en", "zh"] {
+            let content = Content::read(&root, language).unwrap();
+            let story = story_file(&root, &content).unwrap();
+            for (preview, chapter) in story.chapters.iter().zip(&content.story) {
+                let has_answer = ["attack", "repair"].iter().any(|kind| chapter.activity.get(kind).is_some());
+                assert!(!preview.sentence.is_empty() && !(has_answer && preview.still.is_some()), "{}", chapter.id);
+            }
+            assert!(story.chapters.iter().any(|preview| preview.still.is_some()));
+            for (lesson, text) in &content.lessons {
+                let file = lesson_file(&content, &lesson.name, &Value::Null, &Value::Null);
+                for (preview, chapter) in file.chapters.iter().zip(&text.chapters) {
+                    assert!(chapter.says.starts_with(&preview.sentence), "{}", lesson.name);
+                    assert!(preview.still.as_ref().is_none_or(|still| !still.path.contains("-result")));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! What the link in *Share* can open. The first choice is always what is on screen.
+
+use super::endings::{EndingOption, ending_options};
+use super::links::with_question;
+use crate::app::common::model::fields::Fields;
+use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::question::default_ending;
+use crate::label;
+use crate::lesson::Course;
+use crate::lesson::walkthrough::Walkthrough;
+use crate::session::Session;
+
+/// The names of the panel's fields.
+pub const TARGET_FIELD: &str = "target";
+pub const ENDING_FIELD: &str = "ending";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    Chapter,
+    Lesson,
+    /// A shared goal, with its sender's run.
+    Goal,
+    /// The current step of the walkthrough that is being played.
+    Step,
+    Walkthrough,
+    /// The run in which the user has worked on a task.
+    Attempt,
+    Moment,
+    Start,
+}
+
+impl Target {
+    pub fn label(self) -> String {
+        label!(match self {
+            Self::Chapter => "share-this-chapter",
+            Self::Goal => "share-the-task",
+            Self::Step => "share-this-step",
+            Self::Walkthrough => "walkthrough",
+            Self::Attempt => "share-your-run",
+            Self::Moment => "share-this-moment",
+            Self::Lesson | Self::Start => "share-the-start",
+        })
+    }
+
+    /// Whether the link holds only a run, which can carry a note or a question.
+    pub const fn is_run(self) -> bool {
+        matches!(self, Self::Attempt | Self::Moment | Self::Start)
+    }
+
+    pub const fn is_walkthrough(self) -> bool {
+        matches!(self, Self::Step | Self::Walkthrough)
+    }
+}
+
+/// What there is to share.
+pub struct Shareable<'a> {
+    pub run: RunContext<'a>,
+    pub session: &'a Session,
+    /// The parameters that restore the view and the selection.
+    pub view: Parameters,
+    /// The link with which the goal on screen arrived.
+    pub goal: Option<Route>,
+    /// Whether the user has acted in the task on screen.
+    pub has_attempt: bool,
+    /// The walkthrough that is being played or edited.
+    pub walkthrough: Option<&'a Walkthrough>,
+    pub is_walkthrough_on_screen: bool,
+}
+
+/// The link that the panel offers, and the choices that lead to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sharing {
+    pub targets: Vec<Target>,
+    /// The index of the selected target.
+    pub selected: usize,
+    /// It has no fragment if the target is a walkthrough that does not fit into a link.
+    pub route: Route,
+    /// Empty unless the link opens at a question.
+    pub endings: Vec<EndingOption>,
+    /// The index of the selected ending.
+    pub ending: usize,
+}
+
+impl Sharing {
+    pub fn target(&self) -> Target {
+        self.targets[self.selected]
+    }
+}
+
+fn lesson_route(course: &Course, chapter: Option<usize>) -> Route {
+    let variant = (course.variant() > 0).then(|| (course.variant() + 1).to_string());
+    let chapter = chapter.map(|index| (index + 1).to_string());
+    let hides_answers = course.start().has_class;
+    Subject::Lesson(LessonLink { name: course.name().to_owned(), chapter, variant, hides_answers }).into()
+}
+
+impl Shareable<'_> {
+    fn targets(&self) -> Vec<Target> {
+        use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
+        let school = self.run.school;
+        let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
+        let is_later_step = school.course().is_some_and(|course| course.place().0 > 0);
+        let is_past_start = is_played && (is_later_step || school.beat_parameter().is_some());
+        let attempt = self.has_attempt.then_some(Attempt);
+        let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
+        let all = if self.is_walkthrough_on_screen {
+            [step, walkthrough, attempt.or(Some(Moment)), (!is_past_start).then_some(Start)]
+        } else if school.lesson().is_some() {
+            [Some(Chapter), Some(Lesson), attempt, walkthrough]
+        } else if self.goal.is_some() {
+            [Some(Goal), attempt, walkthrough, None]
+        } else {
+            let paused_lesson = school.latest().filter(|course| course.is_lesson());
+            [Some(Moment), Some(Start), paused_lesson.map(|_| Chapter), walkthrough]
+        };
+        all.into_iter().flatten().collect()
+    }
+
+    /// The view of the chapter or the step on screen. A lesson that the user has left opens in its own.
+    fn course_view(&self) -> Parameters {
+        let Some(course) = self.run.school.course() else { return Parameters::default() };
+        let mut view = self.view.clone();
+        view.take(WHY);
+        if self.run.references().is_some_and(|references| references.viewer.is_some()) {
+            view.take(NODE);
+        }
+        view.set("step", course.walkthrough().map(|_| course.place().0 + 1));
+        view.set(BEAT, self.run.school.beat_parameter());
+        view
+    }
+
+    /// The link to the run, and the endings of its question.
+    fn share_run(&self, sharing: &mut Sharing, fields: &Fields) {
+        let (session, look) = (self.session, self.run.look);
+        let is_start = sharing.target() == Target::Start;
+        let moment = if is_start { session.run().rewound() } else { session.run() };
+        let is_answering = !is_start && (self.run.ending_ahead().is_some() || self.run.is_at_ending());
+        let run = with_question(moment, &look.asks, is_answering);
+        sharing.route = Route { fragment: run.to_link(), view: self.view.clone(), ..Route::default() };
+        let [question] = run.chapters.as_slice() else { return };
+        let default = default_ending(session, question.position);
+        let received = look.ending.filter(|_| run.chapters == session.base().chapters).map(|ending| ending.position);
+        let proposed = received.or(Some(session.length()).filter(|&end| end > question.position)).unwrap_or(default);
+        let endings = ending_options(session, question.position, [proposed, default]);
+        let index_of = |position| endings.iter().position(|ending| ending.position == position);
+        let chosen = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
+        sharing.ending = chosen.or_else(|| index_of(proposed)).unwrap_or(0);
+        let position = endings.get(sharing.ending).map(|ending| ending.position);
+        sharing.route.view.set(UNTIL, position.filter(|&position| position != default));
+        sharing.endings = endings;
+    }
+
+    /// `fields` holds what the user has selected in the panel.
+    pub fn sharing(&self, fields: &Fields) -> Sharing {
+        let targets = self.targets();
+        let selected =
+            fields.get(TARGET_FIELD).and_then(|text| text.parse().ok()).filter(|&index| index < targets.len());
+        let mut sharing = Sharing {
+            targets,
+            selected: selected.unwrap_or(0),
+            route: Route::default(),
+            endings: Vec::new(),
+            ending: 0,
+        };
+        let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
+        match (sharing.target(), self.run.school.latest()) {
+            (Target::Chapter, Some(course)) => {
+                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(course.place().0)) };
+            }
+            (Target::Lesson, Some(course)) => sharing.route = lesson_route(course, None),
+            (Target::Goal, _) => {
+                sharing.route = Route { view: self.view.clone(), ..self.goal.clone().unwrap_or_default() }
+            }
+            (Target::Step, _) => {
+                sharing.route = Route { fragment: walkthrough(), view: self.course_view(), ..Route::default() }
+            }
+            (Target::Walkthrough, _) => sharing.route.fragment = walkthrough(),
+            _ => self.share_run(&mut sharing, fields),
+        }
+        sharing
+    }
+}

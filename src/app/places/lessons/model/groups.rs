@@ -1,0 +1,41 @@
+//! Stores the majorities that a student has chosen in a lesson. They have a key of their own, because earlier versions
+//! reject a lesson's progress if it has an unknown field.
+
+use crate::app::common::model::environment::Outside;
+use crate::lesson::Course;
+use crate::lesson::majorities::{MAJORITY, Majorities, NODES};
+use crate::raft::{ReplicaId, ReplicaSet};
+use serde::{Deserialize, Serialize};
+
+/// The numbers of the nodes, from 1.
+#[derive(Serialize, Deserialize)]
+struct StoredGroups {
+    holders: Vec<u8>,
+    voters: Vec<u8>,
+}
+
+fn key(course: &Course) -> String {
+    format!("groups.1.{}.{}", course.name(), course.variant() + 1)
+}
+
+fn group(numbers: &[u8]) -> Option<ReplicaSet> {
+    let nodes = numbers.iter().map(|&number| (1..=NODES).contains(&number).then(|| ReplicaId(number - 1)));
+    nodes.collect::<Option<ReplicaSet>>().filter(|nodes| nodes.len() <= MAJORITY)
+}
+
+/// `None` if nothing valid is stored.
+pub fn load(course: &Course, outside: &dyn Outside) -> Option<Majorities> {
+    let StoredGroups { holders, voters } = serde_json::from_str(&outside.item(&key(course))?).ok()?;
+    Some(Majorities { holders: group(&holders)?, voters: group(&voters)? })
+}
+
+/// Stores the choices while a step is about them. Returns false if the storage refuses.
+pub fn save(course: &Course, outside: &mut dyn Outside) -> bool {
+    let chosen = course.chosen_groups();
+    if course.majorities().is_none() || load(course, outside).unwrap_or_default() == chosen {
+        return true;
+    }
+    let numbers = |nodes: ReplicaSet| nodes.iter().map(|id| id.0 + 1).collect();
+    let stored = StoredGroups { holders: numbers(chosen.holders), voters: numbers(chosen.voters) };
+    serde_json::to_string(&stored).is_ok_and(|text| outside.set_item(&key(course), Some(&text)))
+}

@@ -1,0 +1,63 @@
+//! The title of the browser tab, which also names bookmarks and history entries.
+
+use super::{App, PracticePage};
+use crate::app::common::model::route::Screen;
+use crate::app::common::view::wording::{self, PRODUCT};
+use crate::app::places::practice::model::name;
+use crate::label;
+use crate::scenario::plain;
+use crate::session::Session;
+
+const CHARACTERS_MAX: usize = 80;
+
+fn practice_title(page: &PracticePage) -> String {
+    match page {
+        PracticePage::Problems(request) => {
+            let part = match request.worksheet {
+                None => label!("practice-number", seed = request.seed.unwrap_or(0)),
+                Some(_) if request.is_key => label!("practice-key"),
+                Some(_) => label!("practice-worksheet"),
+            };
+            format!("{} · {part}", name(request.kind))
+        }
+        PracticePage::Assignment(page) => page.heading(),
+        PracticePage::Invalid(..) => label!("practice-title"),
+    }
+}
+
+fn screen_title(screen: Screen) -> Option<String> {
+    Some(match screen {
+        Screen::Welcome => return None,
+        Screen::Lessons | Screen::PathEnd => label!("lessons-title"),
+        Screen::WhatIf => label!("what-if"),
+        Screen::CheckLogs | Screen::LogReport | Screen::LogReplay => label!("trace-open"),
+        Screen::Help => label!("navigation-help"),
+        Screen::StateEditor => label!("panel-custom-initial-state"),
+    })
+}
+
+/// The run's title, or else its question, or else its protocol and size.
+fn run_title(session: &Session) -> String {
+    let run = session.base();
+    let question = if let [question] = run.chapters.as_slice() { question.text.as_str() } else { "" };
+    let given = [&run.title, question].map(|text| plain(text, CHARACTERS_MAX));
+    given.into_iter().find(|text| !text.is_empty()).unwrap_or_else(|| {
+        label!("title-cluster", protocol = wording::words(session).protocol, count = session.sim().ids().count())
+    })
+}
+
+impl App {
+    pub fn title(&self) -> String {
+        let page = &self.page;
+        let subject = match (&self.places.practice_page, page.screen()) {
+            (Some(practice), _) => Some(practice_title(practice)),
+            (None, Some(screen)) => screen_title(screen),
+            _ if self.awaits_lesson() => Some(label!("lessons-title")),
+            (None, None) => {
+                let course = page.school.course().map(|course| plain(course.title(), CHARACTERS_MAX));
+                course.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))
+            }
+        };
+        subject.map_or_else(|| PRODUCT.to_owned(), |subject| format!("{subject} · {PRODUCT}"))
+    }
+}

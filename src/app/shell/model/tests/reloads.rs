@@ -1,0 +1,81 @@
+//! A reload returns to what a student has done in a lesson.
+
+use super::lessons::UNITS;
+use super::tab::{BrowserTab, Random, STORY};
+use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::shortcuts::{Key, Shortcut};
+use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::LookMsg;
+use crate::raft::ReplicaId;
+use crate::seeds::sample;
+
+fn select(tab: &mut BrowserTab, nodes: &[u8]) {
+    for node in nodes {
+        tab.play(Effect::Look(LookMsg::Choose(Some(Chosen::Node(ReplicaId(node - 1))))));
+    }
+}
+
+/// The student's place and choices, and the run that shows them.
+fn state(tab: &BrowserTab) -> String {
+    let course = tab.page().school.course().unwrap();
+    let place = (course.place(), course.is_at_follow_up(), course.stage());
+    format!("{place:?} {:?} {:?} {}", course.majorities(), course.attempt().map(|it| it.setting), tab.moment())
+}
+
+fn assert_survives_reload(tab: &mut BrowserTab, context: &str) {
+    let before = state(tab);
+    tab.reload();
+    if tab.page().school.unfinished_passage().is_some() {
+        tab.send(Effect::SkipBeats);
+    }
+    assert_eq!(state(tab), before, "{context}");
+}
+
+#[test]
+fn both_majorities_survive_a_reload_in_either_chapter() {
+    let mut tab = BrowserTab::open("?lesson=safety-argument&beat=last");
+    for node in [2, 4, 5] {
+        select(&mut tab, &[node]);
+        assert_survives_reload(&mut tab, &format!("holder {node}"));
+    }
+    tab.play(Effect::Lesson(SchoolMsg::Next));
+    tab.send(Effect::SkipBeats);
+    assert_survives_reload(&mut tab, "no voter");
+    for node in [1, 3, 4] {
+        select(&mut tab, &[node]);
+        assert_survives_reload(&mut tab, &format!("voter {node}"));
+    }
+    let shared = tab.page().school.course().unwrap().chosen_groups().shared();
+    assert!(shared.iter().eq([ReplicaId(3)]));
+}
+
+#[test]
+fn every_answer_and_attempt_survives_a_reload() {
+    let lessons = UNITS.iter().chain([&*STORY]).filter(|unit| !unit.lesson.chapters.is_empty());
+    for (seed, unit) in sample((0..).zip(lessons)) {
+        let (mut tab, random) = (BrowserTab::open(&format!("?lesson={}", unit.lesson.name)), &mut Random::new(seed));
+        for turn in 0..3 * unit.step_count() {
+            tab.send(Effect::SkipBeats);
+            let course = tab.page().school.course().expect(&unit.lesson.name);
+            if course.is_over() {
+                break;
+            }
+            let has_settings = course.is_open() && course.attempt().is_some_and(|it| it.challenge.runs.len() > 1);
+            match random.pick(&[0, 1]) {
+                0 if has_settings => tab.play(Effect::Challenge(ChallengeMsg::Choose(1))),
+                0 if course.has_question() => {
+                    tab.play(AppMsg::Key(Key::Shortcut(Shortcut::Digit(random.pick(&[0, 1])))))
+                }
+                _ => tab.play(Effect::Lesson(SchoolMsg::Next)),
+            }
+            if tab.page().school.unfinished_passage().is_some() {
+                tab.send(Effect::SkipBeats);
+            }
+            tab.send(PageMsg::Tick(0.0));
+            assert_survives_reload(&mut tab, &format!("{} after turn {turn}", unit.lesson.name));
+        }
+    }
+}

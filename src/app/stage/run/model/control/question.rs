@@ -1,0 +1,50 @@
+//! Plays from the question in a link to its answer, and back.
+
+use super::RunControl;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::question::{Ending, RunIdentity, default_ending, question_of};
+
+impl RunControl<'_> {
+    /// Finds the ending of a question that has just opened, and forgets one that belongs to another run.
+    pub(crate) fn follow_question(&mut self) {
+        if self.runs.is_replaying() || self.runs.progress().is_some() {
+            return;
+        }
+        let requested = self.look.requested_ending.take().and_then(|text| text.parse::<u64>().ok());
+        let is_open = self.context().question().is_some();
+        let session = self.runs.session().filter(|_| self.school.course().is_none());
+        let Some((session, asked)) = session.and_then(|session| Some((session, question_of(session)?.position))) else {
+            return self.look.ending = None;
+        };
+        let (generation, _) = self.runs.generation();
+        let run = RunIdentity { generation, branch: session.branch(), actions: session.actions().len() };
+        self.look.ending.take_if(|ending| ending.run != run);
+        if let Some(position) = requested.filter(|&position| position > asked) {
+            self.look.ending = Some(Ending { position, is_chosen: true, run });
+        } else if self.look.ending.is_none() && (is_open || self.runs.is_guest()) && asked <= session.length() {
+            let position = default_ending(session, asked);
+            self.look.ending = (position > asked).then_some(Ending { position, is_chosen: false, run });
+        }
+    }
+
+    /// Plays to the ending if it is ahead, and otherwise without an end.
+    pub(super) fn play_to_ending(&mut self) {
+        match self.context().ending_ahead().zip(self.runs.session_mut()) {
+            Some((position, session)) => *self.notice = self.time.update(TimeMsg::PlayTo(position), session),
+            None => self.time.play(),
+        }
+    }
+
+    pub(crate) fn return_to_question(&mut self) {
+        let Some(session) = self.runs.session_mut() else { return };
+        let Some(position) = question_of(session).map(|question| question.position) else { return };
+        self.time.update(TimeMsg::GoToStep(position), session);
+        if session.base().position == position {
+            let (tasks, playhead_us) = (session.base().tasks, session.base().playhead_us);
+            session.seek_task(position, tasks);
+            session.set_playhead(playhead_us);
+        }
+        (self.school.answer, *self.notice) = (None, None);
+        self.look.close();
+    }
+}

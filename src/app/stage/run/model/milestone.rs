@@ -1,0 +1,102 @@
+//! The events that can answer a question about a run: a win, a defeat, a commit, a loss or a violation.
+
+use crate::raft::{ReplicaId, RoleKind, Theme};
+use crate::session::Session;
+use crate::sim::{Marked, Sim, What};
+
+/// A search ends after this many of the cluster's longest timeouts, or after this many events.
+const TIMEOUTS_MAX: u64 = 10;
+const EVENTS_MAX: u64 = 5_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Milestone {
+    Violation,
+    Win {
+        node: ReplicaId,
+        term: u32,
+    },
+    Commit,
+    /// A node has deleted entries that conflict with the leader's log.
+    Loss,
+    Defeat(Campaign),
+}
+
+/// An election or a pre-vote that a running node can still win, as far as it knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Campaign {
+    pub node: ReplicaId,
+    pub term: u32,
+    pub is_pre_vote: bool,
+}
+
+fn campaigns(sim: &Sim) -> Vec<Campaign> {
+    let campaign = |node| {
+        let (status, votes) = (sim.status(node)?, sim.votes(node)?);
+        let can_win = votes.voters.is_majority(votes.voters.all().without(votes.refused));
+        let is_pre_vote = status.role == RoleKind::Prospective;
+        (can_win && (is_pre_vote || status.role == RoleKind::Candidate)).then_some(Campaign {
+            node,
+            term: status.epoch,
+            is_pre_vote,
+        })
+    };
+    sim.ids().filter_map(campaign).collect()
+}
+
+/// The campaign that the last event has ended. While a rival can still win, only a node that starts again counts.
+fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
+    let now = campaigns(sim);
+    let ended = before.iter().find(|campaign| !now.contains(campaign) && sim.replica(campaign.node).is_some())?;
+    let is_defeat = if now.iter().any(|campaign| campaign.node == ended.node) {
+        // After a pre-vote, the next campaign is the election that it has won.
+        !ended.is_pre_vote
+    } else {
+        now.is_empty()
+    };
+    is_defeat.then_some(*ended)
+}
+
+impl Milestone {
+    /// The most significant one in the last event. `before` are the campaigns before that event.
+    fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
+        let (position, marks) = (session.position(), session.marks());
+        let here = marks[marks.partition_point(|mark| mark.step < position)..].iter();
+        let marked = here.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
+            Marked::Broken => Some((0, Self::Violation)),
+            Marked::Became { role: RoleKind::Leader, epoch } => {
+                Some((1, Self::Win { node: mark.replica, term: epoch }))
+            }
+            Marked::Committed { .. } => Some((2, Self::Commit)),
+            Marked::Became { .. } | Marked::Stopped | Marked::Fault => None,
+        });
+        let mut events = session.last_step().iter();
+        let has_loss = events.any(|event| matches!(event.what, What::Note(note) if note.summary().theme == Theme::Cut));
+        marked
+            .min_by_key(|&(rank, _)| rank)
+            .map(|(_, milestone)| milestone)
+            .or(has_loss.then_some(Self::Loss))
+            .or_else(|| defeat(before, session.sim()).map(Self::Defeat))
+    }
+
+    /// The milestone in the last event of a run, if there is one.
+    pub fn last(session: &Session) -> Option<Self> {
+        let before = session.after_step(session.position().checked_sub(1)?)?;
+        Self::reached(&campaigns(&before), session)
+    }
+
+    /// Advances a run to its next milestone. `None` if none comes soon; the run is then somewhere in its future.
+    pub fn advance_to_next(session: &mut Session) -> Option<Self> {
+        let timeout_us = session.base().protocol.longest_timeout_us();
+        let latest_us = session.playhead_us().saturating_add(TIMEOUTS_MAX * timeout_us);
+        for _ in 0..EVENTS_MAX {
+            let before = campaigns(session.sim());
+            if session.next_due_us() > latest_us || !session.step() {
+                break;
+            }
+            if let Some(milestone) = Self::reached(&before, session) {
+                return Some(milestone);
+            }
+        }
+        None
+    }
+}

@@ -429,6 +429,7 @@ lessons-shared = This moment was shared with you.
 lessons-see-what-happens = See what happens
 lessons-for-a-class = For a class
 lessons-lesson = lesson
+lessons-copy-chapter-link = Copy chapter link
 lessons-copy-link-answers-hidden = Copy link, answers hidden
 lessons-copy-my-result = Copy my result
 lessons-print-questions-and-answers = Print questions and answers

@@ -422,6 +422,7 @@ lessons-shared = 这是分享给你的时刻。
 lessons-see-what-happens = 看看会发生什么
 lessons-for-a-class = 用于课堂
 lessons-lesson = 课程
+lessons-copy-chapter-link = 复制本章链接
 lessons-copy-link-answers-hidden = 复制链接（隐藏答案）
 lessons-copy-my-result = 复制我的结果
 lessons-print-questions-and-answers = 打印问题和答案

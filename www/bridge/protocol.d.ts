@@ -4,7 +4,7 @@
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
   reason: "folder" | "file-unreadable" | "log-reader-unavailable" | "picture" | "video" | "video-unsupported" | "worker-blocked"
-    | `saved-file-${"incomplete" | "damaged" | "empty" | "too-large" | "not-alone"}`;
+    | `saved-file-${"incomplete" | "damaged" | "snapshot" | "empty" | "too-large" | "not-alone"}`;
   /** The file names, the policy directive, or the browser's error text. */
   detail?: string;
 }

@@ -131,7 +131,8 @@ mod tests {
             let story = story_file(&root, &content).unwrap();
             for (preview, chapter) in story.chapters.iter().zip(&content.story) {
                 let has_answer = ["attack", "repair"].iter().any(|kind| chapter.activity.get(kind).is_some());
-                assert!(!preview.sentence.is_empty() && !(has_answer && preview.still.is_some()), "{}", chapter.id);
+                assert!(!preview.sentence.is_empty(), "{}", chapter.id);
+                assert!(!has_answer || preview.still.is_none(), "{}", chapter.id);
             }
             assert!(story.chapters.iter().any(|preview| preview.still.is_some()));
             for (lesson, text) in &content.lessons {

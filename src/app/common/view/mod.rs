@@ -9,6 +9,7 @@ pub mod counterexample;
 pub mod disk_work;
 pub mod flights;
 pub mod message_filter;
+pub mod milestone;
 pub mod observation;
 pub mod replay;
 pub mod rpc;

@@ -1,9 +1,9 @@
 //! The places at which a sender can let the answer to a question stop.
 
+use crate::app::common::view::milestone::Milestone;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::answer::election_result;
 use crate::app::stage::narration::view::summary::narration;
-use crate::app::stage::run::model::milestone::Milestone;
 use crate::label;
 use crate::session::Session;
 use std::collections::BTreeSet;

@@ -122,7 +122,7 @@ impl Shareable<'_> {
         let Some(course) = self.run.school.course() else { return Parameters::default() };
         let mut view = self.view.clone();
         view.take(WHY);
-        if self.run.references().is_some_and(|references| references.viewer.is_some()) {
+        if self.run.chapter_selects_node() {
             view.take(NODE);
         }
         view.set("step", course.walkthrough().map(|_| course.place().0 + 1));

@@ -3,7 +3,7 @@
 use super::{App, PracticePage};
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
-use crate::app::stage::run::model::question::Ending;
+use crate::app::stage::run::model::ending::Ending;
 
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.

@@ -1,6 +1,7 @@
 //! The question in a link, and the end of its answer.
 
 use super::tab::{BrowserTab, Random};
+use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
@@ -9,7 +10,6 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
-use crate::app::stage::run::model::milestone::{Campaign, Milestone};
 use crate::raft::{Family, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::seeds;
@@ -89,7 +89,7 @@ fn the_answer_stops_where_the_senders_run_ended_or_where_the_sender_chose() {
 
 #[test]
 fn a_question_about_an_idle_cluster_or_between_two_tasks_also_ends() {
-    for (family, seek) in [(Family::Classic, 200), (Family::KRaft, 3)] {
+    for (family, seek) in [(Family::PAPER, 200), (Family::KAFKA, 3)] {
         let mut session = Session::from_run(Run::of(family).into_new_run()).unwrap();
         session.seek(seek);
         session.step_task();

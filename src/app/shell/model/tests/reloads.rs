@@ -67,7 +67,7 @@ fn every_answer_and_attempt_survives_a_reload() {
             match random.pick(&[0, 1]) {
                 0 if has_settings => tab.play(Effect::Challenge(ChallengeMsg::Choose(1))),
                 0 if course.has_question() => {
-                    tab.play(AppMsg::Key(Key::Shortcut(Shortcut::Digit(random.pick(&[0, 1])))))
+                    tab.play(AppMsg::Key(Key::Shortcut(Shortcut::Digit(random.pick(&[0, 1])))));
                 }
                 _ => tab.play(Effect::Lesson(SchoolMsg::Next)),
             }

@@ -1,7 +1,7 @@
 //! The headline at the answer to a shared question.
 
+use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::run::model::milestone::{Campaign, Milestone};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;

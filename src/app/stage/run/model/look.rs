@@ -5,7 +5,7 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`Look::panel` is a released field")]
 
-use super::question::Ending;
+use super::ending::Ending;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{Kinds, Sieve};

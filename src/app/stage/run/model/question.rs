@@ -1,36 +1,12 @@
 //! The question that a link can carry, and the position at which its answer stops.
 
 use super::context::RunContext;
-use super::milestone::Milestone;
+use crate::app::common::view::milestone::Milestone;
 use crate::scenario::Chapter;
 use crate::session::Session;
 
 /// Without a milestone, the answer plays for the cluster's longest timeout, but for at most this many events.
 const QUIET_EVENTS_MAX: u64 = 200;
-
-/// Where *See what happens* stops.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ending {
-    pub position: u64,
-    /// Whether the link names the position.
-    pub is_chosen: bool,
-    pub run: RunIdentity,
-}
-
-/// Changes when another run opens, or when an action changes the future of this one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RunIdentity {
-    pub generation: u64,
-    pub branch: u32,
-    pub actions: usize,
-}
-
-impl Ending {
-    /// The value of the parameter `until`.
-    pub fn parameter(self) -> Option<String> {
-        self.is_chosen.then(|| self.position.to_string())
-    }
-}
 
 /// The question of a run. Several chapters are captions instead.
 pub fn question_of(session: &Session) -> Option<&Chapter> {

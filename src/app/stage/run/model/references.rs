@@ -88,6 +88,11 @@ fn node_set(numbers: &[u8]) -> ReplicaSet {
 }
 
 impl RunContext<'_> {
+    /// Whether the current chapter selects the node whose view is shown.
+    pub(crate) fn chapter_selects_node(&self) -> bool {
+        self.references().is_some_and(|references| references.viewer.is_some())
+    }
+
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.school.course()?;

@@ -2,7 +2,8 @@
 
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::question::{Ending, RunIdentity, default_ending, question_of};
+use crate::app::stage::run::model::ending::{Ending, RunIdentity};
+use crate::app::stage::run::model::question::{default_ending, question_of};
 
 impl RunControl<'_> {
     /// Finds the ending of a question that has just opened, and forgets one that belongs to another run.

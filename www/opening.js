@@ -132,10 +132,11 @@ export class Opening {
     this.#heading.append(heading);
     this.#sentence.append(sentence);
     if (homework) this.#heading.after(element("h2", {}, homework));
-    // The offline copy and the single file have all lessons.
-    if (entrance === "lesson") this.#loadLesson(parameters, isSingleFile || isControlled());
+    // The offline copy and the single file have the program and all lessons.
+    const isLocal = isSingleFile || isControlled();
+    if (entrance === "lesson") this.#loadLesson(parameters, isLocal);
     if (["homework", "problem"].includes(entrance)) this.#picture.replaceChildren();
-    this.#screen.classList.toggle("delayed", isSingleFile || isCached());
+    this.#screen.classList.toggle("delayed", isLocal || isCached());
     document.title = `${homework || this.#heading.textContent} · Raftwerk`;
     document.querySelector(".first .screen-body")?.replaceWith(this.#screen);
     this.#markPlace(entrance);

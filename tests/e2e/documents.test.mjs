@@ -168,8 +168,9 @@ test("F05 Share offers the lesson on screen, not the draft", async (t) => {
   await page.goto(new URL("?lesson=two-leaders", page.url()).href);
   await page.locator(".lesson").waitFor();
   await button(page, "Share").click();
-  assert.equal(await button(page, "this moment").getAttribute("aria-pressed"), "true");
-  const reader = await visit(t, await field(page, "Link to this moment").inputValue());
+  assert.equal(await button(page, "this chapter").getAttribute("aria-pressed"), "true");
+  const reader = await visit(t, await page.locator("#link").inputValue());
+  await reader.locator(".lesson").getByText("Can there be two leaders?").waitFor();
   assert.equal(await reader.locator(".walkthrough").count(), 0);
 });
 

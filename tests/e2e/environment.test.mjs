@@ -172,7 +172,7 @@ test("W08 an update reloads only the tab that asks, and is offered to the first 
 
 test("F07 every screen offers an update, and the offer outlasts notices and a reload", async (t) => {
   const { page, publish } = await visitCopies(t);
-  const [home, practice] = [page.url(), await page.context().newPage()];
+  const [home, practice] = [new URL(".", page.url()).href, await page.context().newPage()];
   await practice.goto(`${home}?practice=vote&seed=1`);
   await practice.locator(".practice").waitFor();
   await go(page, "Lessons");

@@ -72,7 +72,7 @@ test("W14 without a clipboard each button selects its own text", async (t) => {
   const page = await visit(t, "?lesson=two-leaders", { script });
   await page.locator(".lesson").waitFor();
   await openShare(page);
-  const expected = { "Copy embed code": /^<iframe/, "Copy chapter link": /chapter=1/, "Copy my result": /Variant 1/ };
+  const expected = { "Copy embed code": /^<iframe/, "Copy link, answers hidden": /chapter=1/, "Copy my result": /Variant 1/ };
   for (const [label, text] of Object.entries(expected)) {
     await button(page, label).click();
     assert.match(await page.locator(".manual-copy :focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), text);

@@ -20,7 +20,7 @@ for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5"
     const page = await visit(t, "", { script: restoring(storage), lessons: true });
     assert.equal(await moment(page), storage.localStorage["raftwerk.run.1"]);
 
-    const site = page.url();
+    const site = new URL(".", page.url()).href;
     await page.goto(site + relative(links.assignment));
     await ready(page);
     await page.getByText("Problem 3 of 10").waitFor();

@@ -104,6 +104,7 @@ test("the lecture fits a projector, follows its timetable, and plays offline fro
   await page.getByText("The network has split into two sides").first().waitFor();
   await page.keyboard.press("Escape");
   await button(page, "Share").click();
+  await button(page, "Walkthrough").click();
   assert.equal(await page.locator(".local-link:visible").count(), 1);
   const folder = mkdtempSync(join(tmpdir(), "raftwerk-lecture-"));
   t.after(() => rmSync(folder, { recursive: true }));

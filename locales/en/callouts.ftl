@@ -1,6 +1,19 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }: “{ $result } { $reason }”
+# Every result and reason that names a changed rule starts with this.
+callout-changed-rule = Changed rule:
+
+## What the standard rules would have done
+
+departure-does-not-accept = Changed rule: a standard node would not accept this.
+departure-accepts = Changed rule: a standard node would accept this.
+departure-does-not-win = Changed rule: a standard node would not win here.
+departure-wins = Changed rule: a standard node would win here.
+departure-commits-less = Changed rule: a standard node would not commit this far.
+departure-commits-more = Changed rule: a standard node would commit further.
+departure-counts-others = Changed rule: a standard node would count differently.
+departure-acts-differently = Changed rule: a standard node would act differently.
 
 ## Votes
 
@@ -27,6 +40,7 @@ callout-voted-for-other-disk = In { $term }, I already voted for it under anothe
 callout-other-voter = It is addressed to another directory ID than mine.
 callout-still-leader = I am still the leader in { $term }.
 callout-recent-leader = I heard from a leader { $elapsed } ms ago, within the { $timeout } ms timeout.
+callout-recent-restart = I restarted { $elapsed } ms ago, and may still be backing a leader’s lease.
 callout-fetching = I still follow leader { $node }, and have fetched from it.
 callout-known-leader = Node { $node } has already won { $term }.
 
@@ -36,12 +50,16 @@ callout-votes = votes
 callout-pre-votes = pre-votes
 callout-win = I win { $term }.
 callout-win-pre-vote = I start an election.
-callout-await-votes = I am not elected.
+callout-await-votes = I am not elected yet.
 callout-await-pre-votes = I start no election yet.
+callout-lose = I have lost this election.
+callout-lose-pre-vote = I have lost the pre-vote.
+callout-rejections = I need { $need } of { $all } { $votes }, but { $count } said no.
 callout-tally = I have { $have } of { $all } { $votes }, and a majority is { $need }.
 callout-joint = I need both majorities, and count { $in_old } of { $old } old voters, { $in_new } of { $new } new.
 callout-concede = I end my election.
 callout-step-down = I step down.
+callout-step-down-for = I step down for { $term }.
 callout-resign = I resign.
 callout-older-term = The request has { $theirs }, which is older than my { $own }.
 callout-higher-term = I received { $theirs }, which is higher than my old { $own }.
@@ -66,6 +84,10 @@ callout-longer-epoch = Its { $term } reaches { $theirs }, but mine ends before {
 callout-unknown-epoch = It ends in { $term }, and my log has no such epoch.
 callout-retry = I retry from { $index }.
 callout-next-index = Node { $node } rejected my request, so its nextIndex goes from { $old } to { $new }.
+callout-send-snapshot = I send my snapshot.
+callout-compacted = Node { $node } needs { $index }, which I have discarded.
+callout-install-snapshot = I install the leader’s snapshot.
+callout-snapshot-covers = It covers the log up to { $index }.
 callout-replace = I replace my log from { $index }.
 callout-conflict = It conflicts there: the leader has { $theirs }, and I had { $own }.
 callout-truncate = I truncate my log from { $index }.

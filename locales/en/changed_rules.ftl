@@ -109,3 +109,17 @@ kraft-quorum-lost--forced = { $node } resigns as the leader of { $epoch }.
 kraft-request-timed-out--forced = { $node } abandons its request to { $peer } and can retry it.
 kraft-backoff-over--forced = { $node } ends its retry backoff for { $peer }.
 kraft-shutdown-expired--forced = { $node } stops without completing its graceful shutdown.
+
+## What a note does not tell by itself
+
+event-election-lost--pre-vote = { $node } has received too many rejections to win the pre-vote. It stays in { $term }, and waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
+rejection-leader-active--leases = it has heard from a { GLOSSARY("leader", "leader") } or restarted within the minimum { GLOSSARY("election-timeout", "election timeout") }
+raft-ignored--leases = { $node } ignores { $from }’s RequestVote message for { $term } because it has heard from a { GLOSSARY("leader", "leader") } or restarted within the minimum { GLOSSARY("election-timeout", "election timeout") }.
+raft-heartbeats--read = { $node } sends a heartbeat to { $count } { $count ->
+        [one] node
+       *[other] nodes
+    } to confirm that it is still the leader.
+raft-heartbeats--unscheduled = { $node } sends a heartbeat to { $count } { $count ->
+        [one] node
+       *[other] nodes
+    }.

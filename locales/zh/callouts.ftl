@@ -1,6 +1,16 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }：“{ $result }{ $reason }”
+callout-changed-rule = 规则已改：
+
+departure-does-not-accept = 规则已改：标准节点不会接受。
+departure-accepts = 规则已改：标准节点会接受。
+departure-does-not-win = 规则已改：标准节点此时不会获胜。
+departure-wins = 规则已改：标准节点此时会获胜。
+departure-commits-less = 规则已改：标准节点不会提交到这里。
+departure-commits-more = 规则已改：标准节点会提交更多。
+departure-counts-others = 规则已改：标准节点的计数会不同。
+departure-acts-differently = 规则已改：标准节点的做法会不同。
 
 ## Votes
 
@@ -27,6 +37,7 @@ callout-voted-for-other-disk = 我在{ $term } 已经投给了它的另一个目
 callout-other-voter = 请求中的目录 ID 不是我的。
 callout-still-leader = 我仍是{ $term } 的领导者。
 callout-recent-leader = 我 { $elapsed } 毫秒前收到过领导者的消息，未到 { $timeout } 毫秒的超时。
+callout-recent-restart = 我在 { $elapsed } 毫秒前重启，之前支持的领导者租约可能仍有效。
 callout-fetching = 我仍跟随领导者 { $node }，并且从它拉取成功过。
 callout-known-leader = 节点 { $node } 已经赢得{ $term }。
 
@@ -38,10 +49,14 @@ callout-win = 我赢得了{ $term }。
 callout-win-pre-vote = 我发起选举。
 callout-await-votes = 我还没有当选。
 callout-await-pre-votes = 我还不能发起选举。
+callout-lose = 我输掉了这次选举。
+callout-lose-pre-vote = 我没有通过预投票。
+callout-rejections = 我需要 { $all } 个投票者中的 { $need } 张{ $votes }，但已有 { $count } 个拒绝。
 callout-tally = { $all } 张{ $votes }中我有 { $have } 张，多数派需要 { $need } 张。
 callout-joint = 我需要两个多数派：旧投票者 { $old } 个中有 { $in_old } 个，新的 { $new } 个中有 { $in_new } 个。
 callout-concede = 我退出选举。
 callout-step-down = 我退位。
+callout-step-down-for = 我因{ $term } 退位。
 callout-resign = 我主动退位。
 callout-older-term = 请求属于{ $theirs }，低于我的{ $own }。
 callout-higher-term = 我收到了{ $theirs }，高于我原来的{ $own }。
@@ -66,6 +81,10 @@ callout-longer-epoch = 它的{ $term } 到达{ $theirs }，而我的在{ $own } 
 callout-unknown-epoch = 它止于{ $term }，而我的日志没有这个纪元。
 callout-retry = 我从{ $index } 重试。
 callout-next-index = 节点 { $node } 拒绝了请求，所以它的 nextIndex 从 { $old } 变为 { $new }。
+callout-send-snapshot = 我发送快照。
+callout-compacted = 节点 { $node } 需要{ $index }，但我已将其丢弃。
+callout-install-snapshot = 我安装领导者的快照。
+callout-snapshot-covers = 它涵盖直到{ $index } 的日志。
 callout-replace = 我从{ $index } 起替换日志。
 callout-conflict = 此处冲突：领导者是{ $theirs }，我原来是{ $own }。
 callout-truncate = 我从{ $index } 起截断日志。

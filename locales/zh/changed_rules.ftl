@@ -100,3 +100,9 @@ kraft-quorum-lost--forced = { $node } 从{ $epoch } 退位。
 kraft-request-timed-out--forced = { $node } 放弃发给{ $peer } 的请求，可以重试。
 kraft-backoff-over--forced = { $node } 结束对{ $peer } 的重试退避。
 kraft-shutdown-expired--forced = { $node } 未完成优雅关闭，直接停止。
+
+event-election-lost--pre-vote = { $node } 收到的拒绝过多，无法通过预投票。它仍处于{ $term }，并等待{ GLOSSARY("election-timeout", "选举超时") }。
+rejection-leader-active--leases = 它在最小{ GLOSSARY("election-timeout", "选举超时") }内收到过{ GLOSSARY("leader", "领导者") }的消息或重启过
+raft-ignored--leases = { $node } 忽略{ $from } 在{ $term } 的 RequestVote，因为它在最小{ GLOSSARY("election-timeout", "选举超时") }内收到过{ GLOSSARY("leader", "领导者") }的消息或重启过。
+raft-heartbeats--read = { $node } 向 { $count } 个节点发送心跳，以确认自己仍是领导者。
+raft-heartbeats--unscheduled = { $node } 向 { $count } 个节点发送心跳。

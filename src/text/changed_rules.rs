@@ -2,9 +2,12 @@
 //!
 //! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that of
 //! the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection. An event whose timer is
-//! fired by hand has counterparts too, because no timeout has expired in it.
+//! fired by hand has counterparts too, because no timeout has expired in it. So do other notes that do not tell by
+//! themselves what they were for.
 
-use crate::raft::{ProtocolSettings, QUORUM};
+use crate::explain::is_forced_timeout;
+use crate::raft::{Ask, ProtocolSettings, QUORUM};
+use crate::sim::{Command, TraceEvent, What};
 
 /// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
 const SUFFIXES: &[(&str, &[&str])] = &[
@@ -27,6 +30,10 @@ const SUFFIXES: &[(&str, &[&str])] = &[
     ("committed-configuration", &["config_from_log"]),
     ("one-majority", &["both_majorities"]),
     ("early-transfer", &["transfer_when_caught_up"]),
+    ("leases", &[]),
+    ("pre-vote", &[]),
+    ("read", &[]),
+    ("unscheduled", &[]),
 ];
 
 /// The suffixes that a run selects, with one bit for each.
@@ -42,12 +49,30 @@ impl Rules {
         let changes = protocol.changes();
         let selected =
             SUFFIXES.iter().enumerate().filter(|(_, (_, names))| changes.iter().any(|it| names.contains(it)));
-        Self(selected.map(|(bit, _)| 1 << bit).sum())
+        Self(selected.map(|(bit, _)| 1 << bit).sum()).with("leases", protocol.has_leases())
     }
 
-    /// Also selects the first suffix.
-    pub const fn forced(self) -> Self {
-        Self(self.0 | 1)
+    fn with(self, suffix: &str, is_selected: bool) -> Self {
+        let bit = SUFFIXES.iter().position(|&(other, _)| other == suffix).expect("a listed suffix");
+        Self(self.0 | u32::from(is_selected) << bit)
+    }
+
+    /// Also selects the suffixes for the event with this trace.
+    pub fn in_step(self, trace: &[TraceEvent]) -> Self {
+        let has = |test: fn(What) -> bool| trace.iter().any(|event| test(event.what));
+        let is_read = |what| match what {
+            What::Command(Command::Ask { ask: Ask::Read { .. }, .. }) => true,
+            What::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
+            _ => false,
+        };
+        let is_request = |what| match what {
+            What::Command(command) => !matches!(command, Command::RunNow { .. }),
+            other => matches!(other, What::Delivered { .. }),
+        };
+        self.with("forced", is_forced_timeout(trace))
+            .with("pre-vote", has(|what| matches!(what, What::Note(note) if note.is_pre_vote())))
+            .with("read", has(is_read))
+            .with("unscheduled", has(is_request))
     }
 
     /// The id of the counterpart that replaces a message, if one exists.

@@ -5,7 +5,7 @@ use super::language::{Answers, Events};
 use super::page::{Around, PageTexts};
 use super::phrases::Phrases;
 use super::sentence::Sentence;
-use crate::explain::{Because, Change, Explanation, Headline, Question, Reason, is_forced_timeout};
+use crate::explain::{Because, Change, Explanation, Headline, Question, Reason};
 use crate::raft::{AnyNote, ReplicaId};
 use crate::sim::{TraceEvent, Violation};
 
@@ -18,7 +18,7 @@ impl Phrases<'_> {
     /// For the sentences about the step with this trace.
     #[must_use]
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        if is_forced_timeout(trace) { Self(self.0, self.1, self.2.forced()) } else { self }
+        Self(self.0, self.1, self.2.in_step(trace))
     }
 
     pub fn note(self, id: ReplicaId, note: &AnyNote) -> Sentence {

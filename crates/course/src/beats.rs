@@ -27,7 +27,7 @@ impl Script {
         let (position, decision) = decisions
             .find(|(_, decision)| decision.outcome == outcome && (node == ANY || decision.node == id(node)))
             .ok_or(format!("node {node} never decides {outcome:?}"))?;
-        let found = decision.check.name;
+        let found = decision.check.name.as_str();
         claim(found == rule, &format!("node {node} decides {outcome:?} by {found}, not by {rule}"))?;
         Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
     }

@@ -99,8 +99,8 @@ fn verdict(rule: &str, it: &Values<'_>) -> Option<bool> {
         "kraft-no-leader" => it.is("leaderId", "none")?,
         "raft-leader-contact" | "raft-pre-vote-contact" => {
             it.text("leaderId")? == it.text("candidateId")?
-                || it.is("sinceContactMs", "none")?
-                || it.is_at_least("sinceContactMs")?
+                || it.is("sinceContactMs", "none").unwrap_or(false)
+                || it.is_at_least("sinceContactMs").or_else(|| it.is_at_least("sinceRestartMs"))?
         }
         "kraft-leader-contact" => !it.is("state", "leader")? && !it.is("hasFetched", "true").unwrap_or(false),
         "raft-one-vote" => it.is("votedFor", "none")? || it.is_equal("votedFor")?,

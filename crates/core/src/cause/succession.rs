@@ -102,7 +102,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Whether a TimeoutNow request started a campaign.
-    fn is_transfer(&self, fact: &Fact) -> bool {
+    pub(super) fn is_transfer(&self, fact: &Fact) -> bool {
         matches!(fact.change, Change::Campaigned { trigger, .. } if trigger.told_by.is_some())
             && self.session.base().protocol.family() == Family::PAPER
     }

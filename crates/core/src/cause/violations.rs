@@ -209,6 +209,11 @@ impl Builder<'_> {
             // Either the entry's leader has replaced this node, or this node has replaced it.
             let term = [fact.node, node].map(|id| self.state(step).status(id).map_or(0, |it| it.epoch));
             if let Some(election) = self.election(None, term[0].max(term[1]), step) {
+                // Voters ignore the lease of a leader that transfers its leadership.
+                if let Some(campaign) = election.campaign.filter(|campaign| self.is_transfer(campaign)) {
+                    self.observe_last(&[Kind::Transfer], None, campaign.step);
+                    self.add_campaign(campaign, ESSENTIAL);
+                }
                 self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
             }
             self.add_commit(fact, entry, None, ESSENTIAL);

@@ -1,14 +1,7 @@
 //! Looks up the recorded checks of one event by the names of their rules and values.
 
-use crate::raft::checks::{Check, ProtocolRule};
+use crate::raft::checks::{Check, RuleName};
 use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, Value};
-
-/// The id of a rule without its protocol. A changed rule has the name of the standard one.
-pub fn rule_name(protocol: &ProtocolSettings, rule: &'static ProtocolRule) -> &'static str {
-    let mut all = protocol.family().rulebook().iter().flat_map(|(_, rules)| rules.iter().copied());
-    let standard = rule.source.is_empty().then(|| all.find(|&other| protocol.changed_rule(other) == Some(rule)));
-    standard.flatten().unwrap_or(rule).id.split_once('-').map_or("", |(_, name)| name)
-}
 
 /// A replica still evaluates a disabled rule, but ignores the result.
 pub fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
@@ -24,8 +17,7 @@ pub struct Compared {
 
 #[derive(Clone, Debug)]
 pub struct NamedCheck {
-    /// See [`rule_name`].
-    pub name: &'static str,
+    pub name: RuleName,
     pub recorded: Check,
 }
 
@@ -75,25 +67,20 @@ impl NamedCheck {
 pub struct Checks(Vec<NamedCheck>);
 
 impl Checks {
-    pub fn new(protocol: &ProtocolSettings, checks: Vec<Check>) -> Self {
-        Self(
-            checks
-                .into_iter()
-                .map(|recorded| NamedCheck { name: rule_name(protocol, recorded.rule), recorded })
-                .collect(),
-        )
+    pub fn new(checks: Vec<Check>) -> Self {
+        Self(checks.into_iter().map(|recorded| NamedCheck { name: recorded.rule.name, recorded }).collect())
     }
 
-    pub(super) fn of_rules<'a>(&'a self, names: &[&str]) -> impl DoubleEndedIterator<Item = &'a NamedCheck> {
+    pub(super) fn of_rules<'a>(&'a self, names: &[RuleName]) -> impl DoubleEndedIterator<Item = &'a NamedCheck> {
         self.0.iter().filter(move |check| names.contains(&check.name))
     }
 
     /// The last check of any of these rules.
-    pub fn last(&self, names: &[&str]) -> Option<&NamedCheck> {
+    pub fn last(&self, names: &[RuleName]) -> Option<&NamedCheck> {
         self.of_rules(names).next_back()
     }
 
-    pub(super) fn last_failed(&self, names: &[&str]) -> Option<&NamedCheck> {
+    pub(super) fn last_failed(&self, names: &[RuleName]) -> Option<&NamedCheck> {
         self.of_rules(names).rfind(|check| check.has_failed())
     }
 }

@@ -2,19 +2,20 @@
 
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
+use crate::raft::checks::RuleName;
 use crate::raft::{AnyNote, Replica, ReplicaId, RoleKind, Verdict};
 use crate::sim::{Sim, What};
 
 /// The conditions for a vote, in both protocols.
-const VOTE_RULES: [&str; 8] = [
-    "current-term",
-    "current-epoch",
-    "leader-contact",
-    "pre-vote-contact",
-    "voter-key",
-    "one-vote",
-    "no-leader",
-    "up-to-date",
+const VOTE_RULES: [RuleName; 8] = [
+    RuleName::CurrentTerm,
+    RuleName::CurrentEpoch,
+    RuleName::LeaderContact,
+    RuleName::PreVoteContact,
+    RuleName::VoterKey,
+    RuleName::OneVote,
+    RuleName::NoLeader,
+    RuleName::UpToDate,
 ];
 
 pub(super) struct Finding<'a> {
@@ -43,6 +44,11 @@ impl<'a> Event<'a> {
         by_significance.into_iter().find_map(|find| find(self))
     }
 
+    /// What a node decided about the very message that made it step down or end its election.
+    pub fn after_role_change(&self) -> Option<Finding<'a>> {
+        [Self::vote, Self::append, Self::rejection, Self::follower_update].into_iter().find_map(|find| find(self))
+    }
+
     fn notes(&self) -> impl Iterator<Item = AnyNote> {
         self.sim.last_step().iter().filter_map(|event| match event.what {
             What::Note(note) if event.replica == self.node => Some(note),
@@ -60,7 +66,7 @@ impl<'a> Event<'a> {
             _ => None,
         });
         // A message that has waited for a disk was delivered in an earlier event.
-        let leader = || self.checks.last(&["follow-leader"])?.node(&["leaderId"]);
+        let leader = || self.checks.last(&[RuleName::FollowLeader])?.node(&["leaderId"]);
         Finding {
             outcome,
             check,
@@ -69,16 +75,23 @@ impl<'a> Event<'a> {
     }
 
     fn step_down(&self) -> Option<Finding<'a>> {
-        let causes = ["higher-term", "higher-epoch", "check-quorum", "removed-leader", "resign", "step-down"];
+        let causes = [
+            RuleName::HigherTerm,
+            RuleName::HigherEpoch,
+            RuleName::CheckQuorum,
+            RuleName::RemovedLeader,
+            RuleName::Resign,
+            RuleName::StepDown,
+        ];
         let cause = self.checks.of_rules(&causes).find(|check| check.recorded.passed != Some(true))?;
         self.has_left(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
     }
 
     fn tally(&self) -> Option<Finding<'a>> {
-        let check = self.checks.last(&["majority-votes", "majority-pre-votes"])?;
+        let check = self.checks.last(&[RuleName::MajorityVotes, RuleName::MajorityPreVotes])?;
         let outcome = match check.name {
             _ if check.has_failed() => Outcome::AwaitVotes,
-            "majority-votes" => Outcome::Win,
+            RuleName::MajorityVotes => Outcome::Win,
             _ => Outcome::WinPreVote,
         };
         Some(self.finding(outcome, check))
@@ -89,7 +102,8 @@ impl<'a> Event<'a> {
         let [ballot] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else { return None };
         let (failed, (candidate, is_granted)) = (self.checks.last_failed(&VOTE_RULES), ballot.vote().unzip());
         let finding = if is_granted == Some(true) {
-            let passed = || self.checks.last(&["up-to-date"]).or_else(|| self.checks.last(&["repeat-vote"]));
+            let passed =
+                || self.checks.last(&[RuleName::UpToDate]).or_else(|| self.checks.last(&[RuleName::RepeatVote]));
             self.finding(Outcome::GrantVote, failed.or_else(passed)?)
         } else {
             self.finding(Outcome::RejectVote, failed?)
@@ -98,16 +112,17 @@ impl<'a> Event<'a> {
     }
 
     fn append(&self) -> Option<Finding<'a>> {
-        if let Some(check) = self.checks.last(&["conflict", "truncate"]) {
+        if let Some(check) = self.checks.last(&[RuleName::Conflict, RuleName::Truncate]) {
             return Some(self.finding(Outcome::Truncate, check));
         }
-        let append = self.checks.last(&["append"])?;
-        let condition = self.checks.last_failed(&["leader-term"]).or_else(|| self.checks.last(&["consistency"]));
+        let append = self.checks.last(&[RuleName::Append])?;
+        let condition =
+            self.checks.last_failed(&[RuleName::LeaderTerm]).or_else(|| self.checks.last(&[RuleName::Consistency]));
         Some(self.finding(Outcome::Append, condition.unwrap_or(append)))
     }
 
     fn rejection(&self) -> Option<Finding<'a>> {
-        let check = self.checks.last_failed(&["consistency", "leader-term", "current-epoch"])?;
+        let check = self.checks.last_failed(&[RuleName::Consistency, RuleName::LeaderTerm, RuleName::CurrentEpoch])?;
         let rejected = self.sim.last_step().iter().find_map(|event| match event.what {
             What::Sent { to, summary, .. } if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() => {
                 Some(to)
@@ -115,34 +130,50 @@ impl<'a> Event<'a> {
             _ => None,
         });
         // KRaft also checks the epoch of a response, which it then merely ignores.
-        let is_request = check.name != "current-epoch" || rejected.is_some();
+        let is_request = check.name != RuleName::CurrentEpoch || rejected.is_some();
         let finding = self.finding(Outcome::RejectRequest, check);
         (is_request && is_enforced(&self.sim.settings().protocol, &check.recorded))
             .then(|| Finding { peer: finding.peer.or(rejected), ..finding })
     }
 
     fn commit(&self) -> Option<Finding<'a>> {
-        let own_term = self.checks.of_rules(&["own-term", "own-epoch"]).rfind(|check| check.recorded.passed.is_some());
-        if self.checks.last(&["commit", "high-watermark"]).is_some() {
+        let own_term = self
+            .checks
+            .of_rules(&[RuleName::OwnTerm, RuleName::OwnEpoch])
+            .rfind(|check| check.recorded.passed.is_some());
+        if self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]).is_some() {
             return Some(self.finding(Outcome::Commit, own_term?));
         }
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;
         let committed = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
         // A leader repeats these checks for every Fetch, but only a new replica makes them a decision.
-        let confirmed = self.checks.last(&["match-index", "fetch-offset"])?.number(&["matchIndex", "fetchOffset"])?;
-        let check = self.checks.last_failed(&["majority-match", "majority-offset", "own-term", "own-epoch"])?;
-        let has_majority = check.name == "own-term" || check.number(&["majorityOffset"]) > Some(committed);
+        let confirmed =
+            self.checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"])?;
+        let check = self.checks.last_failed(&[
+            RuleName::MajorityMatch,
+            RuleName::MajorityOffset,
+            RuleName::OwnTerm,
+            RuleName::OwnEpoch,
+        ])?;
+        let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
         (confirmed > committed).then(|| self.finding(outcome, check))
     }
 
+    fn first(&self, outcome: Outcome, rules: &[RuleName]) -> Option<Finding<'a>> {
+        self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check))
+    }
+
+    fn follower_update(&self) -> Option<Finding<'a>> {
+        self.first(Outcome::InstallSnapshot, &[RuleName::InstallSnapshot])
+            .or_else(|| self.first(Outcome::LearnCommit, &[RuleName::FollowerCommit, RuleName::FollowerWatermark]))
+    }
+
     fn other(&self) -> Option<Finding<'a>> {
-        let find =
-            |outcome, rules: &[&str]| self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check));
-        find(Outcome::Concede, &["higher-term", "higher-epoch", "follow-leader"])
+        self.first(Outcome::Concede, &[RuleName::HigherTerm, RuleName::HigherEpoch, RuleName::FollowLeader])
             .filter(|_| self.has_left(RoleKind::Candidate))
-            .or_else(|| find(Outcome::Backtrack, &["next-index"]))
-            .or_else(|| find(Outcome::LearnCommit, &["follower-commit", "follower-watermark"]))
+            .or_else(|| self.first(Outcome::Backtrack, &[RuleName::NextIndex]))
+            .or_else(|| self.follower_update())
     }
 }

@@ -1,14 +1,18 @@
 //! What a node decided in an event, and which of its recorded checks decided it.
 //!
-//! An event has at most one decision: the most significant. Callouts put it into words, and the scripts of the lessons
-//! state the one that they expect.
+//! An event's decision is its most significant one. A node that steps down may also decide about the message itself.
+//! Callouts and the inspector put that into words, and the scripts of the lessons state the decision that they expect.
 
 mod checks;
 mod event;
 mod outcome;
+mod reason;
+mod standard;
 
-pub use checks::{Checks, Compared, NamedCheck, is_enforced, rule_name};
+pub use checks::{Checks, Compared, NamedCheck, is_enforced};
 pub use outcome::Outcome;
+pub use reason::{deciding_check, verdict};
+pub use standard::Departure;
 
 use crate::raft::ReplicaId;
 use crate::raft::checks::{Check, record};
@@ -31,10 +35,18 @@ pub struct Decision {
 impl Decision {
     /// The decision in the last event of `sim`, given that event's checks.
     pub fn of(sim: &Sim, checks: Vec<Check>) -> Option<Self> {
-        let checks = Checks::new(&sim.settings().protocol, checks);
+        let checks = Checks::new(checks);
         let event = Event::new(sim, &checks)?;
         let Finding { outcome, check, peer } = event.most_significant()?;
         Some(Self { node: event.node, peer, outcome, check: check.clone(), checks })
+    }
+
+    /// The event's second result, after the node has stepped down or ended its election. `sim` is the cluster after it.
+    pub fn sequel(&self, sim: &Sim) -> Option<Self> {
+        let event =
+            Event::new(sim, &self.checks).filter(|_| matches!(self.outcome, Outcome::StepDown | Outcome::Concede))?;
+        let Finding { outcome, check, peer } = event.after_role_change()?;
+        Some(Self { node: self.node, peer, outcome, check: check.clone(), checks: self.checks.clone() })
     }
 
     /// Takes a step. Returns whether there was one, and its decision.

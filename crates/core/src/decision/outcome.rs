@@ -18,6 +18,7 @@ pub enum Outcome {
     /// A leader moves nextIndex after a rejection.
     Backtrack,
     Truncate,
+    InstallSnapshot,
     /// A leader has counted a replica of an entry, and still lacks a majority.
     AwaitReplicas,
     /// A majority stores an entry, but it is from an earlier term.

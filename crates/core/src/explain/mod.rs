@@ -150,6 +150,14 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
             let log = all.iter().rev().find(|(.., summary)| matches!(summary.theme, Theme::Log | Theme::Cut)).copied();
             if log.is_some() { (line(log), line(other)) } else { (line(other), None) }
         }
+        // A commit can trigger a snapshot.
+        (None, Some(Theme::Snapshot)) => {
+            let snapshot = all.iter().rposition(|(.., summary)| summary.theme == Theme::Snapshot).unwrap_or(0);
+            match all[..snapshot].iter().rfind(|(.., summary)| summary.theme == Theme::Commit).copied() {
+                commit @ Some(_) => (line(commit), line(other)),
+                None => (line(other), None),
+            }
+        }
         (None, _) => (line(other), None),
     };
     let fault = trace.iter().find_map(|event| match event.what {

@@ -174,6 +174,7 @@ impl Majorities {
 mod tests {
     use super::*;
     use crate::lesson::replay;
+    use crate::raft::checks::RuleName;
     use crate::raft::{Payload, RoleKind};
 
     fn all_majorities() -> Vec<ReplicaSet> {
@@ -209,7 +210,11 @@ mod tests {
                 assert!(decision.outcome == Outcome::Win && stores_entry(&session, decision.node), "{choice:?}");
                 continue;
             }
-            assert_eq!((decision.outcome, decision.check.name), (Outcome::RejectVote, "up-to-date"), "{choice:?}");
+            assert_eq!(
+                (decision.outcome, decision.check.name),
+                (Outcome::RejectVote, RuleName::UpToDate),
+                "{choice:?}"
+            );
             assert!(holders.contains(decision.node) && voters.contains(decision.node), "{choice:?}");
             while !is_idle(&session) && session.step() {}
             let sim = session.sim();

@@ -59,7 +59,8 @@ pub fn verify(lesson: &str, chapters: &[Chapter], variant: &Variant) -> Result<(
         let session = answer.and_then(|answer| variant.at(&chapters[number - 1], answer));
         let decisions = session.map(|session| Decision::since(&session, question)).unwrap_or_default();
         let is_expected = |decision: &Decision| {
-            (decision.outcome, decision.check.name) == (outcome, rule) && (node == ANY || decision.node == id(node))
+            (decision.outcome, decision.check.name.as_str()) == (outcome, rule)
+                && (node == ANY || decision.node == id(node))
         };
         if !decisions.iter().any(|(_, decision)| is_expected(decision)) {
             return Err(format!("{lesson} {number}, seed {}: no {outcome:?} by {rule}", variant.seed));

@@ -106,7 +106,7 @@ impl Event {
             Self::Leads(node) => becomes(node, RoleKind::Leader),
             Self::Decides(node, outcome, rule) => decision
                 .filter(|decision| (decision.node, decision.outcome) == (id(node), outcome))
-                .inspect(|decision| assert_eq!(decision.check.name, rule, "the deciding rule of {self:?}"))
+                .inspect(|decision| assert_eq!(decision.check.name.as_str(), rule, "the deciding rule of {self:?}"))
                 .is_some(),
             Self::Fails(flaw) => flaw.holds(session),
         }

@@ -1,8 +1,9 @@
 //! Deviations from a protocol, by name: disabled rules, rule variants and separate quorum sizes.
 
-use super::any::{Family, ProtocolSettings};
+use super::any::{AnyReplica, Family, ProtocolSettings};
 use super::checks::ProtocolRule;
 use super::classic::{ClassicSettings, Impact, Quorum, Rule, RuleOptions, Variant};
+use super::either::Either;
 use super::voters::Voters;
 
 /// The name under which [`ProtocolSettings::changes`] lists separate quorum sizes.
@@ -51,6 +52,13 @@ impl ProtocolSettings {
         if let Self::Classic(settings) = self {
             Variant::ALL.iter().for_each(|&variant| settings.off.set_variant(variant, false));
             settings.off.set_quorum(None);
+        }
+    }
+
+    /// Gives a running replica the rules of these settings, which must not have separate quorum sizes.
+    pub(crate) const fn apply_changes_to(&self, replica: &mut AnyReplica) {
+        if let (Some(options), Either::Classic(replica)) = (self.options(), replica) {
+            replica.adopt_options(options);
         }
     }
 

@@ -5,6 +5,7 @@
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
+pub use super::rule_name::RuleName;
 use super::voters::Voters;
 use std::cell::{Cell, RefCell};
 
@@ -13,6 +14,7 @@ use std::cell::{Cell, RefCell};
 pub struct ProtocolRule {
     /// Unique across protocols. The rule's wording is the message `rule-<id>`.
     pub id: &'static str,
+    pub name: RuleName,
     /// A section of the paper (§) or of the dissertation (D §), or a KIP.
     pub source: &'static str,
     /// The setting that disables the rule, if there is one.
@@ -185,8 +187,9 @@ pub(super) fn check_votes(rule: &'static ProtocolRule, [granted, rejected]: [Rep
 /// Declares each rule as a static, and `RULEBOOK` with all of them.
 macro_rules! rulebook {
     ($($topic:literal { $($name:ident = $id:literal, $source:literal, $switch:expr;)* })*) => {
-        use $crate::raft::checks::{ProtocolRule, Rulebook};
-        $($(pub(super) static $name: ProtocolRule = ProtocolRule { id: $id, source: $source, switch: $switch };)*)*
+        use $crate::raft::checks::{ProtocolRule, RuleName, Rulebook};
+        $($(pub(super) static $name: ProtocolRule =
+            ProtocolRule { id: $id, name: RuleName::of_id($id), source: $source, switch: $switch };)*)*
         pub(crate) static RULEBOOK: Rulebook = &[$(($topic, &[$(&$name),*])),*];
     };
 }

@@ -24,6 +24,7 @@ mod projection;
 mod replica;
 mod request;
 mod rpc;
+mod rule_name;
 mod sync_limit;
 mod task;
 mod timers;

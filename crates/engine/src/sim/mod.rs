@@ -24,6 +24,8 @@ pub use clients::{
     Alarm, Ask, CLIENTS_MAX, CallNote, ClientOptions, ClientRequest, ClientState, Mail, Outcome, Reply, Says, Taken,
     Tally, WAITING_MAX, Want, Writes, client_id, client_number,
 };
+#[doc(hidden)]
+pub use cluster::NodeState;
 pub use cluster::{Digests, NextEvent, Sim};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
 #[doc(hidden)]

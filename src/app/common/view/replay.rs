@@ -1,27 +1,61 @@
 //! Runs one event on a copy of the cluster, and records the checks that its node makes.
 
+use crate::decision::{Decision, Departure};
+use crate::label;
 use crate::raft::ReplicaId;
 use crate::raft::checks::{Check, record};
 use crate::session::Session;
 use crate::sim::{Action, Command, EventName, Placed, Sim, What};
+
+/// How to run an event from the state before it.
+#[derive(Clone, Copy, Debug)]
+enum Event {
+    Action(Placed<Action>),
+    /// The first tasks of the next event.
+    Tasks(u32),
+    Next,
+}
+
+impl Event {
+    /// Returns whether it could run, and its checks.
+    fn run(self, sim: &mut Sim) -> (bool, Vec<Check>) {
+        if let Self::Action(placed) = self {
+            // A command that interrupts an event starts a new trace, so the tasks before it are not its own.
+            for _ in sim.tasks_into()..placed.tasks {
+                sim.step_task();
+            }
+        }
+        record(|| match self {
+            Self::Action(placed) => sim.perform(placed).is_ok(),
+            Self::Tasks(count) => (0..count).all(|_| sim.step_task()),
+            Self::Next => sim.step(),
+        })
+    }
+}
 
 #[derive(Clone, Debug)]
 pub struct Replay {
     pub before: Sim,
     pub after: Sim,
     pub checks: Vec<Check>,
+    event: Event,
 }
 
 impl Replay {
+    fn of(before: Sim, event: Event) -> (Self, bool) {
+        let mut after = before.clone();
+        let (has_run, checks) = event.run(&mut after);
+        (Self { before, after, checks, event }, has_run)
+    }
+
     /// What a pending event would do now. `None` if it cannot run.
     pub fn ahead(session: &Session, event: EventName) -> Option<Self> {
-        let (before, mut after) = (session.sim().clone(), session.sim().clone());
-        let command = Placed {
-            tasks: before.tasks_into(),
-            ..Placed::by_hand(before.steps(), session.playhead_us(), Command::RunNow { event })
-        };
-        let (has_run, checks) = record(|| after.apply(command).is_ok());
-        has_run.then_some(Self { before, after, checks })
+        let before = session.sim().clone();
+        let command = Command::RunNow { event };
+        let placed =
+            Placed { tasks: before.tasks_into(), ..Placed::by_hand(before.steps(), session.playhead_us(), command) };
+        let (replay, has_run) = Self::of(before, Event::Action(placed.into()));
+        has_run.then_some(replay)
     }
 
     /// The event with this number, or the part of it that has run.
@@ -29,18 +63,33 @@ impl Replay {
         let (step, is_open) = (number.checked_sub(1)?, number > session.position());
         let kept = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
         let before = kept.cloned().or_else(|| session.after_step(step))?;
-        let command = action_at(session, step).filter(|_| !is_open);
-        let mut after = before.clone();
-        // A command that interrupts an event starts a new trace, so the tasks before it are not its own.
-        for _ in 0..command.map_or(0, |placed| placed.tasks) {
-            after.step_task();
-        }
-        let (_, checks) = record(|| match command {
-            Some(placed) => after.perform(placed).is_ok(),
-            None if is_open => (0..session.sim().tasks_into()).all(|_| after.step_task()),
-            None => after.step(),
-        });
-        Some(Self { before, after, checks })
+        let event = if is_open {
+            Event::Tasks(session.sim().tasks_into())
+        } else {
+            action_at(session, step).map_or(Event::Next, Event::Action)
+        };
+        let (replay, _) = Self::of(before, event);
+        Some(replay)
+    }
+
+    pub fn decision(&self) -> Option<Decision> {
+        Decision::of(&self.after, self.checks.clone())
+    }
+
+    /// What `node` would have done under the standard rules, as a sentence, if that is something else.
+    pub fn departure(&self, session: &Session, node: ReplicaId) -> Option<String> {
+        let (states, decision) = ([&self.before, &self.after], self.decision());
+        let departure = Departure::of_event(session, states, node, decision.as_ref(), |sim| _ = self.event.run(sim))?;
+        Some(label!(match departure {
+            Departure::DoesNotAccept => "departure-does-not-accept",
+            Departure::Accepts => "departure-accepts",
+            Departure::DoesNotWin => "departure-does-not-win",
+            Departure::Wins => "departure-wins",
+            Departure::CommitsLess => "departure-commits-less",
+            Departure::CommitsMore => "departure-commits-more",
+            Departure::CountsOthers => "departure-counts-others",
+            Departure::ActsDifferently => "departure-acts-differently",
+        }))
     }
 }
 
@@ -62,7 +111,7 @@ impl Transition {
     /// The last event, or the part of it that has run; `None` at the start of a run.
     #[must_use]
     pub fn last(session: &Session) -> Option<Self> {
-        let Replay { before, after, checks } = Replay::past(session, session.begun())?;
+        let Replay { before, after, checks, .. } = Replay::past(session, session.begun())?;
         debug_assert_eq!(after.digests(), session.digests(), "the replay reaches the current state");
         let task = after.last_step().iter().find(|event| matches!(event.what, What::Task { .. }));
         let command = action_at(session, before.steps()).filter(|_| !session.is_open() && !checks.is_empty());

@@ -41,6 +41,8 @@ pub struct Event<'a> {
     pub replicas: &'a Replicas,
     /// Whether its response waits for a sync.
     pub is_delayed: bool,
+    /// Whether the node has received a leader's request since it started.
+    pub has_heard_leader: bool,
     /// The state with the configuration under which the node decided.
     pub configured: &'a Sim,
 }
@@ -78,7 +80,7 @@ impl Event<'_> {
     pub fn agrees(&self) -> Option<bool> {
         let starts_with = |words: &[&str]| words.iter().any(|word| self.callout.result.starts_with(word));
         (!starts_with(&["Changed rule"]))
-            .then(|| !starts_with(&["No ", "I reject", "I cannot", "I am not", "I start no"]))
+            .then(|| !starts_with(&["No ", "I reject", "I cannot", "I am not", "I start no", "I have lost"]))
     }
 
     /// Whether the result follows from a condition that holds, or does not.
@@ -137,6 +139,16 @@ impl Event<'_> {
 
     pub fn counted(&self) -> Nodes {
         nodes(self.callout.reason.counted)
+    }
+
+    /// The voters that have rejected the node's election or pre-vote, including the one whose response it has just counted.
+    pub fn rejecting(&self) -> Nodes {
+        let known = [self.before, self.after].into_iter().filter_map(|sim| sim.votes(self.callout.node));
+        let counted = self.after.last_step().iter().filter_map(|line| match line.what {
+            What::Note(note) => note.vote().filter(|&(_, is_granted)| !is_granted).map(|(voter, _)| voter.0 + 1),
+            _ => None,
+        });
+        known.flat_map(|votes| nodes(votes.refused)).chain(counted).collect()
     }
 
     pub fn voter_sets(&self) -> Vec<Nodes> {

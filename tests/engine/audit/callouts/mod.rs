@@ -1,5 +1,6 @@
 //! Checks each callout against the raw state before and after its event, and against the message that was delivered.
 
+mod departures;
 mod event;
 mod reasons;
 mod results;
@@ -16,6 +17,7 @@ use raftwerk::reports::Callout;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, What};
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 const WORDS_MAX: usize = 20;
@@ -43,13 +45,22 @@ fn normalised(text: &str, sim: &Sim) -> String {
     words.into_iter().fold(in_standard_terms(text, sim), |text, (from, to)| text.replace(from, to))
 }
 
+/// Whether a node speaks only of its new role, although it has also voted or changed its log.
+fn hides_second_result(event: &Event<'_>) -> bool {
+    let votes =
+        event.after.last_step().iter().filter(|line| matches!(line.what, What::Note(note) if note.ballot().is_some()));
+    let has_changed_log = event.is().role == RoleKind::Follower && event.is().end_offset != event.was().end_offset;
+    ["I step down.", "I end my election."].contains(&event.callout.result.as_str())
+        && (votes.count() == 1 || has_changed_log)
+}
+
 fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
-    let Callout { result, reason, .. } = event.callout;
+    let Callout { first_result, result, reason, .. } = event.callout;
     let detail = || format!("{:?}", event.callout);
     if result.split(' ').chain(reason.text.split(' ')).count() > WORDS_MAX {
         report.fault(session, "too long".to_owned(), detail);
     }
-    for text in [result, &reason.text].map(|text| normalised(text, event.after)) {
+    for text in first_result.iter().chain([result, &reason.text]).map(|text| normalised(text, event.after)) {
         let Some((template, claim)) = CLAIMS.iter().find(|(template, _)| template.read(&text).is_some()) else {
             return report.fault(session, "an unknown sentence".to_owned(), detail);
         };
@@ -60,6 +71,10 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
             report.fault(session, template.text.to_owned(), detail);
         }
     }
+    if first_result.is_none() && hides_second_result(event) {
+        report.fault(session, "a second result is missing".to_owned(), detail);
+    }
+    departures::audit(session, event, report);
 }
 
 /// A decision that shows in the state or in a response, and therefore needs a callout. Snapshots and edits get none.
@@ -89,6 +104,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
     run.names.clear();
     let mut session = Session::from_run(run.rewound()).expect("the run opens");
     let (mut replicas, mut received) = (Replicas::default(), Vec::new());
+    let mut has_heard_leader = BTreeSet::new();
     replicas.observe(session.sim());
     while session.position() < end && session.sim().violations().is_empty() && session.step_and_look() {
         let (before, after) = (session.before().expect("it was kept"), session.sim());
@@ -100,6 +116,11 @@ fn audit_run(mut run: Run, report: &mut Report) {
                 before.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, event.replica, number))?;
             Some(Received { from, to: event.replica, summary, fields: arguments(&flight.message, from) })
         }));
+        let requests = received[earlier..].iter().filter(|message| message.summary.verdict == Verdict::Asks);
+        let of_leaders =
+            requests.filter(|request| matches!(request.summary.kind.rpc(), Some("AppendEntries" | "InstallSnapshot")));
+        has_heard_leader.extend(of_leaders.map(|request| request.to));
+        has_heard_leader.retain(|&id| after.replica(id).is_some());
         let is_delayed = disks::is_split_by_work(&session);
         if let Some(callout) = &Callout::last(&session) {
             // A message that has waited for a disk is one of those delivered earlier.
@@ -112,6 +133,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
                 received: &received,
                 replicas: &replicas,
                 is_delayed,
+                has_heard_leader: has_heard_leader.contains(&callout.node),
                 configured: if before.replica(callout.node).is_some() { before } else { after },
             };
             audit_callout(&session, &event, report);
@@ -132,5 +154,5 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
         audit_run(run, &mut report);
     }
     let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| !RARE.contains(text));
-    report.finish(sentences.map(str::to_owned));
+    report.finish(sentences.chain(departures::EXPECTED).map(str::to_owned));
 }

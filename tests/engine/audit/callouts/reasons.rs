@@ -92,7 +92,29 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("I heard from a leader {n} ms ago, within the {n} ms timeout.", |event, values| {
         let raftwerk::raft::ProtocolSettings::Classic(raft) = &event.after.settings().protocol else { return false };
-        values[0] < values[1] && values[1] == u64::from(raft.election_min_ms) && event.follows(false)
+        values[0] < values[1]
+            && values[1] == u64::from(raft.election_min_ms)
+            && event.has_heard_leader
+            && event.follows(false)
+    }),
+    ("I restarted {n} ms ago, and may still be backing a leader’s lease.", |event, _| {
+        event.after.settings().protocol.has_leases() && event.was().leader.is_none() && event.follows(false)
+    }),
+    ("I need {n} of {n} {*}, but {n} said no.", |event, values| {
+        let rejecting = event.voter_sets()[0].intersection(&event.rejecting()).count() as u64;
+        matches!(event.tallies(false)[..], [[_, all, need]] if [need, all, rejecting] == values)
+            && event.follows(false)
+            && event.marks_voters()
+    }),
+    ("Node {n} needs index {n}, which I have discarded.", |event, values| {
+        event.callout.peer.map(number) == Some(values[0])
+            && values[1] <= log(event.after, event.node()).start().end_offset
+    }),
+    ("It covers the log up to index {n}.", |event, values| {
+        event
+            .after
+            .latest_snapshot(event.callout.node)
+            .is_some_and(|(end, _)| end.end_offset == event.offset(values[0]) + 1)
     }),
     ("I still follow leader {n}, and have fetched from it.", |event, values| {
         event.is().role == RoleKind::Follower

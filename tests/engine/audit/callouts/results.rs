@@ -1,8 +1,9 @@
 //! What must have happened for each result to be true.
 
 use super::event::{Claim, Event, number};
+use crate::audit::facts::{Nodes, needed};
 use raftwerk::raft::{Replica, RoleKind, Verdict};
-use raftwerk::sim::What;
+use raftwerk::sim::{Sim, What};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
@@ -18,6 +19,24 @@ fn denies(event: &Event<'_>, node: u64) -> bool {
 
 fn commits(event: &Event<'_>, values: &[u64]) -> bool {
     event.is().committed == Some(event.offset(values[0]) + 1) && event.was().committed < event.is().committed
+}
+
+/// Whether the voters that have not rejected the node are a quorum.
+fn can_win(event: &Event<'_>) -> bool {
+    let rejecting = event.rejecting();
+    let remaining = |set: &Nodes| set.difference(&rejecting).count();
+    event.voter_sets().iter().all(|set| remaining(set) >= needed(event.after, set, false))
+}
+
+fn has_lost(event: &Event<'_>) -> bool {
+    event.is().role != RoleKind::Leader && !can_win(event)
+}
+
+fn sends_snapshot(event: &Event<'_>) -> bool {
+    event.after.last_step().iter().any(|line| {
+        matches!(line.what, What::Sent { to, summary, .. }
+            if Some(to) == event.callout.peer && summary.kind.rpc() == Some("InstallSnapshot"))
+    })
 }
 
 pub static ALL: &[(&str, Claim)] = &[
@@ -41,9 +60,17 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I start an election.", |event, _| {
         event.is().role == RoleKind::Candidate && event.is().epoch == event.was().epoch + 1
     }),
-    ("I am not elected.", |event, _| event.was().role == RoleKind::Candidate && event.is().role != RoleKind::Leader),
-    ("I start no election yet.", |event, _| {
-        event.was().role == RoleKind::Prospective && event.is().epoch == event.was().epoch
+    ("I am not elected yet.", |event, _| event.is().role == RoleKind::Candidate && can_win(event)),
+    ("I start no election yet.", |event, _| event.is().role == RoleKind::Prospective && can_win(event)),
+    ("I have lost this election.", |event, _| event.was().role == RoleKind::Candidate && has_lost(event)),
+    ("I have lost the pre-vote.", |event, _| event.was().role == RoleKind::Prospective && has_lost(event)),
+    ("I step down for term {n}.", |event, values| {
+        event.has_left(RoleKind::Leader) && event.has_term(values[0]) && event.was().epoch < event.is().epoch
+    }),
+    ("I send my snapshot.", |event, _| sends_snapshot(event)),
+    ("I install the leader’s snapshot.", |event, _| {
+        let end = |sim: &Sim| sim.latest_snapshot(event.callout.node).map(|(end, _)| end.end_offset);
+        end(event.after) != end(event.before) || event.changes(&["keep_known"])
     }),
     ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
     ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
@@ -58,6 +85,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I retry from index {n}.", |event, values| {
         let peers = event.after.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
         peers.iter().any(|peer| Some(peer.id) == event.callout.peer && peer.next == Some(values[0] - 1))
+            && !sends_snapshot(event)
     }),
     ("I replace my log from index {n}.", |event, values| {
         let differs = |index| event.term_at(event.before, index) != event.term_at(event.after, index);

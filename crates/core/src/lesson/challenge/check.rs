@@ -95,7 +95,9 @@ impl Check {
             Self::Running(count) => sim.ids().filter_map(|id| sim.replica(id)).count() == count,
             Self::Isolated(node) => sim.ids().all(|other| other == id(node) || sim.groups().are_apart(other, id(node))),
             Self::BidWaits => receipts(session).iter().any(|receipt| receipt.status == Status::Waiting),
-            Self::Refusal(ref rule) => last_refusal(session).is_some_and(|decision| decision.check.name == rule),
+            Self::Refusal(ref rule) => {
+                last_refusal(session).is_some_and(|decision| decision.check.name.as_str() == rule)
+            }
         }
     }
 }

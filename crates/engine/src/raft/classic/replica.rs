@@ -61,6 +61,8 @@ pub struct ClassicReplica {
     pub(super) commit_index: u64,
     /// When the leader of this term was last heard, in local microseconds.
     pub(super) heard_us: Option<u64>,
+    /// Whether that time is only the node's restart. It explains a decision, and is not part of the digest.
+    pub(super) is_contact_assumed: bool,
     pub(super) snapshot: Option<Arc<Snapshot>>,
     /// A snapshot that is coming in.
     pub(super) partial: Option<Partial>,
@@ -84,6 +86,11 @@ pub(super) fn small(count: u32) -> u8 {
 }
 
 impl ClassicReplica {
+    /// Changes to options without separate quorum sizes.
+    pub(crate) const fn adopt_options(&mut self, options: RuleOptions) {
+        (self.options, self.voters) = (options, self.voters.with_quorum(0));
+    }
+
     /// Its role with what belongs to it.
     #[must_use]
     pub const fn role(&self) -> &Role {
@@ -361,6 +368,7 @@ impl Replica for ClassicReplica {
             commit_index: commit.max(known).min(log.end_offset()),
             log,
             heard_us: may_have_heard.then_some(cx.now_us),
+            is_contact_assumed: may_have_heard,
             snapshot,
             partial: None,
             duties: Duties::default(),

@@ -63,12 +63,15 @@ impl ClassicReplica {
         cx: &Cx<'_>,
     ) -> bool {
         let heard_us = if self.is_leader() { Some(cx.now_us) } else { self.heard_us };
+        let elapsed_ms = heard_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI);
+        let is_restart = self.is_contact_assumed && heard_us.is_some() && !self.is_leader();
+        let elapsed_name = if is_restart { "sinceRestartMs" } else { "sinceContactMs" };
         check!(
             *rule,
             !self.hears_another_leader(candidate, cx.settings, cx.now_us),
             ["leaderId" = self.leader()],
             ["candidateId" = candidate],
-            ["sinceContactMs" = heard_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI)],
+            [elapsed_name = elapsed_ms],
             ["minTimeoutMs" = cx.settings.election_min_ms]
         )
     }

@@ -3,7 +3,7 @@
 //! Each variant has a rule of its own, which a replica reports in place of the standard one, or in addition to it.
 
 use super::rulebook;
-use crate::raft::checks::ProtocolRule;
+use crate::raft::checks::{ProtocolRule, RuleName};
 
 /// What a variant does to Raft's guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,8 +45,9 @@ macro_rules! variants {
         #[non_exhaustive]
         pub enum Variant { $($variant,)* }
 
-        static RULES: &[ProtocolRule] =
-            &[$(ProtocolRule { id: concat!("raft-variant-", $name), source: "", switch: None },)*];
+        static RULES: &[ProtocolRule] = &[$(
+            ProtocolRule { id: concat!("raft-variant-", $name), name: rulebook::$standard.name, source: "", switch: None },
+        )*];
 
         impl Variant {
             pub const ALL: &[Self] = &[$(Self::$variant,)*];
@@ -127,7 +128,7 @@ macro_rules! quorum_rules {
     ($($standard:ident = $id:literal;)*) => {
         /// Each rule that mentions a majority, with its counterpart for separate quorum sizes.
         pub(super) static QUORUM_RULES: &[(&ProtocolRule, ProtocolRule)] =
-            &[$((&rulebook::$standard, ProtocolRule { id: $id, source: "", switch: None }),)*];
+            &[$((&rulebook::$standard, ProtocolRule { id: $id, name: rulebook::$standard.name, source: "", switch: None }),)*];
     };
 }
 
@@ -141,4 +142,4 @@ quorum_rules! {
 
 /// The rule that membership is fixed under separate quorum sizes.
 pub(super) static FIXED_MEMBERSHIP: ProtocolRule =
-    ProtocolRule { id: "raft-variant-quorum-fixed", source: "", switch: None };
+    ProtocolRule { id: "raft-variant-quorum-fixed", name: RuleName::FixedMembership, source: "", switch: None };

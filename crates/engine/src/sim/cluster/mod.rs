@@ -14,6 +14,7 @@ mod nodes;
 mod periodic_sync;
 mod reserve;
 mod setup;
+mod standard_rules;
 mod step;
 mod stopped;
 mod withholding;
@@ -27,6 +28,8 @@ use super::extended_trace::ExtendedEvent;
 use super::invariants::Watch;
 use super::network::Network;
 use super::random::ReplicaRandom;
+pub use standard_rules::NodeState;
+
 use super::settings::{Durations, Extensions, SimSettings};
 use super::trace::{TraceEvent, What};
 use super::work::DiskLoss;

@@ -78,6 +78,9 @@ pub fn effect(event: &EventView, names: &[String]) -> Html {
             if let Some(reaction) = &event.reaction {
                 <b>{ reaction.effect.plain(names) }</b>
                 { for reaction.reason.iter().map(reason) }
+                if let Some(departure) = &reaction.departure {
+                    { " " }<b>{ departure.clone() }</b>
+                }
                 if let Some(evidence) = &reaction.evidence {
                     { " " }{ evidence.plain(names) }
                 }

@@ -2,8 +2,10 @@
 
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording;
+use crate::decision::Outcome;
 use crate::explain::acknowledged;
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::raft::checks::RuleName;
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
@@ -29,15 +31,15 @@ fn replicas(
     Some(tr!("inspector-replicas", tally = tally, nodes = say.nodes(counted), entry = entry, term = term))
 }
 
-/// `None` unless `rule`, the name of the deciding rule, is about a commit.
-pub(super) fn evidence(session: &Session, replay: &Replay, leader: ReplicaId, rule: &str) -> Option<Sentence> {
-    let mut operands = replay.checks.iter().flat_map(|check| &check.values).flatten();
-    let (message, end) = match (rule, operands.find(|(name, _)| *name == "N")) {
-        ("commit", _) => ("inspector-commit-index", replay.after.status(leader)?.committed?),
-        ("high-watermark", _) => ("inspector-commit-offset", replay.after.status(leader)?.committed?),
-        ("own-term", Some(&(_, Value::Number(index)))) => ("inspector-commit-index", index),
+/// `None` unless the leader commits, or refuses to although a majority has the entry.
+pub(super) fn evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
+    let decision = replay.decision()?;
+    let end = match decision.outcome {
+        Outcome::Commit => replay.after.status(leader)?.committed?,
+        Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
     };
+    let message = if wording::words(session).pulls { "inspector-commit-offset" } else { "inspector-commit-index" };
     let counted = end.checked_sub(1).and_then(|offset| replicas(session, replay, leader, offset));
     Some(wording::phrases(session).join([tr!(message, end = end), counted.unwrap_or_default()]))
 }

@@ -4,6 +4,7 @@ use crate::app::common::view::flights::find;
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
+use crate::raft::checks::RuleName;
 use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Status, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{FlightName, Mail, Sim};
@@ -34,22 +35,37 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// The names of the rules that read these values.
-    pub const fn rules(self) -> &'static [&'static str] {
-        match self {
-            Self::Term => {
-                &["current-term", "leader-term", "current-election", "current-epoch", "higher-term", "higher-epoch"]
+    /// Whether the row has the values behind a deciding rule. A follower's progress decides about a commit.
+    pub fn explains(self, rule: RuleName) -> bool {
+        self.rules().contains(&rule)
+            || match rule {
+                RuleName::MajorityMatch | RuleName::OwnTerm => self == Self::Progress,
+                RuleName::MajorityOffset | RuleName::OwnEpoch => self == Self::FetchOffset,
+                _ => false,
             }
-            Self::Vote => &["one-vote", "grant-vote", "repeat-vote"],
-            Self::LastEntry => &["up-to-date"],
-            Self::Consistency => &["consistency", "in-log"],
-            Self::FetchOffset => &["serve-fetch", "long-poll", "high-watermark"],
-            Self::Entries => &["term-order", "append"],
-            Self::Conflict => &["keep-committed", "conflict", "truncate"],
-            Self::Commit => &["follower-commit", "follower-watermark"],
-            Self::Tally => &["majority-votes", "majority-pre-votes"],
-            Self::Progress => &["match-index", "next-index", "no-progress", "commit"],
-            Self::Leader => &["follow-leader"],
+    }
+
+    /// The rules that read these values.
+    pub const fn rules(self) -> &'static [RuleName] {
+        match self {
+            Self::Term => &[
+                RuleName::CurrentTerm,
+                RuleName::LeaderTerm,
+                RuleName::CurrentElection,
+                RuleName::CurrentEpoch,
+                RuleName::HigherTerm,
+                RuleName::HigherEpoch,
+            ],
+            Self::Vote => &[RuleName::OneVote, RuleName::GrantVote, RuleName::RepeatVote],
+            Self::LastEntry => &[RuleName::UpToDate],
+            Self::Consistency => &[RuleName::Consistency, RuleName::InLog],
+            Self::FetchOffset => &[RuleName::ServeFetch, RuleName::LongPoll],
+            Self::Entries => &[RuleName::TermOrder, RuleName::Append],
+            Self::Conflict => &[RuleName::KeepCommitted, RuleName::Conflict, RuleName::Truncate],
+            Self::Commit => &[RuleName::FollowerCommit, RuleName::FollowerWatermark],
+            Self::Tally => &[RuleName::MajorityVotes, RuleName::MajorityPreVotes],
+            Self::Progress => &[RuleName::MatchIndex, RuleName::NextIndex, RuleName::NoProgress],
+            Self::Leader => &[RuleName::FollowLeader],
             Self::Other => &[],
         }
     }

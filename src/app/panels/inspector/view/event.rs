@@ -3,7 +3,6 @@
 use super::changes::changes;
 use super::commit::evidence;
 use super::comparison::{Comparison, Topic, comparisons};
-use super::decision::{deciding, verdict};
 use crate::app::common::view::flights::{find, message_of, subject_of};
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::rpc::Namer;
@@ -11,9 +10,8 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;
 use crate::app::panels::events::view::preview::effect;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
-use crate::decision::rule_name;
-use crate::raft::Verdict;
-use crate::raft::checks::Check;
+use crate::decision::{deciding_check, verdict};
+use crate::raft::checks::{Check, RuleName};
 use crate::session::Session;
 use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, What, client_number};
 use crate::text::Sentence;
@@ -33,6 +31,8 @@ pub struct Reaction {
     pub effect: Sentence,
     /// The deciding rule. It has its values only if no row shows them.
     pub reason: Option<AppliedRule>,
+    /// What the standard rules would do instead.
+    pub departure: Option<String>,
     /// The replicas that decide a commit.
     pub evidence: Option<Sentence>,
     /// What changes at the node.
@@ -79,25 +79,19 @@ impl EventView {
 
     fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
         let (protocol, checks) = (&session.base().protocol, &replay.checks);
-        let rejects = replay
-            .after
-            .last_step()
-            .iter()
-            .any(|it| matches!(it.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
-        let deciding = deciding(protocol, checks, rejects);
+        let deciding = deciding_check(&replay.after, checks);
+        let (node, rule) = (self.name.place(), deciding.as_ref().map(|check| check.rule.name));
         // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
         let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
-            && checks.iter().any(|it| rule_name(protocol, it.rule) == "start-election");
+            && checks.iter().any(|it| it.rule.name == RuleName::StartElection);
         for row in self.rows.iter_mut().filter(|_| !is_outdated) {
-            let is_own = |check: &Check| row.topic.rules().contains(&rule_name(protocol, check.rule));
+            let is_own = |check: &Check| row.topic.rules().contains(&check.rule.name);
             row.passed = checks.iter().filter(|it| is_own(it)).filter_map(|it| verdict(protocol, it)).min();
-            row.is_deciding = deciding.is_some_and(is_own);
+            row.is_deciding = rule.is_some_and(|rule| row.topic.explains(rule));
         }
-        let mut reason = deciding.and_then(|check| applied_rules(session, std::slice::from_ref(check)).pop());
-        let (node, rule) = (self.name.place(), deciding.map_or("", |check| rule_name(protocol, check.rule)));
-        let (evidence, changes) =
-            (evidence(session, replay, node, rule), changes(session, replay, node).unwrap_or_default());
-        let refers_to_index = ["acknowledge", "respond", "send-read-index"].contains(&rule);
+        let mut reason = deciding.and_then(|check| applied_rules(session, &[check]).pop());
+        let (evidence, changes) = (evidence(session, replay, node), changes(session, replay, node).unwrap_or_default());
+        let refers_to_index = matches!(rule, Some(RuleName::Acknowledge | RuleName::Respond | RuleName::SendReadIndex));
         if let Some(rule) = reason
             .as_mut()
             .filter(|it| it.passed.is_none() && !refers_to_index || self.rows.iter().any(|row| row.is_deciding))
@@ -109,7 +103,11 @@ impl EventView {
             _ => None,
         });
         let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
-        Self { reaction: Some(Reaction { effect, reason, evidence, changes, rules, sent: sent.collect() }), ..self }
+        let departure = replay.departure(session, node);
+        Self {
+            reaction: Some(Reaction { effect, reason, departure, evidence, changes, rules, sent: sent.collect() }),
+            ..self
+        }
     }
 }
 

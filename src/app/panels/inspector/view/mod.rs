@@ -4,6 +4,5 @@ pub mod causes;
 mod changes;
 mod commit;
 pub mod comparison;
-pub mod decision;
 pub mod event;
 pub mod fields;

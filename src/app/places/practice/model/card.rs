@@ -12,7 +12,7 @@ use crate::sim::EventName;
 pub fn card(session: &Session, name: EventName, problem: &Problem, is_open: bool) -> Option<EventView> {
     let (mut event, own) = (event_view(session, name, is_open)?, session.sim().status(name.place())?);
     event.headings[1] = label!("viewpoint-you");
-    let decides = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().id.trim_start_matches("raft-"));
+    let decides = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
     let has_deciding_row = !is_open && event.rows.iter().any(decides);
     for row in &mut event.rows {
         if has_deciding_row {

@@ -4,14 +4,19 @@ use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
+use crate::raft::checks::RuleName;
 use crate::raft::{Replica, ReplicaSet, Voters};
 
 /// The end of the entries that the leader has decided on.
 fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
     match outcome {
-        Outcome::Commit => checks.last(&["commit", "high-watermark"])?.number(&["commitIndex", "highWatermark"]),
-        Outcome::RefuseCommit => checks.last(&["majority-match", "own-epoch"])?.number(&["N", "majorityOffset"]),
-        _ => checks.last(&["match-index", "fetch-offset"])?.number(&["matchIndex", "fetchOffset"]),
+        Outcome::Commit => {
+            checks.last(&[RuleName::Commit, RuleName::HighWatermark])?.number(&["commitIndex", "highWatermark"])
+        }
+        Outcome::RefuseCommit => {
+            checks.last(&[RuleName::MajorityMatch, RuleName::OwnEpoch])?.number(&["N", "majorityOffset"])
+        }
+        _ => checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"]),
     }
 }
 
@@ -26,7 +31,7 @@ fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<Replica
             peer.matched.filter(|_| peer.is_voter || !speaker.words().pulls || speaker.has_change("only_voters"))
         }
         // The commit has removed this node from the configuration.
-        None => match checks.last(&["match-index"]).filter(|check| check.node(&["follower"]) == Some(id)) {
+        None => match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&["follower"]) == Some(id)) {
             Some(check) => check.number(&["matchIndex"]),
             None => earlier.iter().find(|peer| peer.id == id)?.matched,
         },
@@ -51,7 +56,7 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let count_among = |voters| Some((replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
     let (mut counted, mut voters) = count_among(speaker.voters()?)?;
     // A leader can append a configuration and then count under it, in one event.
-    if decision.checks.last(&["append-configuration", "latest-voters"]).is_some()
+    if decision.checks.last(&[RuleName::AppendConfiguration, RuleName::LatestVoters]).is_some()
         && voters.is_majority(counted) == (decision.outcome == Outcome::AwaitReplicas)
     {
         (counted, voters) = count_among(sim.votes(decision.node)?.voters)?;

@@ -3,7 +3,7 @@
 use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs};
 use crate::app::common::view::replay::Replay;
-use crate::app::common::view::wording;
+use crate::app::common::view::wording::{self, language};
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -17,21 +17,43 @@ pub struct Callout {
     /// The node whose message it responds to.
     pub peer: Option<ReplicaId>,
     pub outcome: Outcome,
+    /// The change of role that preceded the result in the same event.
+    pub first_result: Option<String>,
     pub result: String,
     pub reason: Reason,
+    /// What the standard rules would have decided, unless the result or the reason says that a rule is changed.
+    pub departure: Option<String>,
 }
 
 impl Callout {
     /// `None` if the last event decided nothing.
     pub fn last(session: &Session) -> Option<Self> {
-        Self::with_decision(session).map(|(callout, _)| callout)
+        let replay = Replay::past(session, session.begun())?;
+        let decision = replay.decision()?;
+        let sequel = decision.sequel(session.sim()).and_then(|sequel| Self::of(session, &replay, &sequel));
+        let mut callout = match sequel {
+            Some(sequel) => {
+                let speaker = Speaker { session, before: &replay.before, decision: &decision };
+                Self { first_result: elections::role_change(speaker), ..sequel }
+            }
+            None => Self::of(session, &replay, &decision)?,
+        };
+        let marker = label!("callout-changed-rule");
+        if !callout.result.starts_with(&marker) && !callout.reason.text.starts_with(&marker) {
+            callout.departure = replay.departure(session, callout.node);
+        }
+        Some(callout)
     }
 
-    /// Like [`last`](Self::last), with the decision that it describes.
+    /// Only the most significant decision of the last event, and its callout.
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
-        let Replay { before, checks, .. } = Replay::past(session, session.begun())?;
-        let decision = Decision::of(session.sim(), checks)?;
-        let speaker = Speaker { session, before: &before, decision: &decision };
+        let replay = Replay::past(session, session.begun())?;
+        let decision = replay.decision()?;
+        Some((Self::of(session, &replay, &decision)?, decision))
+    }
+
+    fn of(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
+        let speaker = Speaker { session, before: &replay.before, decision };
         let (result, reason) = match decision.outcome {
             Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker),
             Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker),
@@ -40,25 +62,37 @@ impl Callout {
             Outcome::RejectRequest => logs::rejection(speaker),
             Outcome::Backtrack => logs::backtrack(speaker),
             Outcome::Truncate => logs::truncation(speaker),
+            Outcome::InstallSnapshot => logs::installation(speaker),
             Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::count(speaker),
             Outcome::LearnCommit => commits::learn(speaker),
         }?;
-        let Decision { node, peer, outcome, .. } = decision;
-        Some((Self { node, speaker: wording::node(session, node), peer, outcome, result, reason }, decision))
+        let Decision { node, peer, outcome, .. } = *decision;
+        let speaker = wording::node(session, node);
+        Some(Self { node, speaker, peer, outcome, first_result: None, result, reason, departure: None })
     }
 
-    /// The result, after a check mark or a cross if it is a plain yes or no.
+    fn after_first_result(&self, result: String) -> String {
+        self.first_result.as_ref().map_or_else(|| result.clone(), |first| language().both(first, &result))
+    }
+
+    /// The results, with a check mark or a cross before a plain yes or no.
     pub fn heading(&self) -> String {
-        match self.outcome {
+        self.after_first_result(match self.outcome {
             Outcome::GrantVote | Outcome::Win | Outcome::Append | Outcome::Commit => format!("✓ {}", self.result),
             outcome if outcome.is_refusal() => format!("✗ {}", self.result),
             _ => self.result.clone(),
-        }
+        })
+    }
+
+    /// The text below the heading.
+    pub fn explanation(&self) -> String {
+        let reason = &self.reason.text;
+        self.departure.as_ref().map_or_else(|| reason.clone(), |departure| language().both(reason, departure))
     }
 
     /// The callout with its speaker, for use outside the picture.
     pub fn quotation(&self) -> String {
-        let node = self.speaker.as_str();
-        label!("callout-quotation", node = node, result = self.result.as_str(), reason = self.reason.text.as_str())
+        let (node, result) = (self.speaker.as_str(), self.after_first_result(self.result.clone()));
+        label!("callout-quotation", node = node, result = result, reason = self.explanation())
     }
 }

@@ -5,6 +5,7 @@ use crate::app::common::view::table_parts::VOTE_KEYS;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::raft::RoleKind;
+use crate::raft::checks::RuleName;
 
 /// The comparison of the last entries (§5.4.1).
 fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
@@ -58,6 +59,9 @@ fn earlier_vote(speaker: Speaker<'_>) -> Option<Reason> {
 fn active_leader(speaker: Speaker<'_>) -> Option<String> {
     let Decision { node, check, .. } = speaker.decision;
     let status = speaker.session.sim().status(*node)?;
+    if let Some(elapsed) = check.number(&["sinceRestartMs"]) {
+        return Some(label!("callout-recent-restart", elapsed = elapsed));
+    }
     Some(match check.number(&["sinceContactMs"]).zip(check.number(&["minTimeoutMs"])) {
         _ if status.role == RoleKind::Leader => label!("callout-still-leader", term = speaker.current_term()?),
         Some((elapsed, timeout)) => label!("callout-recent-leader", elapsed = elapsed, timeout = timeout),
@@ -73,17 +77,19 @@ fn known_leader(speaker: Speaker<'_>) -> Option<String> {
 pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, node) = (speaker.decision, speaker.peer_name()?);
     let reason = match decision.check.name {
-        "up-to-date" => last_entries(speaker)?,
-        "one-vote" | "repeat-vote" => earlier_vote(speaker)?,
-        "leader-contact" | "pre-vote-contact" => active_leader(speaker)?.into(),
-        "no-leader" => known_leader(speaker)?.into(),
+        RuleName::UpToDate => last_entries(speaker)?,
+        RuleName::OneVote | RuleName::RepeatVote => earlier_vote(speaker)?,
+        RuleName::LeaderContact | RuleName::PreVoteContact => active_leader(speaker)?.into(),
+        RuleName::NoLeader => known_leader(speaker)?.into(),
         // The remaining checks come before the node looks at the kind of request.
-        "voter-key" => return Some((label!("callout-reject", node = node), label!("callout-other-voter").into())),
+        RuleName::VoterKey => {
+            return Some((label!("callout-reject", node = node), label!("callout-other-voter").into()));
+        }
         _ => return Some((label!("callout-reject", node = node), speaker.other_term()?)),
     };
-    let has_checked = |rules: &[&str]| decision.checks.last(rules).is_some();
-    let is_pre_vote =
-        has_checked(&["pre-vote-contact"]) || speaker.words().pulls && !has_checked(&["one-vote", "no-leader"]);
+    let has_checked = |rules: &[RuleName]| decision.checks.last(rules).is_some();
+    let is_pre_vote = has_checked(&[RuleName::PreVoteContact])
+        || speaker.words().pulls && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
     let vote = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
     let result = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-grant-anyway", vote = vote),
@@ -94,10 +100,17 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
 }
 
 pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
-    let Decision { outcome, check, .. } = speaker.decision;
+    let Decision { node, outcome, check, .. } = speaker.decision;
     let (counted, voters, is_pre_vote) =
-        (check.nodes(&["grantedBy"])?, speaker.voters()?, check.name != "majority-votes");
+        (check.nodes(&["grantedBy"])?, speaker.voters()?, check.name != RuleName::MajorityVotes);
+    let sim = speaker.session.sim();
+    let rejected = check.nodes(&["rejectedBy"]).unwrap_or(sim.votes(*node)?.refused).intersection(voters.all());
+    let has_given_up = !matches!(sim.status(*node)?.role, RoleKind::Candidate | RoleKind::Prospective);
+    let is_lost =
+        *outcome == Outcome::AwaitVotes && (has_given_up || !voters.is_majority(voters.all().without(rejected)));
     let result = match outcome {
+        _ if is_lost && is_pre_vote => label!("callout-lose-pre-vote"),
+        _ if is_lost => label!("callout-lose"),
         Outcome::Win => label!("callout-win", term = speaker.current_term()?),
         Outcome::WinPreVote => label!("callout-win-pre-vote"),
         _ if is_pre_vote => label!("callout-await-pre-votes"),
@@ -105,6 +118,9 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     };
     let votes = if is_pre_vote { label!("callout-pre-votes") } else { label!("callout-votes") };
     let text = match check.number(&["majority", "quorum"]) {
+        Some(need) if is_lost && !rejected.is_empty() => {
+            label!("callout-rejections", count = rejected.len(), all = voters.all().len(), votes = votes, need = need)
+        }
         Some(need) => {
             label!(for speaker.phrases(), "callout-tally", have = counted.len(), all = voters.all().len(), votes = votes, need = need)
         }
@@ -129,16 +145,28 @@ fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
 pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { outcome, check, checks, .. } = speaker.decision;
     let reason = match check.name {
-        "higher-term" | "higher-epoch" => speaker.other_term()?,
-        "follow-leader" => known_leader(speaker)?.into(),
-        "check-quorum" => lost_quorum(speaker)?,
-        "removed-leader" => label!("callout-removed").into(),
+        RuleName::HigherTerm | RuleName::HigherEpoch => speaker.other_term()?,
+        RuleName::FollowLeader => known_leader(speaker)?.into(),
+        RuleName::CheckQuorum => lost_quorum(speaker)?,
+        RuleName::RemovedLeader => label!("callout-removed").into(),
         _ => label!("callout-requested").into(),
     };
     let result = match outcome {
         Outcome::Concede => label!("callout-concede"),
-        _ if checks.last(&["resign"]).is_some() => label!("callout-resign"),
+        _ if checks.last(&[RuleName::Resign]).is_some() => label!("callout-resign"),
         _ => label!("callout-step-down"),
     };
     Some((result, reason))
+}
+
+/// The first of two results, which has to name its own reason.
+pub(super) fn role_change(speaker: Speaker<'_>) -> Option<String> {
+    let term = speaker.current_term()?;
+    Some(match (speaker.decision.outcome, speaker.decision.check.name) {
+        (Outcome::StepDown, RuleName::HigherTerm | RuleName::HigherEpoch) => {
+            label!("callout-step-down-for", term = term)
+        }
+        (Outcome::StepDown, _) => step_down(speaker).map(|(result, _)| result)?,
+        _ => label!("callout-concede"),
+    })
 }

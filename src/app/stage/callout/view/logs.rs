@@ -4,6 +4,7 @@ use super::speaker::{Reason, Speaker, Statement};
 use crate::decision::{Compared, Decision};
 use crate::explain::entry_on;
 use crate::label;
+use crate::raft::checks::RuleName;
 
 /// Raft's consistency check, which the follower makes (§5.3).
 fn previous_entry(speaker: Speaker<'_>) -> Option<Reason> {
@@ -37,10 +38,10 @@ fn diverging_epoch(speaker: Speaker<'_>) -> Option<Reason> {
 
 pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, words) = (speaker.decision, speaker.words());
-    let count = decision.checks.last(&["append"])?.number(&["entries", "records"])?;
+    let count = decision.checks.last(&[RuleName::Append])?.number(&["entries", "records"])?;
     let reason = match (decision.check.name, decision.check.number(&["logEndOffset"])) {
-        ("consistency", _) => previous_entry(speaker)?,
-        ("leader-term", _) => speaker.other_term()?,
+        (RuleName::Consistency, _) => previous_entry(speaker)?,
+        (RuleName::LeaderTerm, _) => speaker.other_term()?,
         (_, Some(end)) => {
             let text = label!("callout-continues-log", index = speaker.index(end - count));
             Reason { entries: vec![(decision.node, end - count)], ..text.into() }
@@ -58,14 +59,20 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
 pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     let node = speaker.peer_name()?;
     Some(match speaker.decision.check.name {
-        "consistency" if speaker.words().pulls => (label!("callout-diverges", node = node), diverging_epoch(speaker)?),
-        "consistency" => (label!("callout-reject", node = node), previous_entry(speaker)?),
+        RuleName::Consistency if speaker.words().pulls => {
+            (label!("callout-diverges", node = node), diverging_epoch(speaker)?)
+        }
+        RuleName::Consistency => (label!("callout-reject", node = node), previous_entry(speaker)?),
         _ => (label!("callout-reject", node = node), speaker.other_term()?),
     })
 }
 
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     let Compared { theirs: new, own: old } = speaker.decision.check.compared(&["new"])?;
+    if speaker.decision.checks.last(&[RuleName::SendSnapshot]).is_some() {
+        let text = label!("callout-compacted", node = speaker.peer_name()?, index = speaker.index(new - 1));
+        return Some((label!("callout-send-snapshot"), text.into()));
+    }
     let text = label!("callout-next-index", node = speaker.peer_name()?, old = old, new = new);
     let reason = Reason { variables: vec![(speaker.decision.peer?, &["nextIndex"])], ..text.into() };
     Some((label!("callout-retry", index = speaker.index(new - 1)), reason))
@@ -86,4 +93,10 @@ pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     };
     let entries = [*node].into_iter().chain(speaker.decision.peer).map(|id| (id, offset)).collect();
     Some((label!("callout-truncate", index = index), Reason { entries, ..text.into() }))
+}
+
+pub(super) fn installation(speaker: Speaker<'_>) -> Option<Statement> {
+    let (end, _) = speaker.session.sim().latest_snapshot(speaker.decision.node)?;
+    let text = label!("callout-snapshot-covers", index = speaker.index(end.end_offset.checked_sub(1)?));
+    Some((label!("callout-install-snapshot"), text.into()))
 }

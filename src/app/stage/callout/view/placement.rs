@@ -182,7 +182,7 @@ pub fn place(callout: &Callout, scene: &Scene, floor: &Floor, badges: &[Badges],
     for (rank, (size_rem, (beside, above))) in SIZES_REM.into_iter().enumerate() {
         let font_size = (size_rem * largest).max(0.75 * rem);
         for width in LINE_WIDTHS {
-            let (heading, reason) = (wrap(&callout.heading(), width), wrap(&callout.reason.text, width));
+            let (heading, reason) = (wrap(&callout.heading(), width), wrap(&callout.explanation(), width));
             let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
             let lines = float(heading.len() + reason.len());
             let half = (widest * font_size / 2.0 + beside * rem, lines * LINE_HEIGHT * font_size / 2.0 + above * rem);

@@ -3,6 +3,7 @@
 use super::speed::reading_ms;
 use crate::app::stage::callout::view::content::Callout;
 use crate::decision::{Decision, Outcome};
+use crate::raft::checks::RuleName;
 use crate::session::Session;
 use std::collections::BTreeSet;
 
@@ -12,12 +13,15 @@ pub struct CalloutPauses {
     /// The position of the current pause.
     pub(super) position: Option<u64>,
     /// The outcome, rule and term of each decision that has been shown since the user last acted or went back.
-    pub(super) shown: BTreeSet<(Outcome, &'static str, u32)>,
+    pub(super) shown: BTreeSet<(Outcome, RuleName, u32)>,
 }
 
 /// How long the callout of the last event takes to read.
 pub fn callout_ms(session: &Session) -> Option<f64> {
-    Callout::last(session).map(|callout| reading_ms(&format!("{} {}", callout.result, callout.reason.text)))
+    Callout::last(session).map(|callout| {
+        let first = callout.first_result.as_deref().unwrap_or_default();
+        reading_ms(format!("{first} {} {}", callout.result, callout.explanation()).trim())
+    })
 }
 
 impl CalloutPauses {

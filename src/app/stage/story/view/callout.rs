@@ -8,6 +8,7 @@ use crate::app::stage::callout::view::speaker::Reason;
 use crate::decision::{Decision, Outcome};
 use crate::label;
 use crate::lesson::story::{Status, Vocabulary, offset_of, receipts, values};
+use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::What;
@@ -91,20 +92,20 @@ impl Narrator<'_> {
         };
         let lengths = check.compared(&["lastLogIndex"]);
         let text = match check.name {
-            "one-vote" if is_granted => label!("story-says-second-vote", who = earlier()?),
-            "one-vote" if self.vocabulary < Vocabulary::Terms => label!("story-says-voted", who = earlier()?),
+            RuleName::OneVote if is_granted => label!("story-says-second-vote", who = earlier()?),
+            RuleName::OneVote if self.vocabulary < Vocabulary::Terms => label!("story-says-voted", who = earlier()?),
             _ if self.vocabulary < Vocabulary::Terms => is_granted.then(|| label!("story-says-asked"))?,
-            "up-to-date" if self.vocabulary < Vocabulary::Logs => {
+            RuleName::UpToDate if self.vocabulary < Vocabulary::Logs => {
                 label!("story-says-first-vote", term = self.session.sim().status(callout.node)?.epoch)
             }
-            "up-to-date" if self.has_change("longest_log_wins") => {
+            RuleName::UpToDate if self.has_change("longest_log_wins") => {
                 label!("story-says-only-lengths", theirs = lengths?.theirs, own = lengths?.own)
             }
-            "up-to-date" if self.has_change("last_term_only") => {
+            RuleName::UpToDate if self.has_change("last_term_only") => {
                 let terms = check.compared(&["lastLogTerm"])?;
                 label!("story-says-only-terms", theirs = terms.theirs, own = terms.own)
             }
-            "up-to-date" if self.session.base().protocol.switched_off().contains(&"compare_logs") => {
+            RuleName::UpToDate if self.session.base().protocol.switched_off().contains(&"compare_logs") => {
                 label!("story-says-no-comparison")
             }
             _ => callout.reason.text.clone(),
@@ -173,7 +174,16 @@ impl Narrator<'_> {
                 (node, Outcome::AwaitReplicas, self.refusal(&price(receipt.bid.value)), reason)
             }
         };
-        Some(Callout { node, speaker: self.name(node), peer: None, outcome, result, reason })
+        Some(Callout {
+            node,
+            speaker: self.name(node),
+            peer: None,
+            outcome,
+            first_result: None,
+            result,
+            reason,
+            departure: None,
+        })
     }
 }
 

@@ -1,0 +1,60 @@
+//! The check that explains an event, also if the event is not a decision.
+
+use super::{Decision, is_enforced};
+use crate::raft::checks::{Check, RuleName};
+use crate::raft::{ProtocolSettings, Verdict};
+use crate::sim::{Sim, What};
+
+/// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
+const PENDING: [RuleName; 11] = [
+    RuleName::MajorityVotes,
+    RuleName::MajorityPreVotes,
+    RuleName::MajorityMatch,
+    RuleName::MajorityOffset,
+    RuleName::OwnTerm,
+    RuleName::OwnEpoch,
+    RuleName::OnlyVoters,
+    RuleName::ReadQuorum,
+    RuleName::ReadAfterCommit,
+    RuleName::Transfer,
+    RuleName::SnapshotProgress,
+];
+
+/// The actions that best describe an event without a decision, the most telling first.
+const ROUTINE: [RuleName; 8] = [
+    RuleName::StartElection,
+    RuleName::PreVote,
+    RuleName::HigherTerm,
+    RuleName::HigherEpoch,
+    RuleName::MatchIndex,
+    RuleName::ServeFetch,
+    RuleName::LongPoll,
+    RuleName::FollowLeader,
+];
+
+/// Whether a check let the event continue. `None` for an action, a disabled rule or a quorum that is still incomplete.
+pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
+    check.passed.filter(|&passed| is_enforced(protocol, check) && (passed || !PENDING.contains(&check.rule.name)))
+}
+
+/// The check behind the last result of the last event of `sim`. Without a decision, that is the condition that stopped
+/// the event, or else its main action.
+pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
+    if let Some(decision) = Decision::of(sim, checks.to_vec()) {
+        return Some(decision.sequel(sim).unwrap_or(decision).check.recorded);
+    }
+    let protocol = &sim.settings().protocol;
+    let mut events = sim.last_step().iter();
+    let rejects =
+        events.any(|event| matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
+    let failed = checks.iter().find(|check| verdict(protocol, check) == Some(false));
+    // A disabled rule can still apply in part.
+    let disabled = || checks.iter().find(|check| rejects && check.passed == Some(false) && check.rule.switch.is_some());
+    let action = || {
+        checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
+            let rank = ROUTINE.iter().position(|&name| name == check.rule.name);
+            (rank.unwrap_or(ROUTINE.len()), check.passed.is_some())
+        })
+    };
+    failed.or_else(disabled).or_else(action).cloned()
+}

@@ -1,0 +1,149 @@
+//! What a node with changed rules would have decided under the standard ones.
+//!
+//! A changed rule can act long before it matters: a node forgets its vote, and later votes again. So the node's recent
+//! events are repeated on a twin that follows the standard rules and receives the same messages. Once the twin has another
+//! role, term or log, those messages no longer fit it, and it starts again from the node's own state.
+
+use super::{Decision, Outcome};
+use crate::raft::{Replica, ReplicaId, RoleKind, Verdict};
+use crate::session::Session;
+use crate::sim::{Command, NodeState, Sim, TraceEvent, What};
+use std::collections::BTreeSet;
+
+/// The twin starts this many events before the decision.
+const EVENTS_MAX: u64 = 600;
+
+/// What the standard rules would have done instead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Departure {
+    DoesNotAccept,
+    Accepts,
+    /// Of an election or a pre-vote.
+    DoesNotWin,
+    Wins,
+    CommitsLess,
+    CommitsMore,
+    /// It counts other votes or replicas, with the same result.
+    CountsOthers,
+    ActsDifferently,
+}
+
+/// The length of a node's log and the term of its last entry.
+fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
+    sim.log(node).or_else(|| sim.disk_log(node)).map(|log| (log.end_offset(), log.last_epoch()))
+}
+
+fn role(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
+    sim.replica(node).map(Replica::status).map(|status| (status.role, status.epoch))
+}
+
+/// Runs the event that the session has at the position of `sim`.
+fn repeat_event(session: &Session, sim: &mut Sim) -> bool {
+    let actions = session.actions();
+    match actions.binary_search_by_key(&sim.steps(), |placed| placed.step).map(|index| actions[index]) {
+        Ok(placed) => (0..placed.tasks).all(|_| sim.step_task()) && sim.perform(placed).is_ok(),
+        Err(_) => sim.step(),
+    }
+}
+
+fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
+    match event.what {
+        What::Command(Command::Crash { replica, .. }) => replica == node,
+        _ => event.replica == node,
+    }
+}
+
+/// The state of a node's twin at a position; `None` if it is the node's own.
+fn twin(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
+    let (first, mut own_events) = (position.saturating_sub(EVENTS_MAX), BTreeSet::new());
+    session.visit(first + 1, position, &mut |step, trace| {
+        own_events.extend(trace.iter().any(|event| involves(event, node)).then_some(step));
+    });
+    let (mut state, mut standard): (Option<NodeState>, Option<Sim>) = (None, None);
+    session.visit_states(first, position, &mut |actual| {
+        if let Some(standard) = standard.take() {
+            let fits = role(&standard, node) == role(actual, node) && log_end(&standard, node) == log_end(actual, node);
+            state = standard.node_state(node).filter(|_| fits);
+        }
+        if own_events.contains(&(actual.steps() + 1)) {
+            let mut copy = actual.with_standard_rules(node, state.take().as_ref());
+            standard = repeat_event(session, &mut copy).then_some(copy);
+        }
+    });
+    state
+}
+
+/// Whether the node has accepted a request of another node in the last event.
+fn accepts(sim: &Sim, node: ReplicaId) -> bool {
+    sim.last_step().iter().any(|event| {
+        matches!(event.what, What::Sent { to, summary, .. }
+            if event.replica == node && to.0 < sim.replicas() && summary.verdict == Verdict::Granted)
+    })
+}
+
+/// Whether the node has won an election or a pre-vote in the last event.
+fn wins(sim: &Sim) -> bool {
+    let mut changes = sim.last_step().iter().filter_map(|event| match event.what {
+        What::Note(note) => note.role_change(),
+        _ => None,
+    });
+    changes.any(|change| {
+        change.to == RoleKind::Leader || (change.from, change.to) == (Some(RoleKind::Prospective), RoleKind::Candidate)
+    })
+}
+
+fn answers_client(sim: &Sim) -> bool {
+    sim.last_step().iter().any(|event| matches!(event.what, What::Note(note) if note.answer().is_some()))
+}
+
+/// The values that a decision states without acting on them.
+fn stated_difference(
+    Decision { node, peer, outcome, .. }: &Decision,
+    actual: &Sim,
+    standard: &Sim,
+) -> Option<Departure> {
+    let progress = |sim: &Sim| sim.replica(*node)?.peers()?.into_iter().find(|other| Some(other.id) == *peer);
+    let [own, other] = [actual, standard].map(progress);
+    let votes = |sim: &Sim| sim.votes(*node).map(|votes| votes.granted);
+    match outcome {
+        Outcome::AwaitVotes => (votes(actual) != votes(standard)).then_some(Departure::CountsOthers),
+        Outcome::AwaitReplicas | Outcome::RefuseCommit => {
+            (own?.matched != other?.matched).then_some(Departure::CountsOthers)
+        }
+        Outcome::Backtrack => (own?.next != other?.next).then_some(Departure::ActsDifferently),
+        _ => None,
+    }
+}
+
+impl Departure {
+    /// Compares an event of `node` with what its twin does. `run_event` leads from `before` to `actual`.
+    pub fn of_event(
+        session: &Session,
+        [before, actual]: [&Sim; 2],
+        node: ReplicaId,
+        decision: Option<&Decision>,
+        run_event: impl FnOnce(&mut Sim),
+    ) -> Option<Self> {
+        if before.settings().protocol.changes().is_empty() {
+            return None;
+        }
+        let state = (before.tasks_into() == 0).then(|| twin(session, node, before.steps())).flatten();
+        let mut standard = before.with_standard_rules(node, state.as_ref());
+        run_event(&mut standard);
+        let committed = |sim: &Sim| sim.replica(node).and_then(|replica| replica.status().committed).unwrap_or(0);
+        let (was, is, would) = (committed(before), committed(actual), committed(&standard));
+        let is_about_commits =
+            is > was || decision.is_some_and(|it| matches!(it.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
+        let differs = role(actual, node) != role(&standard, node) || log_end(actual, node) != log_end(&standard, node);
+        Some(match ((wins(actual), wins(&standard)), (accepts(actual, node), accepts(&standard, node))) {
+            ((true, false), _) => Self::DoesNotWin,
+            ((false, true), _) => Self::Wins,
+            _ if is > was && would < is => Self::CommitsLess,
+            (_, (true, false)) if !is_about_commits || differs => Self::DoesNotAccept,
+            (_, (false, true)) if !is_about_commits || differs => Self::Accepts,
+            _ if is_about_commits && would > is => Self::CommitsMore,
+            _ if differs || answers_client(actual) && !answers_client(&standard) => Self::ActsDifferently,
+            _ => return stated_difference(decision?, actual, &standard),
+        })
+    }
+}

@@ -1,0 +1,105 @@
+//! Judges votes, wins and commits by Figure 2, from the messages alone, and compares that with what the callout says about
+//! changed rules.
+
+use super::event::{Event, LastEntry, Received, number};
+use crate::audit::facts::{Nodes, log};
+use crate::audit::report::Report;
+use raftwerk::decision::Outcome;
+use raftwerk::raft::classic::MessageKind;
+use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
+use raftwerk::session::Session;
+use raftwerk::sim::What;
+
+const SECOND_VOTE: &str = "a second vote in one term";
+const OUTDATED_LOG: &str = "a vote for an outdated log";
+const MINORITY_WIN: &str = "a win without a majority of this term";
+const MINORITY_COMMIT: &str = "a commit without a majority's acknowledgement";
+const OLD_COMMIT: &str = "a commit of an earlier term's entry";
+pub const EXPECTED: [&str; 5] = [SECOND_VOTE, OUTDATED_LOG, MINORITY_WIN, MINORITY_COMMIT, OLD_COMMIT];
+
+fn is_majority(event: &Event<'_>, nodes: &Nodes) -> bool {
+    event.voter_sets().iter().all(|set| 2 * set.intersection(nodes).count() > set.len())
+}
+
+/// A response to a pre-vote looks like a vote, so the messages do not tell who has voted.
+fn has_pre_votes(event: &Event<'_>) -> bool {
+    event.received.iter().any(|message| message.summary.kind == AnyKind::Classic(MessageKind::PreVote))
+}
+
+/// Whether the voter has granted its vote in this term to another candidate, in an earlier event.
+fn has_voted_for_another(session: &Session, event: &Event<'_>) -> bool {
+    let (node, term) = (event.callout.node, event.is().epoch);
+    session.sent().any(|line| {
+        matches!(line.what, What::Sent { to, summary, .. }
+            if line.replica == node && Some(to) != event.callout.peer && summary.kind.rpc() == Some("RequestVote")
+                && (summary.verdict, summary.epoch) == (Verdict::Granted, term))
+    })
+}
+
+/// The node itself, and those from which it has a positive response of its term.
+fn supporters(event: &Event<'_>, is_support: impl Fn(&Received) -> bool) -> Nodes {
+    let responses = event
+        .received
+        .iter()
+        .filter(|message| message.to == event.callout.node && event.has_term(message.summary.epoch.into()));
+    responses.filter(|message| is_support(message)).map(|message| message.from.0 + 1).chain([event.node()]).collect()
+}
+
+/// The way in which the decision contradicts Figure 2, if it does.
+fn contradiction(session: &Session, event: &Event<'_>) -> Option<&'static str> {
+    match event.callout.outcome {
+        Outcome::GrantVote if !event.callout.result.contains("pre-vote") => {
+            let (term, length) = log(event.before, event.node()).last();
+            let is_behind = event.got(|request| {
+                let theirs = request.field(&["lastLogTerm"]).zip(request.field(&["lastLogIndex"]));
+                theirs.is_some_and(|(their_term, their_length)| {
+                    LastEntry { term: their_term, length: their_length } < LastEntry { term: term.into(), length }
+                })
+            });
+            // A node that has forgotten its term or its disk cannot know that it voted, under any rules.
+            let can_forget = event.after.has_lost_a_disk() || event.changes(&["volatile_term"]);
+            let is_second = !can_forget && !has_pre_votes(event) && has_voted_for_another(session, event);
+            is_behind.then_some(OUTDATED_LOG).or(is_second.then_some(SECOND_VOTE))
+        }
+        Outcome::Win => {
+            let voters = supporters(event, |response| {
+                (response.summary.traffic(), response.summary.verdict) == (Traffic::Votes, Verdict::Granted)
+            });
+            (!is_majority(event, &voters)).then_some(MINORITY_WIN)
+        }
+        Outcome::Commit => {
+            let index = event.subject();
+            let holders =
+                supporters(event, |response| response.field(&["matches up to", "lastIncludedIndex"]) >= Some(index));
+            let is_old = event.term_at(event.after, index).is_some_and(|term| !event.has_term(term));
+            is_old.then_some(OLD_COMMIT).or((!is_majority(event, &holders)).then_some(MINORITY_COMMIT))
+        }
+        _ => None,
+    }
+}
+
+pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
+    let (callout, protocol) = (event.callout, &event.after.settings().protocol);
+    let detail = || format!("{callout:?} of node {}", number(callout.node));
+    let says_changed = callout.quotation().contains("Changed rule");
+    if protocol.changes().is_empty() {
+        if says_changed {
+            report.fault(session, "a changed rule in a standard run".to_owned(), detail);
+        }
+        return;
+    }
+    // An edited role, a delayed message or a configuration that changes in the event leaves too little to judge by.
+    let has_same_voters = event.voter_sets() == Event { configured: event.after, ..*event }.voter_sets();
+    if protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters {
+        return;
+    }
+    let claim = callout.departure.as_deref().unwrap_or_default();
+    match contradiction(session, event) {
+        Some(kind) if says_changed => report.reach(kind, detail),
+        Some(kind) => report.fault(session, format!("{kind} is given as standard"), detail),
+        None if callout.outcome == Outcome::Win && !has_pre_votes(event) && claim.contains("would not win") => {
+            report.fault(session, "a standard win is given as changed".to_owned(), detail);
+        }
+        None => {}
+    }
+}

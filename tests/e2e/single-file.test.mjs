@@ -63,8 +63,7 @@ test("the links in the files that 1.4 saved open their run, lecture and homework
 test("a saved lesson or goal opens where it was, or at its start, and names itself where no script runs", async (t) => {
   for (const query of ["?lesson=invent-raft&chapter=5", "?lesson=log-repair&chapter=2&variant=3&answers=off", `?goal=no-majority${LINKS.write}`]) {
     const page = await visit(t, query, STILL);
-    // The story offers "Pause" only while its picture moves.
-    const card = async (it) => (await it.locator("main:not(.first) .lesson").innerText()).replace(/\nPause$/, "");
+    const card = (it) => it.locator("main:not(.first) .lesson").innerText();
     const text = await card(page);
     await button(page, "Share").click();
     const file = await save(page);

@@ -91,6 +91,14 @@ pub enum Download {
     Complete,
 }
 
+/// What the model must know about the browser before it opens a link.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Surroundings {
+    /// Whether the page is in a frame of another page.
+    pub is_framed: bool,
+    pub prefers_reduced_motion: bool,
+}
+
 /// Components can read it, but can change it only with a message.
 pub struct App {
     page: Page,
@@ -122,8 +130,12 @@ pub struct Places {
 }
 
 impl App {
-    /// `is_framed` says that the page is in a frame of another page.
-    pub fn new(entry: Entry, is_framed: bool, linked_lesson: Option<Unit>, browser: Box<dyn Outside>) -> Self {
+    pub fn new(
+        entry: Entry,
+        surroundings: Surroundings,
+        linked_lesson: Option<Unit>,
+        browser: Box<dyn Outside>,
+    ) -> Self {
         let route = entry.restored().clone();
         let outside = Routed {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
@@ -137,7 +149,7 @@ impl App {
             assignments: Assignments::default(),
             practice_page: None,
         };
-        let history = BrowserHistory::new(entry, is_framed);
+        let history = BrowserHistory::new(entry, surroundings.is_framed);
         let mut app = Self {
             page: Page::empty(&outside),
             places,
@@ -149,6 +161,7 @@ impl App {
             linked_lesson,
             awaited_key: None,
         };
+        app.set_reduced_motion(app.page.choices.is_still.or(surroundings.prefers_reduced_motion));
         app.load(app.entrance(route));
         app.remember_place();
         app

@@ -7,7 +7,7 @@ use crate::app::common::model::route::Screen;
 use crate::app::panels::share::model::targets::{TARGET_FIELD, Target};
 use crate::app::shell::model::app::address::ADDRESS_MAX;
 use crate::app::shell::model::app::entry::Entry;
-use crate::app::shell::model::app::{App, AppMsg, Download};
+use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::Chosen;
@@ -183,7 +183,12 @@ fn a_run_that_outgrows_the_address_leaves_it() {
 }
 
 fn app(url: &str, is_framed: bool) -> App {
-    App::new(Entry::parse(url, None), is_framed, None, Box::new(Storage::default()))
+    App::new(
+        Entry::parse(url, None),
+        Surroundings { is_framed, ..Surroundings::default() },
+        None,
+        Box::new(Storage::default()),
+    )
 }
 
 #[test]
@@ -219,11 +224,21 @@ fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
     let unit = |name: &str| UNITS.iter().find(|unit| unit.lesson.name == name).unwrap().clone();
     let (previous, linked) = (unit("who-leads"), unit(&unit("who-leads").lesson.next));
     let entry = Entry::parse(&format!("?lesson={}", linked.lesson.name), None);
-    let mut app = App::new(entry, false, Some(linked.clone()), Box::new(Storage::default()));
+    let mut app = App::new(entry, Surroundings::default(), Some(linked.clone()), Box::new(Storage::default()));
     assert_eq!(app.page().school.lesson().unwrap().name(), linked.lesson.name);
     assert_eq!(app.places().download, Download::Absent);
     app.update(AppMsg::Key(Key::Shortcut(Shortcut::Page(false))), 0);
     assert_eq!(app.places().download, Download::Wanted);
     app.update(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY]).cloned().collect())), 0);
     assert_eq!(app.page().school.lesson().unwrap().name(), previous.lesson.name);
+}
+
+#[test]
+fn a_linked_lesson_respects_reduced_motion_from_its_first_beat() {
+    for prefers_reduced_motion in [false, true] {
+        let entry = Entry::parse("?lesson=invent-raft&chapter=2&play=answer", None);
+        let surroundings = Surroundings { prefers_reduced_motion, ..Surroundings::default() };
+        let app = App::new(entry, surroundings, Some(STORY.clone()), Box::new(Storage::default()));
+        assert_eq!(app.page().time.is_going(), !prefers_reduced_motion);
+    }
 }

@@ -5,7 +5,7 @@ use super::tab::{BrowserTab, Storage, run_link};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::model::lessons::{includable, minutes, suggestion};
-use crate::app::shell::model::app::{App, AppMsg};
+use crate::app::shell::model::app::{App, AppMsg, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::chapter::model::card::card;
@@ -143,7 +143,7 @@ fn an_unknown_lesson_or_chapter_is_named_and_the_rest_plays() {
 #[test]
 fn the_own_steps_of_a_lecture_play_if_the_lessons_fail_to_load() {
     let route = Route::parse(&link([note("Start"), Step::of_lesson("timing")]));
-    let mut app = App::new(route.into(), false, None, Box::new(Storage::default()));
+    let mut app = App::new(route.into(), Surroundings::default(), None, Box::new(Storage::default()));
     assert!(app.awaits_lesson());
     app.update(AppMsg::LessonsLoaded(None), 0);
     assert!(!app.awaits_lesson() && format!("{:?}", app.page().notice).contains("“timing”"));

@@ -4,7 +4,7 @@ use super::lessons::UNITS;
 pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
-use crate::app::shell::model::app::{App, AppMsg, Download};
+use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
@@ -57,7 +57,7 @@ impl BrowserTab {
     }
 
     pub fn with(storage: Storage, url: &str) -> Self {
-        let app = App::new(Entry::parse(url, None), false, None, Box::new(storage.clone()));
+        let app = App::new(Entry::parse(url, None), Surroundings::default(), None, Box::new(storage.clone()));
         let mut tab = Self {
             app,
             storage,
@@ -143,7 +143,7 @@ impl BrowserTab {
 
     pub fn reload(&mut self) {
         self.send(PageMsg::Leave);
-        self.app = App::new(self.entry(), false, None, Box::new(self.storage.clone()));
+        self.app = App::new(self.entry(), Surroundings::default(), None, Box::new(self.storage.clone()));
         self.serve();
     }
 

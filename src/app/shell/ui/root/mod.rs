@@ -24,7 +24,7 @@ use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::lessons::ui::list;
 use crate::app::shell::model::app::address::HistoryWork;
-use crate::app::shell::model::app::{App, AppMsg, Download, PracticePage};
+use crate::app::shell::model::app::{App, AppMsg, Download, PracticePage, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::Chosen;
@@ -60,7 +60,11 @@ thread_local! {
 
 /// Creates the model.
 pub fn begin(linked_lesson: Option<Unit>) {
-    BEGUN.set(Some(App::new(history::current_entry(), history::is_framed(), linked_lesson, Box::new(Browser))));
+    let surroundings = Surroundings {
+        is_framed: history::is_framed(),
+        prefers_reduced_motion: browser::matches("(prefers-reduced-motion: reduce)"),
+    };
+    BEGUN.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
 }
 
 pub struct Root {

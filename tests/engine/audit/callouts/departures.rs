@@ -94,10 +94,12 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
         return;
     }
     let claim = callout.departure.as_deref().unwrap_or_default();
+    // Under these changes, a standard node may have other voters.
+    let can_judge_win = !has_pre_votes(event) && !event.changes(&["config_rolls_back", "config_from_log"]);
     match contradiction(session, event) {
         Some(kind) if says_changed => report.reach(kind, detail),
         Some(kind) => report.fault(session, format!("{kind} is given as standard"), detail),
-        None if callout.outcome == Outcome::Win && !has_pre_votes(event) && claim.contains("would not win") => {
+        None if callout.outcome == Outcome::Win && can_judge_win && claim.contains("would not win") => {
             report.fault(session, "a standard win is given as changed".to_owned(), detail);
         }
         None => {}

@@ -117,11 +117,14 @@ impl Narrator<'_> {
         let (have, all) = (callout.reason.counted.len(), self.session.sim().replicas());
         let votes =
             label!("story-says-votes", have = have, all = all, need = decision.check.number(&["majority", "quorum"])?);
+        let responses = self.session.sim().votes(callout.node)?;
+        let can_win = responses.voters.is_majority(responses.voters.all().without(responses.refused));
         Some(match (callout.outcome, self.vocabulary) {
             (Outcome::Win, Vocabulary::Heartbeats) => (label!("story-says-take-over"), label!("story-says-silence")),
             _ if self.vocabulary < Vocabulary::Votes => return None,
             (Outcome::Win, Vocabulary::Votes) => (label!("story-says-take-over"), votes),
             (Outcome::Win, Vocabulary::Roles) => (label!("story-says-leader"), votes),
+            (Outcome::AwaitVotes, _) if !can_win => (callout.result.clone(), callout.reason.text.clone()),
             _ => (callout.result.clone(), votes),
         })
     }

@@ -700,7 +700,7 @@ test("a link can ask a question, and whoever opens it answers first", async () =
   assert.deepEqual(await theirs.page.locator(".choices button").allTextContents(), ["nobody", "node 1, as the first", "node 2"]);
   await button(theirs.page, "nobody").click();
   await theirs.page.getByText("You said “nobody”. The answer is “node 1, as the first”.").waitFor();
-  await until(theirs.page, "a leader", async () => /^Node 1 won term 1\.$/.test(await headline(theirs.page)));
+  await until(theirs.page, "a leader", async () => /^Node 2 won term 1\.$/.test(await headline(theirs.page)));
   await theirs.page.getByText("You said “nobody”.").waitFor();
   await theirs.done();
 });

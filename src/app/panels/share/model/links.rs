@@ -110,7 +110,7 @@ pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (
     iframe(title, &url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
 }
 
-/// The code that puts a shared route into another page. A figure has no room for the protocol view.
+/// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
 pub(crate) fn route_figure(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
     let view = [BEAT, UNTIL, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
     iframe(title, &Route { view, ..route.clone() }.to_url(address), size)

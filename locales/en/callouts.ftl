@@ -1,6 +1,7 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }: “{ $result } { $reason }”
+callout-speaker = { $node }: { $result }
 # Every result and reason that names a changed rule starts with this.
 callout-changed-rule = Changed rule:
 

@@ -36,6 +36,51 @@ headline-enough-votes = { $candidate } has { $votes } { $votes ->
     }.
 headline-candidate = { $candidate } is a candidate with { $votes } of { $need } required votes.
 headline-candidates = { $candidates } are candidates. Each needs { $need } votes.
+election-can-win = { $nodes } can still win.
+election-each-needs = Each needs { $need } votes.
+election-requests-votes = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } requesting votes.
+election-requests-pre-votes = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } requesting pre-votes.
+election-cannot-win = { $node } cannot win { $term }: { $reasons }.
+election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
+election-logs-behind = { $nodes } cannot win: their logs are behind.
+election-too-few-left = { $nodes } cannot win: too few votes are left for them.
+election-and = { $first }, and { $second }
+election-log-behind = its log is behind
+election-voted-for = { $nodes } voted for { $rival }
+election-voted-for-others = { $nodes } voted for others
+election-logs-ahead = { $nodes } { $count ->
+        [one] has a newer log
+       *[other] have newer logs
+    }
+election-later-term = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } in a later { $term_word }
+election-has-leader = { $nodes } still { $count ->
+        [one] has
+       *[other] have
+    } a leader
+election-rejected = { $nodes } rejected it
+election-down = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } down
+election-unreachable = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } unreachable
+election-silent = no vote is coming from { $nodes }
+repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
+repeats-rejections-sent = { $nodes } sent { $count } rejections in a row.
+repeats-rejections-received = { $nodes } received { $count } rejections in a row.
+repeats-pre-votes-received = { $nodes } received { $count } pre-votes in a row.
+repeats-votes-received = { $nodes } received { $count } votes in a row.
 headline-no-leader = There is no leader.
 headline-controller-count = { $count ->
         [one] { $count } controller

@@ -15,6 +15,9 @@ rpc-not-leader = ✗ not leader
 rpc-unknown = ? outcome unknown
 rpc-no-value = no value
 node-votes = votes from { $nodes }
+node-rejections = rejected by { $nodes }
+ballot-old = old
+ballot-new = new
 node-clock = clock { $rate } %
 arrow-heartbeat = heartbeat
 arrow-rejected = rejected
@@ -76,6 +79,7 @@ table-check = Consistency check at { $place } { $number }: { $result }
 table-check-pending = { $term } on node { $node }?
 table-check-missing = node { $node } has no entry ✗
 table-legend = Legend
+table-no-entries = All logs are empty.
 table-machine = state machine
 table-empty = empty
 table-snapshot = snapshot
@@ -237,9 +241,14 @@ task-shutdown = shutdown request
 ## Votes and entries in the cluster view
 
 node-voted-for = voted for { $node }
-table-log = log
 table-voted-for = voted for
-arrow-vote-for = vote for { $node }
+arrow-vote-for = { $vote } for { $node }
+arrow-for = for { $node }
+arrow-no-vote-for = no { $vote } for { $node }
+arrow-not-for = not for { $node }
+arrow-request-for = { $request } for { $node }?
+arrow-vote-request = { $vote } for { $node }?
+arrow-short-request = for { $node }?
 arrow-entries = { $count } { $count ->
         [one] { $entry_word }
        *[other] { $entries_word }

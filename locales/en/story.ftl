@@ -67,7 +67,6 @@ story-vote-in-memory = memory: voted for { $node }
 story-no-vote-in-memory = memory: no vote
 story-time-left = constant: { $seconds } s left
 story-random-time-left = random: { $seconds } s left
-story-arrow-ask = vote for me?
 story-arrow-copy = copy
 story-arrow-confirmed = confirmed
 story-arrow-bid = bid { $price }

@@ -4,7 +4,12 @@ toolbar-partition = Partition
 toolbar-add-node = Add node
 toolbar-set-up = Set up
 toolbar-more = More
-toolbar-split-vote = All (split vote)
+toolbar-split-vote = All
+toolbar-two-candidates = Two candidates
+toolbar-tie = Split vote
+toolbar-tie-with-crash = Split vote (crashes node { $node })
+toolbar-no-two-candidates = No two nodes can become candidates in one term now. Heal the network, restart nodes or crash the leader first.
+toolbar-no-tie = No split vote can be arranged from here. It needs two candidates with up-to-date logs, and a connected majority to resolve it.
 toolbar-too-few-timers = A split vote needs two nodes that can time out.
 toolbar-split = Split
 

@@ -1,6 +1,7 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }：“{ $result }{ $reason }”
+callout-speaker = { $node }：{ $result }
 callout-changed-rule = 规则已改：
 
 departure-does-not-accept = 规则已改：标准节点不会接受。

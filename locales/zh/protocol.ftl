@@ -15,6 +15,9 @@ rpc-not-leader = ✗ 不是领导者
 rpc-unknown = ? 结果未知
 rpc-no-value = 无值
 node-votes = 得票来自 { $nodes }
+node-rejections = 被 { $nodes } 拒绝
+ballot-old = 旧
+ballot-new = 新
 node-clock = 时钟 { $rate } %
 arrow-heartbeat = 心跳
 arrow-rejected = 拒绝
@@ -72,6 +75,7 @@ table-check = { $place } { $number } 的一致性检查：{ $result }
 table-check-pending = 节点 { $node } 的条目属于{ $term } 吗？
 table-check-missing = 节点 { $node } 没有该条目 ✗
 table-legend = 图例
+table-no-entries = 所有日志都是空的。
 table-machine = 状态机
 table-empty = 空
 table-snapshot = 快照
@@ -222,9 +226,14 @@ task-shutdown = 关闭请求
 ## Votes and entries in the cluster view
 
 node-voted-for = 投给了 { $node }
-table-log = 日志
 table-voted-for = 投给
-arrow-vote-for = 投给 { $node }
+arrow-vote-for = { $vote }给 { $node }
+arrow-for = 给 { $node }
+arrow-no-vote-for = { $vote }不给 { $node }
+arrow-not-for = 不给 { $node }
+arrow-request-for = { $request } 给 { $node }？
+arrow-vote-request = { $vote }给 { $node }？
+arrow-short-request = 给 { $node }？
 arrow-entries = { $count } 个{ $count ->
         [1] { $entry_word }
        *[other] { $entries_word }

@@ -64,7 +64,6 @@ story-vote-in-memory = 内存：投给了 { $node }
 story-no-vote-in-memory = 内存：没有投票
 story-time-left = 固定：还剩 { $seconds } 秒
 story-random-time-left = 随机：还剩 { $seconds } 秒
-story-arrow-ask = 请投我一票
 story-arrow-copy = 副本
 story-arrow-confirmed = 已确认
 story-arrow-bid = 出价 { $price }

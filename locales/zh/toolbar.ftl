@@ -4,7 +4,12 @@ toolbar-partition = 分区
 toolbar-add-node = 添加节点
 toolbar-set-up = 配置
 toolbar-more = 更多
-toolbar-split-vote = 全部（选票瓜分）
+toolbar-split-vote = 全部
+toolbar-two-candidates = 两个候选人
+toolbar-tie = 选票瓜分
+toolbar-tie-with-crash = 选票瓜分（使节点 { $node } 崩溃）
+toolbar-no-two-candidates = 现在无法让两个节点在同一任期成为候选人。请先恢复网络、重启节点或使领导者崩溃。
+toolbar-no-tie = 当前无法安排选票瓜分。它需要两个日志最新的候选人，以及能够互相通信的多数派。
 toolbar-too-few-timers = 选票瓜分至少需要两个能超时的节点。
 toolbar-split = 分开
 

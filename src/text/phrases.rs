@@ -34,6 +34,15 @@ impl<'a> Phrases<'a> {
         Part::Thing(Thing::Nodes(set), text.into()).into()
     }
 
+    /// Like [`nodes`](Self::nodes), with "and" before the last one.
+    pub(crate) fn each_node(self, set: ReplicaSet) -> Sentence {
+        let mut numbers: Vec<String> = set.iter().map(|id| id.to_string()).collect();
+        let last = numbers.pop().unwrap_or_default();
+        let others = numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
+        let text = others.map(|others| label!(for self, "name-nodes", others = others, last = last));
+        text.map_or_else(|| self.nodes(set), |text| Part::Thing(Thing::Nodes(set), text.into()).into())
+    }
+
     pub fn term(self, term: u32) -> Sentence {
         Part::Thing(Thing::Term(term), format!("{} {term}", self.1.epoch).into()).into()
     }

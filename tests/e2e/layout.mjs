@@ -63,8 +63,8 @@ export function findFaults({ minSize, inView }) {
       if (state === "cut") faults.push(`cut: ${text}`);
       const bubble = element.closest(".callout")?.querySelector("rect");
       if (bubble && !isInside(bounds(quad), bubble.getBoundingClientRect())) faults.push(`outside its callout: ${text}`);
-      // A travelling entry and a callout are opaque, and can lie over other text.
-      if (state === "whole" && !element.closest(".cargo, .callout") && !isUnderSticky(element, bounds(quad))) texts.push({ text, quad, element });
+      // A travelling entry is opaque, and can lie over other text.
+      if (state === "whole" && !element.closest(".cargo") && !isUnderSticky(element, bounds(quad))) texts.push({ text, quad, element });
     }
   }
   for (const [index, one] of texts.entries()) {
@@ -89,11 +89,11 @@ export function nodePlaces() {
 
 /**
  * Runs in the page. Finds links that pass through a third node, entries that are too low, and narration that is cut.
- * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean, ownArrow?: string }} options The least height of an
+ * A callout must leave every node, ballot, arrow and label visible, and have at most three lines.
+ * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean }} options The least height of an
  *   entry for each largest number of rows, and whether the narration must be readable without scrolling.
- *   `ownArrow` selects the path that a callout must leave visible, like the nodes.
  */
-export function findStageFaults({ entryHeights = [], wholeText = true, ownArrow = "" }) {
+export function findStageFaults({ entryHeights = [], wholeText = true }) {
   const faults = [];
   const nodes = [...document.querySelectorAll(".page > .stage .node")].map((node) => {
     const { e: x, f: y } = node.transform.baseVal.consolidate().matrix;
@@ -113,8 +113,12 @@ export function findStageFaults({ entryHeights = [], wholeText = true, ownArrow 
   const bubble = document.querySelector(".callout rect")?.getBoundingClientRect();
   const isCovered = (path) => Array.from({ length: 41 }, (_, step) => path.getPointAtLength(path.getTotalLength() * step / 40).matrixTransform(path.getScreenCTM()))
     .some(({ x, y }) => x > bubble.left + 2 && x < bubble.right - 2 && y > bubble.top + 2 && y < bubble.bottom - 2);
-  const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(.node .body, .node .tag rect, ${ownArrow})`)].filter(isCovered) : [];
+  const obstacles = ".node .body, :is(.tag, .vote, .nameplate, .message-label) rect, .message .trail, .heads .arrowhead";
+  const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isCovered) : [];
   faults.push(...covered.map((path) => `covered: ${path.closest("[aria-label]").ariaLabel}`));
+  const block = document.querySelector(".callout.block");
+  const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : document.querySelectorAll(".callout text").length;
+  if (lines > 3 && wholeText) faults.push(`callout: ${lines} lines`);
   const [, least] = entryHeights.find(([rows]) => nodes.length <= rows) ?? [];
   const heights = [...document.querySelectorAll(".page > .dock .slot > .entry")].map((entry) => entry.getBoundingClientRect().height);
   if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);

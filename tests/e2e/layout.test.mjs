@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ask, button, forceTimeout, inspector, pass } from "./browser.mjs";
+import { ask, button, elect, forceTimeout, inspector, pass } from "./browser.mjs";
 import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, scenario, setUp } from "./visitor.mjs";
 
@@ -81,16 +81,16 @@ async function inspect(page, name, viewport, options) {
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${label.replaceAll(" ", "_")}.png` });
   const isDesigned = viewport === LAPTOP || viewport === PHONE;
   const entryHeights = viewport === LAPTOP && await page.locator(".page.protocol").count() === 0 ? ENTRY_HEIGHTS : [];
-  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned, ownArrow: options.ownArrow })];
+  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
   return faults.map((fault) => `${label}: ${fault}`);
 }
 
 for (const lang of ["en", "zh"]) {
   for (const { name, chapters, beats } of lessons.filter((lesson) => lesson.name in references)) {
     if (!isSampled(`${name} ${lang}`, beats ? 6 : 18)) continue;
-    test(`each chapter shows what it refers to, and no node moves: ${name} ${lang}`, async (t) => {
+    test(`each chapter shows what it refers to, and no node moves within it: ${name} ${lang}`, async (t) => {
       const faults = [];
-      /** The places of the nodes in the first chapter, for each screen and number of nodes. */
+      /** The first places of the nodes in the current chapter, for each screen and number of nodes. */
       const firstPlaces = new Map();
       const check = async (page, label, viewport, inView) => {
         faults.push(...await inspect(page, label, viewport, { inView }));
@@ -106,9 +106,8 @@ for (const lang of ["en", "zh"]) {
         const label = `${name} ${index + 1} ${lang}`;
         const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP, reducedMotion: beats ? "reduce" : "no-preference" });
         await page.locator(".lesson").waitFor();
-        // A challenge has a cluster and a panel of its own.
         const isChallenge = index === chapters?.length;
-        if (isChallenge) firstPlaces.clear();
+        firstPlaces.clear();
         const { why, exercise } = read(`lessons/${lang}.json`)[name].chapters[index] ?? {};
         const asks = isChallenge ? {} : chapters?.[index].asks;
         const hasCluster = await page.locator(".executor-stage").count() === 0;
@@ -117,7 +116,7 @@ for (const lang of ["en", "zh"]) {
         const { opening = [], answer = [] } = beats?.[0][index] ?? {};
         const checkBeats = async (passage) => {
           for (const beat of passage) {
-            const inView = [...controls, ".beats .says", words.startsWith("states") ? PANELS.states : PANELS.log, ...(beat.is_decision ? [".callout rect"] : []), ...("offset" in beat ? [".framed"] : [])];
+            const inView = [...controls, ".beats .says", words.startsWith("states") ? PANELS.states : PANELS.log, ...(beat.is_decision ? [".callout"] : []), ...("offset" in beat ? [".framed"] : [])];
             for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} beat ${beat.position}`, viewport, inView);
             await page.keyboard.press("PageDown");
           }
@@ -182,8 +181,9 @@ for (const lang of ["en", "zh"]) {
 
 for (const lang of ["en", "zh"]) {
   for (const [query, minSize, viewport] of [["", 12, LAPTOP], ["", 12, PHONE], ["&projector", 16, { width: 1280, height: 720 }]]) {
-    test(`a callout at any node is whole, and covers neither a node nor its arrow: ${viewport.width} ${lang}`, async (t) => {
+    test(`a callout at any node is whole, has one size, and covers no node, arrow or label: ${viewport.width} ${lang}`, async (t) => {
       const [page, faults] = [await visit(t, `?lang=${lang}${query}`, { viewport, reducedMotion: "reduce" }), []];
+      const sizes = new Set();
       for (const replicas of [3, 5, 9]) {
         for (let voter = 1; voter <= replicas; voter += 1) {
           // The response to the opposite node crosses the free middle of the ring.
@@ -195,14 +195,59 @@ for (const lang of ["en", "zh"]) {
           await inspector(page).locator(".primary").click();
           await page.keyboard.press("Escape");
           assert.match(await page.locator(".quotation").textContent(), new RegExp(`^\\D+${voter}\\D+${candidate}`));
-          const options = { minSize, inView: [".callout rect", ".message.answer .trail"], ownArrow: ".message.answer .trail" };
+          const options = { minSize, inView: [".callout", ".message.answer .trail", ".tally"] };
           faults.push(...await inspect(page, `callout ${voter} of ${replicas} ${lang}`, viewport, options));
+          sizes.add(await page.locator(".callout.block, .callout text").first().evaluate((text) => parseFloat(getComputedStyle(text).fontSize).toFixed(0)));
         }
       }
       assert.deepEqual(faults, []);
+      assert.equal(sizes.size, 1, [...sizes].join());
     });
   }
 }
+
+/** The distance between the outermost nodes, and their radius. */
+async function ringSize(page) {
+  const places = Object.values(await page.evaluate(nodePlaces)).map((place) => place.split(" ").map(Number));
+  const [xs, [[, , radius]]] = [places.map(([x]) => x), places];
+  return { width: Math.max(...xs) - Math.min(...xs) + 2 * radius, radius };
+}
+
+test("the ring keeps its size as the table grows, and presentation mode does not shrink it", async (t) => {
+  for (const viewport of [LAPTOP, { width: 1280, height: 720 }, { width: 1920, height: 1080 }, PHONE]) {
+    const widths = [];
+    for (const query of viewport === PHONE ? [""] : ["", "?projector"]) {
+      const page = await visit(t, query, { viewport, reducedMotion: "reduce" });
+      await pass(page, 300);
+      const [empty, narrow] = [await ringSize(page), await page.locator(".dock").boundingBox()];
+      await elect(page);
+      await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 9 } } });
+      await pass(page, 300);
+      const [full, wide] = [await ringSize(page), await page.locator(".dock").boundingBox()];
+      assert.ok(Math.abs(full.width - empty.width) <= 1 && full.radius === empty.radius, `${viewport.width}${query}: ${empty.width}, then ${full.width}`);
+      assert.ok(viewport === PHONE || narrow.width < 0.75 * wide.width, `${viewport.width}${query}: ${narrow.width}, then ${wide.width}`);
+      widths.push(full.width);
+    }
+    assert.ok(widths.at(-1) >= widths[0] - 1, `${viewport.width}: ${widths}`);
+  }
+});
+
+test("Events shows six rows on a laptop, also with nine nodes and with History open", async (t) => {
+  const page = await visit(t, "?view=protocol", { viewport: LAPTOP });
+  const wholeRows = () => page.locator(".event-list li").evaluateAll((rows) => rows.filter((row) => {
+    const [box, list] = [row, row.closest(".scrolls")].map((element) => element.getBoundingClientRect());
+    return box.top >= list.top - 1 && box.bottom <= list.bottom + 1;
+  }).length);
+  for (const replicas of [5, 9]) {
+    await ask(page, { scenario: scenario({ replicas }) });
+    for (const id of [1, 3]) await forceTimeout(page, id);
+    for (let event = 0; event < 6; event += 1) await ask(page, "step");
+    for (const history of ["closed", "open"]) {
+      assert.ok(await wholeRows() >= 6, `${await wholeRows()} rows with ${replicas} nodes and History ${history}`);
+      await button(page, "History").click();
+    }
+  }
+});
 
 /** Selects a message if one is in flight, or else a node. */
 async function openInspector(page) {

@@ -84,7 +84,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await button(page, "Until idle").click();
   assert.match(await headline(page), /split vote/i);
   assert.deepEqual(await variable(page, "votedFor"), ["1", "3", "3", "1"]);
-  assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => tally.textContent.trim())), ["14", "23"]);
+  assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => [...tally.querySelectorAll(".has")].map((vote) => vote.textContent).join(""))), ["14", "23"]);
   await button(page, "Sequence").click();
   await button(page, "Show more events").dblclick();
   assert.equal(await page.locator(".call .arrowhead").count(), 12);

@@ -21,7 +21,7 @@ async function trace() {
   };
   const figure = document.body.appendChild(create("svg", {}));
   let [height, width] = [GAP, innerWidth];
-  for (const selector of [".page .stage", ".pair .heading", ".node-table table", ".dock .legend"]) {
+  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend"]) {
     const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility());
     const row = figure.appendChild(create("g", {}, ...parts.flatMap(shapes)));
     for (const it of [...row.querySelectorAll("*")].reverse()) {

@@ -107,7 +107,6 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
       const report = (problem) => problems.push(`${chapters[index].id}, ${sentence.slice(0, 25)}: ${problem}`);
       assert.ok((await page.locator(".lesson").textContent()).includes(plain(sentence)), `${chapters[index].id}: ${sentence}`);
       for (const hidden of await outOfView(page)) report(`hides ${hidden.slice(0, 30)}`);
-      if (await page.locator(".quotation.says").count()) report("has no room for its callout");
       if (screen === "laptop" && await wordCount(page) > 70) report(`has ${await wordCount(page)} words`);
       // The progress bar names the later parts.
       const shown = (await page.locator("main").ariaSnapshot()).replace(/button "\d+\. .*/g, "");

@@ -8,6 +8,7 @@ use raftwerk::view::layout::Floor;
 use raftwerk::view::place::{Ground, Point};
 use raftwerk::view::scene::scene;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 fn floor(session: &Session, width: f64, height: f64) -> Floor {
     Floor::of(&scene(session), &Ground { width, height, rem: 16.0, has_nav: false, has_client: true })
@@ -153,8 +154,18 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                 let (floor, context) =
                     (floor(&session, width, height), format!("{phase} of {one} and {other} at {width}"));
                 let layout = Arrows::new(&scene(&session), &floor, 0, &Arrows::default());
-                let is_named = |it: &Label| it.title == "RequestVote ×4" || ["✓", "✗"].contains(&it.detail.as_str());
-                let named = layout.arrows.iter().filter(|it| it.label.as_ref().is_some_and(is_named));
+                let is_named = |arrow: &&Rc<Arrow>| {
+                    let (from, to) = (arrow.flight.from, arrow.flight.to);
+                    arrow.label.as_ref().is_some_and(|Label { title, detail, .. }| match phase {
+                        "requests" => title.contains(&format!("for {from}")) && title.ends_with("×4"),
+                        // A low picture may have space only for the mark.
+                        _ => {
+                            !detail.is_empty()
+                                && (title.ends_with(&format!("for {to}")) || height < 400.0 && title.is_empty())
+                        }
+                    })
+                };
+                let named = layout.arrows.iter().filter(is_named);
                 let groups: BTreeSet<_> =
                     named.map(|it| (it.flight.from, (phase == "replies").then_some(it.flight.to))).collect();
                 assert_eq!(groups.len(), if phase == "requests" { 2 } else { 8 }, "{context}");

@@ -6,7 +6,7 @@ use super::facts::{
     without_read,
 };
 use super::report::Report;
-use super::{disks, losses, stalls};
+use super::{disks, elections, losses, stalls};
 use raftwerk::raft::{Entry, Payload, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -271,7 +271,10 @@ pub fn audit(session: &Session, report: &mut Report) {
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }
-    if stalls::audit_facts(session, &text, report) || losses::audit(session, &text, &brief, report) {
+    if stalls::audit_facts(session, &text, report)
+        || losses::audit(session, &text, &brief, report)
+        || elections::audit_verdicts(session, &text, report)
+    {
         return;
     }
     let offset = narration.headline.parts.iter().find_map(|part| match part {

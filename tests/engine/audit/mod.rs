@@ -13,6 +13,7 @@ mod changes;
 mod commits;
 mod decisions;
 mod disks;
+mod elections;
 mod facts;
 mod forecasts;
 mod headlines;

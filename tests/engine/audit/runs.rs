@@ -104,7 +104,11 @@ pub fn changed(seed: u64) -> Record {
 /// Without a variant, the run has separate quorum sizes.
 pub fn changed_by(variant: Option<Variant>, seed: u64) -> Record {
     let mut random = Random::new(seed);
-    let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
+    played(changed_settings(variant, seed, &mut random), random)
+}
+
+fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) -> Record {
+    let mut draws = (seed * 64..).map(|seed| settings(seed, random));
     let mut record = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
     match (variant, &mut record.protocol) {
         (Some(variant), ProtocolSettings::Classic(raft)) => {
@@ -120,7 +124,46 @@ pub fn changed_by(variant: Option<Variant>, seed: u64) -> Record {
         }
         (_, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
     }
-    played(record, random)
+    record
+}
+
+/// A run with any settings, in which several nodes often time out together.
+pub fn contested(seed: u64) -> Record {
+    let mut random = Random::new(seed);
+    with_contests(settings(seed, &mut random), random)
+}
+
+fn with_contests(record: Record, mut random: Random) -> Record {
+    let mut run = Recorder::new(record);
+    while run.sim.steps() < 400 && run.sim.next_event().is_some() {
+        run.run(1 + random.below(50));
+        command(&run.sim, &mut random).into_iter().for_each(|command| run.apply(command));
+        let ids: Vec<ReplicaId> = run.sim.ids().collect();
+        for _ in 0..random.below(4) {
+            run.sim.campaign(random.pick(&ids)).into_iter().for_each(|event| run.apply(Command::RunNow { event }));
+        }
+    }
+    run.finish()
+}
+
+/// A contested run for each change that *What if?* offers: every disabled rule, every variant, and quorum sizes.
+pub fn each_change(seed: u64) -> impl Iterator<Item = Record> {
+    let rules = Family::ALL
+        .into_iter()
+        .flat_map(|family| ProtocolSettings::rules(family).into_iter().map(move |rule| (family, rule)));
+    let disabled = rules.zip(seed * 1_000..).map(|((family, rule), seed)| {
+        let mut random = Random::new(seed);
+        let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
+        let mut record = draws.find(|it| it.protocol.family() == family).expect("a run of this protocol");
+        record.protocol.switch(rule, false);
+        record
+    });
+    let variants = Variant::ALL.iter().copied().map(Some).chain([None]).zip(seed * 1_000..);
+    let changed = variants.map(|(variant, seed)| changed_settings(variant, seed, &mut Random::new(seed)));
+    disabled.chain(changed).map(|record| {
+        let random = Random::new(record.seed);
+        with_contests(record, random)
+    })
 }
 
 fn played(record: Record, mut random: Random) -> Record {

@@ -181,7 +181,7 @@ fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
     let mut run = open_link(SPLIT_VOTE);
     assert_eq!(headline(&run), "Split vote: no candidate can win the election for term 1.");
     run.seek(3);
-    assert_has(&headline(&run), "are candidates");
+    assert_has(&headline(&run), "Node 3 can still win. Node 1 cannot win term 1");
     run.step();
     assert_has(&headline(&run), "Split vote");
 }

@@ -7,10 +7,14 @@
 //! such runs. Without one, the question is who can be elected next; a node without a run has its present obstacle.
 
 mod ballots;
+#[doc(hidden)]
+pub mod contest;
 mod no_winner;
 mod obstacle;
 mod script;
 mod shares;
+#[doc(hidden)]
+pub mod standing;
 mod win;
 
 pub use ballots::{Defeat, Outcome};

@@ -138,6 +138,42 @@ impl<'a> Proofs<'a> {
         theirs > own && !self.changing.contains(id) && (only_grows || !self.changing.contains(voter))
     }
 
+    fn is_candidate(&self, id: ReplicaId) -> bool {
+        self.has(id, |it| (it.role, it.epoch) == (RoleKind::Candidate, self.term))
+    }
+
+    fn may_have_voted(&self, voter: ReplicaId, id: ReplicaId) -> bool {
+        let is_possible = |it: Status| it.epoch > self.term || (it.epoch, it.voted) == (self.term, Some(id));
+        voter == id || self.is_candidate(id) && self.has(voter, is_possible)
+    }
+
+    /// The voters whose vote a node neither has nor can get, whatever its log. Assumes the standard rules.
+    pub fn unavailable_votes(&self, id: ReplicaId) -> ReplicaSet {
+        let Self { sim, term, .. } = *self;
+        let (tally, is_candidate) = (sim.votes(id).unwrap_or_default(), self.is_candidate(id));
+        let has_granted = |voter| {
+            voter == id
+                || self.may_have_voted(voter, id)
+                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, term))
+        };
+        // A Raft candidate sends each request once.
+        let can_ask = !is_candidate || !self.is_raft;
+        let is_free = |voter| {
+            is_running(sim, voter)
+                && self.has(voter, |it| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id))
+                && delivers(sim, voter, id)
+                && (can_ask && delivers(sim, id, voter)
+                    || is_candidate && self.is_pending(id, voter, Verdict::Asks, term))
+        };
+        tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !is_free(voter)).collect()
+    }
+
+    /// The voters that will reject a node's log. Assumes the standard rules.
+    pub fn voters_ahead(&self, id: ReplicaId) -> ReplicaSet {
+        let voters = self.sim.votes(id).unwrap_or_default().voters.all();
+        voters.iter().filter(|&voter| !self.may_have_voted(voter, id) && self.stays_ahead(voter, id)).collect()
+    }
+
     pub fn obstacle(&self, id: ReplicaId) -> Option<Obstacle> {
         let Self { sim, term, .. } = *self;
         let Some(replica) = sim.replica(id) else { return Some(Obstacle::Down) };
@@ -145,7 +181,7 @@ impl<'a> Proofs<'a> {
             return Some(Obstacle::Paused);
         }
         let (status, tally) = (replica.status(), replica.votes());
-        let is_candidate = (status.role, status.epoch) == (RoleKind::Candidate, term);
+        let is_candidate = self.is_candidate(id);
         if status.epoch >= term && !is_candidate {
             let vote = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
             return Some(vote.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
@@ -158,27 +194,8 @@ impl<'a> Proofs<'a> {
         if !is_candidate && !replica.may_campaign() {
             return Some(Obstacle::NotAVoter);
         }
-        let may_have_voted = |voter| {
-            voter == id
-                || is_candidate && self.has(voter, |it| it.epoch > term || (it.epoch, it.voted) == (term, Some(id)))
-        };
-        let has_granted = |voter| {
-            voter == id
-                || may_have_voted(voter)
-                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, term))
-        };
-        // A Raft candidate sends each request once.
-        let can_ask = !is_candidate || !self.is_raft;
-        let is_free = |voter| {
-            is_running(sim, voter)
-                && self.has(voter, |it| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id))
-                && delivers(sim, voter, id)
-                && (can_ask && delivers(sim, id, voter)
-                    || is_candidate && self.is_pending(id, voter, Verdict::Asks, term))
-        };
-        let voters = tally.voters;
-        let left: ReplicaSet = voters.all().iter().filter(|&voter| has_granted(voter) || is_free(voter)).collect();
-        if let Some(set) = voters.lacking(left) {
+        let left = tally.voters.all().without(self.unavailable_votes(id));
+        if let Some(set) = tally.voters.lacking(left) {
             let left = left.intersection(set.all());
             return Some(Obstacle::TooFewVotes {
                 unavailable: set.all().without(left),
@@ -186,8 +203,8 @@ impl<'a> Proofs<'a> {
                 need: set.majority(),
             });
         }
-        let ahead: ReplicaSet = left.iter().filter(|&it| !may_have_voted(it) && self.stays_ahead(it, id)).collect();
-        if !voters.is_majority(left.without(ahead)) {
+        let ahead = self.voters_ahead(id).intersection(left);
+        if !tally.voters.is_majority(left.without(ahead)) {
             return Some(Obstacle::LogBehind { ahead });
         }
         self.skips_term(id, status).then_some(Obstacle::PastTerm)

@@ -268,3 +268,9 @@ pub fn altered(session: &Session) -> (String, String) {
 pub(crate) const fn term_prefix(words: &Words) -> char {
     if words.pulls { 'e' } else { 't' }
 }
+
+/// The [`term_prefix`] of the protocol that has this word for a term.
+pub(crate) fn term_letter(term_word: &str) -> char {
+    let words = crate::raft::Family::ALL.map(|family| language().words(family));
+    words.into_iter().find(|words| words.epoch == term_word).map_or('t', term_prefix)
+}

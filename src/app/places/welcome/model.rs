@@ -2,7 +2,8 @@
 
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::{Act, commands};
-use crate::app::stage::cluster::view::badges::{Badges, counted_votes};
+use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::messages::Manner;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
@@ -119,7 +120,7 @@ impl Demo {
         let (session, sim) = (&self.session, self.session.sim());
         let badges = |id| Badges {
             value: values(sim, id).last().map(|value| language().write(0, value)),
-            ..Badges::of_votes(session, counted_votes(session, id, self.has_lost_leader))
+            ..Badges::of_ballot(session, Ballot::of(session, id, self.has_lost_leader))
         };
         sim.ids().map(badges).collect()
     }

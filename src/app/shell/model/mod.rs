@@ -15,6 +15,7 @@ pub mod places;
 pub mod projection;
 pub mod shortcuts;
 pub mod source;
+mod table_plan;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod worker;

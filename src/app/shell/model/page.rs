@@ -1,6 +1,7 @@
 //! Holds the state of the features, and lends it to them.
 
 use super::places::{Navigation, PanelState};
+use super::table_plan::TablePlan;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::preferences::{self, Choices};
 use crate::app::panels::documents::model::state::Documents;
@@ -67,6 +68,7 @@ pub struct Page {
     pub(crate) executor: ModeComparison,
     pub(crate) lessons: Bookmark,
     pub(crate) navigation: Navigation,
+    pub(crate) node_table: TablePlan,
     pub(crate) outcomes: Sampling,
     pub(crate) panels: PanelState,
     pub(crate) share: Recording,
@@ -100,6 +102,7 @@ impl Page {
             executor: ModeComparison::default(),
             lessons: Bookmark::default(),
             navigation: Navigation::default(),
+            node_table: TablePlan::default(),
             outcomes: Sampling::default(),
             panels: PanelState::default(),
             share: Recording::default(),

@@ -3,9 +3,11 @@
 use super::page::Page;
 use super::source::choice::choose;
 use super::source::interface::{Side, Source};
+use super::table_plan::TablePlan;
 use crate::app::panels::protocol_view::model::url::read_selection;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 
@@ -31,6 +33,12 @@ impl Page {
         self.scene = main;
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
         (self.callout, self.time.callouts.is_enabled) = (callout, has_callouts);
+        let Controls { groups_repeats, has_fitted_table, .. } = self.source().controls();
+        self.time.groups_repeats = groups_repeats;
+        self.node_table = match self.session().filter(|_| has_fitted_table) {
+            Some(session) => self.node_table.following(self.runs.generation().0, session, self.context()),
+            None => TablePlan::default(),
+        };
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
         if let Some((beside, scene)) = self.beside.as_mut().zip(compared) {

@@ -15,6 +15,7 @@ pub mod history;
 pub mod keyboard;
 pub mod listeners;
 pub mod message;
+mod retained;
 pub mod root;
 pub mod settings;
 pub mod sidebar;

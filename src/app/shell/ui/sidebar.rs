@@ -17,6 +17,7 @@ use crate::app::panels::{
 use crate::app::places::assignments::model::challenges::assigned;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
+use crate::app::stage::callout;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::title;
 use crate::app::stage::chapter::ui::show_card;
@@ -127,7 +128,7 @@ fn with_form(page: &Page, on: &Callbacks, content: Html) -> Html {
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
-/// `has_bubble` says that the cluster view has room for the callout. Otherwise it is quoted here.
+/// `has_bubble` says that the callout is in the cluster view. Otherwise it is shown here.
 pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,
@@ -157,12 +158,14 @@ pub fn sidebar(
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
     let quotation = page.callout.as_ref().map(Callout::quotation);
-    let is_quoted = quotation.is_some() && !has_bubble && !page.look.is_close && inspection.is_none();
+    // The protocol view and the inspector give the same reason in their own text.
+    let block = page.callout.as_ref().filter(|_| !has_bubble && !page.look.is_close && inspection.is_none());
     html! {
         <>
             <>{ drawer }</>
             <>
                 <section class="words narration" {key}>
+                    { block.map(callout::ui::block) }
                     if let Some(session) = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none()) {
                         { disabled_rules(session) }
                     }
@@ -170,7 +173,7 @@ pub fn sidebar(
                         { author_bar(&page.author, &page.lessons.units, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
-                    <p class={classes!("quotation", if is_quoted { "says" } else { "spoken" })} aria-live="polite">{ quotation }</p>
+                    <p class="quotation spoken" aria-live="polite">{ quotation }</p>
                     if let Some((card, context)) = inspection.zip(on.context(page)) {
                         { with_form(page, on, inspector::ui::card::inspector(card, &context)) }
                     }

@@ -1,4 +1,4 @@
-//! Draws a callout in two layers of the cluster view.
+//! Draws a callout in two layers of the cluster view, or beside it.
 
 use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
@@ -6,15 +6,21 @@ use crate::app::stage::cluster::ui::drawing::Annotation;
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::view::layout::{Floor, Spot};
 use crate::app::stage::cluster::view::placement::{distance, float};
-use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::scene::{Node, Scene};
 use crate::app::stage::cluster::view::shapes::{moved, point};
+use crate::label;
+use crate::raft::ReplicaSet;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The radius of a halo, as a multiple of that of the election timer.
 const HALO: f64 = 1.08;
 
 fn counted_spots<'a>(callout: &Callout, scene: &'a Scene, floor: &'a Floor) -> impl Iterator<Item = &'a Spot> {
-    let counted = callout.reason.counted;
+    // A ballot already shows the votes that were counted.
+    let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
+    let is_shown = scene.nodes.iter().zip(&floor.ballots).any(has_ballot);
+    let counted = if is_shown { ReplicaSet::default() } else { callout.reason.counted };
     scene.nodes.iter().zip(&floor.spots).filter(move |(node, _)| counted.contains(node.id)).map(|(_, spot)| spot)
 }
 
@@ -58,11 +64,19 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: 
     html! { <g aria-hidden="true">{ for counted_spots(callout, scene, floor).map(mark) }{ bubble.map(body) }</g> }
 }
 
-/// `bubble` is `None` if the cluster view has no room for the text.
+/// The callout as a block of text, for when the cluster view has no free place. A ring marks its node there.
+pub fn block(callout: &Callout) -> Html {
+    html! {
+        <p class="callout block" aria-hidden="true">
+            <b>{ label!("callout-speaker", node = callout.speaker.as_str(), result = callout.heading()) }</b>{ " " }{ callout.explanation() }
+        </p>
+    }
+}
+
+/// `bubble` is `None` if the cluster view has no free place for the text.
 pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Annotation {
     Annotation {
         background: background(callout, bubble, scene, floor),
         foreground: foreground(callout, bubble, scene, floor),
-        covered: bubble.map(|bubble| bubble.rect),
     }
 }

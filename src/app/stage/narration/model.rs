@@ -1,10 +1,11 @@
 //! Chooses the text for the current moment.
 
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{language, phrases};
 use crate::app::stage::narration::view::answer::election_result;
 use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, safeguard};
+use crate::app::stage::playback::model::repeats::Repeat;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::session::Session;
@@ -43,6 +44,23 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
         }
         _ => None,
     })
+}
+
+/// Says what a step has covered, if the last event ends a run of identical outcomes.
+pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
+    let session = run.session.filter(|_| run.time.groups_repeats && !run.time.is_going())?;
+    let nodes = Some(Repeat::nodes(session)).filter(|nodes| nodes.len() > 1)?;
+    let message = match Repeat::last(session)? {
+        Repeat::PreVoteGranted => "repeats-pre-votes-granted",
+        Repeat::Rejected { .. } => "repeats-rejections-sent",
+        Repeat::Counted { is_granted: false, .. } => "repeats-rejections-received",
+        Repeat::Counted { is_pre_vote: true, .. } => "repeats-pre-votes-received",
+        Repeat::Counted { .. } => "repeats-votes-received",
+        // The line below the headline counts the followers.
+        Repeat::Follows => return None,
+    };
+    let (count, nodes) = (nodes.len(), phrases(session).each_node(nodes.into_iter().collect()));
+    Some(tr!(message, nodes = nodes, count = count).capital())
 }
 
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {

@@ -1,6 +1,6 @@
 //! Draws the cluster view and its callout, without a frame loop.
 
-use crate::app::stage::callout::ui::annotation;
+use crate::app::stage::callout::ui::{annotation, block};
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::placement::place;
 use crate::app::stage::cluster::ui::animation::Motion;
@@ -35,9 +35,8 @@ pub fn Still(StillProps { session, size, callout }: &StillProps) -> Html {
     let floor = Rc::new(Floor::new(&scene, &ground));
     let motion = (*use_state(Motion::default)).clone();
     motion.prepare(&scene, &floor, at_us, &[]);
-    let annotation = callout.as_ref().map(|callout| {
-        annotation(callout, place(callout, &scene, &floor, &[], &motion.arrows()).as_ref(), &scene, &floor)
-    });
+    let bubble = callout.as_ref().and_then(|callout| place(callout, &scene, &floor, &[], &motion.arrows()));
+    let annotation = callout.as_ref().map(|callout| annotation(callout, bubble.as_ref(), &scene, &floor));
     use_effect({
         let (scene, floor, motion) = (scene.clone(), floor.clone(), motion.clone());
         move || {
@@ -48,6 +47,7 @@ pub fn Still(StillProps { session, size, callout }: &StillProps) -> Html {
         <span class="still" inert=true>
             <Stage {scene} {floor} {motion} chosen={None} pointed={ReplicaSet::default()} size={Some(*size)}
                 annotation={annotation.unwrap_or_default()} on_press={Callback::noop()} />
+            { callout.as_ref().filter(|_| bubble.is_none()).map(block) }
         </span>
     }
 }

@@ -1,10 +1,12 @@
 //! Chooses the toolbar's actions: a fixed set in the sandbox, and exactly the allowed ones in a challenge.
 
+use crate::app::stage::cluster::view::scene::node_label;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
+use crate::outcome::contest::tie_crash;
 use crate::sim::Sim;
 
 const SANDBOX: [Kind; 5] = [Kind::Timeout, Kind::Write, Kind::Read, Kind::Crash, Kind::Partition];
@@ -73,4 +75,17 @@ pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
     SANDBOX.into_iter().map(|kind| button(kind, sim)).chain([add_node]).collect()
+}
+
+/// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.
+pub fn contests(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
+    let is_offered = run.toolbar.tool() == Some(Tool::OnNode(Kind::Timeout)) && run.attempt().is_none();
+    let Some(session) = run.session.filter(|_| is_offered) else { return Vec::new() };
+    let tie = tie_crash(session.sim())
+        .map_or_else(|| label!("toolbar-tie"), |id| label!("toolbar-tie-with-crash", node = node_label(session, id)));
+    vec![
+        (ToolbarMsg::TwoCandidates, label!("toolbar-two-candidates")),
+        (ToolbarMsg::Tie, tie),
+        (ToolbarMsg::SplitVote, label!("toolbar-split-vote")),
+    ]
 }

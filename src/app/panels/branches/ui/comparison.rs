@@ -4,7 +4,6 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::ui::viewport::Viewport;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -47,7 +46,6 @@ pub fn here(run: RunContext<'_>) -> Html {
 pub fn beside(
     run: RunContext<'_>,
     picture: &Viewport,
-    badges: Vec<Badges>,
     table: Option<NodeTable>,
     controls: Controls,
     pointed: ReplicaSet,
@@ -61,7 +59,7 @@ pub fn beside(
         .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && controls.has_first_difference);
     let stage = match &picture.floor {
         Some(floor) => html! {
-            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} badges={Rc::from(badges)} floor={floor.clone()} motion={picture.motion.clone()}
+            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} badges={picture.badges.clone()} floor={floor.clone()} motion={picture.motion.clone()}
                 chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
         },
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },

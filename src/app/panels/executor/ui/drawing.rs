@@ -6,7 +6,8 @@ use crate::app::panels::executor::view::geometry::{
 };
 use crate::app::panels::executor::view::lanes::{Lane, State};
 use crate::app::panels::sequence::ui::{arrow_shape, phase};
-use crate::app::stage::cluster::ui::svg::{hue, px};
+use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::run::model::effect::Effect;

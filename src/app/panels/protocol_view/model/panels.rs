@@ -123,7 +123,6 @@ impl Contents {
         // The text of a chapter needs the column for itself, unless it asks for the rules.
         let has_card = run.school.course().is_some() || run.chapter().is_some() || run.question().is_some();
         let lists_rules = run.look.is_close && !is_playing && (!has_card || run.protocol.pane == Pane::Rules);
-        let has_votes = run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout]);
         let executors = has_executors.then(|| Rc::new(modes.executors(session, before, shows(Pane::Modes))));
         Self {
             inspection: Inspection::of(run, last.as_ref().filter(|_| lists_rules)).map(Rc::new),
@@ -134,8 +133,9 @@ impl Contents {
                 .unwrap_or_default()
                 .into(),
             next,
-            table: shows(Pane::State)
-                .then(|| Rc::new(run_table(run, session, before.filter(|_| !is_playing), widths.table, has_votes))),
+            table: shows(Pane::State).then(|| {
+                Rc::new(run_table(run, session, before.filter(|_| !is_playing), widths.table, shows_votes(run)))
+            }),
             rules: has_rules.then(|| Rc::new(rules(session, last.as_ref(), run.withheld()))),
             states: shows(Pane::States).then(|| Rc::new(state_diagram(session))),
             activity: Rc::new(sequence.as_ref().map(|it| Activity::of(session, it)).unwrap_or_default()),
@@ -148,6 +148,11 @@ impl Contents {
             forecasts: (is_forecast(Pane::Entries) && !is_playing).then(|| entries(session)),
         }
     }
+}
+
+/// Whether the table has each node's term and vote. A lesson names the variables that it needs.
+pub fn shows_votes(run: RunContext<'_>) -> bool {
+    run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout])
 }
 
 /// The node table with the selection and the chapter's references. `has_votes` adds each node's term and vote.
@@ -172,6 +177,7 @@ pub fn run_table(
         before,
         has_all_variables: run.look.is_close,
         prefers_logs: run.walkthrough().is_some(),
+        omits_empty_logs: run.is_sandbox() && !run.look.is_close,
         has_votes,
         variables: &references.variables,
         offsets: &offsets,

@@ -2,7 +2,8 @@
 
 use crate::app::common::ui::manual;
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::ui::svg::{hue, look};
+use crate::app::stage::cluster::ui::svg::look;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::shapes::{bars, cross, fuse, shape, spark};
 use crate::app::stage::node_table::ui::legend::appearance;

@@ -14,6 +14,7 @@ use crate::app::places::practice::model::prompt::{field_question, headline, situ
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::ring::Ring;
+use crate::app::stage::cluster::ui::term_colours::show_terms;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
@@ -108,6 +109,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, 
         }
         _ => None,
     };
+    show_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
     let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
     let is_still = is_still();

@@ -168,6 +168,9 @@ impl Source for RunSource<'_> {
             has_selectable_entries: true,
             has_first_difference: true,
             has_timeline_bar: true,
+            // A lesson's text may be about any one of the outcomes.
+            groups_repeats: self.run.is_sandbox() && self.run.is_free_run() && !self.run.look.is_close,
+            has_fitted_table: !self.run.look.is_close,
             hides_footer: false,
         }
     }

@@ -4,6 +4,7 @@ mod beats;
 mod callouts;
 mod clients;
 mod course;
+mod elections;
 mod executor;
 mod first_practice;
 mod forms;

@@ -10,7 +10,7 @@ use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
 use crate::app::stage::callout::view::placement::place;
-use crate::app::stage::cluster::view::badges::are_captioned;
+use crate::app::stage::cluster::ui::term_colours::show_terms;
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Draws;
@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// While a large cluster plays, or in fast forward, the panels are refreshed at most once in this many milliseconds for each node.
+/// While a large cluster plays, or in fast forward, the text and the panels are refreshed at most once in this many milliseconds for each node.
 const PANEL_MS_PER_NODE: f64 = 20.0;
 /// During playback, sizes are read only this often, because reading them makes the browser recompute its styles.
 const MEASURE_MS: f64 = 200.0;
@@ -33,18 +33,28 @@ impl Root {
         Draws::All
     }
 
-    /// Brings the panels up to date, unless a large cluster is playing and they are recent. Returns true if it did.
+    /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent. Returns true if it did.
     fn refresh_panels(&mut self) -> bool {
         let nodes = self.app.page().session().map_or(0, |session| session.sim().replicas());
         let is_busy = nodes > 9 || self.app.page().time.pace() == Pace::Fast;
         let is_recent = || is_busy && browser::now_ms() - self.panels_ms < PANEL_MS_PER_NODE * f64::from(nodes);
-        if !self.has_stale_panels || self.is_tick && self.app.page().is_moving() && is_recent() {
+        // A callout pauses playback, and the text beside it has to be about the same event.
+        let is_passing = self.is_tick && self.app.page().is_moving() && self.app.page().callout.is_none();
+        if !self.has_stale_panels || is_passing && is_recent() {
             return false;
         }
         let source = self.app.page().source();
         self.arrangement = source.arrangement(self.sizes.screen_rem());
         self.contents = source.contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
-        (self.panels_ms, self.has_stale_panels) = (browser::now_ms(), false);
+        let narration = source.narration().unwrap_or_default();
+        if *self.narration != narration {
+            // The names under the pointer are others now.
+            self.pointed = ReplicaSet::default();
+            self.narration = Rc::new(narration);
+        }
+        self.events = source.events().map(Rc::from);
+        self.timeline = source.timeline().unwrap_or_default();
+        (self.panels_ms, self.has_stale_panels, self.is_cluster_only) = (browser::now_ms(), false, false);
         true
     }
 
@@ -59,7 +69,7 @@ impl Root {
             return;
         }
         self.has_stale_panels = true;
-        self.refresh_panels();
+        self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
         let source = self.app.page().source();
         let is_animated = !self.is_tick && !self.is_still();
@@ -68,29 +78,28 @@ impl Root {
         let at_us = self.app.page().playhead_us().unwrap_or(0);
         let is_fast = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
         self.main.motion.load(if is_fast { Cargoes::new() } else { source.cargoes() });
-        self.badges = source.badges(Side::Main).into();
-        let badged =
-            (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.clock.is_some() || badges.work.is_some());
-        self.main.badged = badged.map(|(id, _)| crate::raft::ReplicaId(id)).collect();
-        self.main.motion.load_work(self.badges.iter().map(|badges| badges.work_us).collect());
-        self.main.is_captioned = are_captioned(&self.badges);
-        self.beside.is_captioned = self.main.is_captioned;
+        self.main.badges = source.badges(Side::Main).into();
+        self.beside.badges = source.badges(Side::Compared).into();
+        self.main.motion.load_work(self.main.badges.iter().map(|badges| badges.work_us).collect());
         self.main.clients = source.clients().into();
         self.main.show(scene, at_us, &delivered);
         let callout = self.app.page().callout.as_ref().zip(self.main.floor.as_ref());
-        self.bubble =
-            callout.and_then(|(callout, floor)| place(callout, scene, floor, &self.badges, &self.main.motion.arrows()));
+        self.bubble = callout
+            .and_then(|(callout, floor)| place(callout, scene, floor, &self.main.badges, &self.main.motion.arrows()));
         if let Some(scene) = self.app.page().scene_beside() {
             self.beside.show(scene, at_us, &[]);
         }
-        let narration = source.narration().unwrap_or_default();
-        if *self.narration != narration {
-            // The names under the pointer are others now.
-            self.pointed = ReplicaSet::default();
-            self.narration = Rc::new(narration);
-        }
-        self.events = source.events().map(Rc::from);
-        self.timeline = source.timeline().unwrap_or_default();
+        show_terms(self.terms_on_screen());
+    }
+
+    /// The terms of the nodes, the logs, the messages and the timeline, in that order.
+    fn terms_on_screen(&self) -> impl Iterator<Item = u32> {
+        let scenes = self.app.page().scene.iter().chain(self.app.page().scene_beside());
+        let nodes = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
+        let entries = self.contents.table.iter().flat_map(|table| table.terms());
+        let messages = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
+        let leaders = self.timeline.reigns.reigns.iter().rev().map(|reign| reign.term);
+        nodes.chain(entries).chain(messages).chain(leaders)
     }
 
     pub(super) fn is_still(&self) -> bool {
@@ -119,6 +128,7 @@ impl Root {
             draws = self.redraw();
         }
         if self.refresh_panels() {
+            show_terms(self.terms_on_screen());
             draws = Draws::All;
         }
         if draws != Draws::All {

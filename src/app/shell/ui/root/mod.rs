@@ -29,7 +29,6 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::callout::view::placement::Bubble;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::viewport::Viewport;
-use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Draws, Effect};
@@ -76,7 +75,6 @@ pub struct Root {
     narration: Rc<Narration>,
     timeline: Timeline,
     events: Option<Rc<[TimelineEvent]>>,
-    badges: Rc<[Badges]>,
     /// The place of the callout in the main cluster view.
     bubble: Option<Bubble>,
     arrangement: Arrangement,
@@ -84,6 +82,8 @@ pub struct Root {
     /// When the panels were computed, and whether the run has advanced since.
     panels_ms: f64,
     has_stale_panels: bool,
+    /// Whether the next render leaves out the text and the panels, because a large cluster is playing.
+    is_cluster_only: bool,
     /// The position that is on screen.
     position: u64,
     sizes: Sizes,
@@ -132,12 +132,12 @@ impl Component for Root {
             narration: Rc::default(),
             timeline: Timeline::default(),
             events: None,
-            badges: Rc::default(),
             bubble: None,
             arrangement: Arrangement::Simple(None),
             contents: Contents::default(),
             panels_ms: 0.0,
             has_stale_panels: false,
+            is_cluster_only: false,
             position: 0,
             sizes: Sizes::measure(),
             measured_ms: 0.0,
@@ -164,6 +164,7 @@ impl Component for Root {
 
     fn update(&mut self, ctx: &Context<Self>, msg: RootMsg) -> bool {
         self.is_tick = matches!(msg, RootMsg::Frame(_));
+        self.is_cluster_only &= self.is_tick;
         let draws = match msg {
             RootMsg::Frame(now_ms) => return self.next_frame(ctx, now_ms),
             RootMsg::App(msg) => self.send(msg),

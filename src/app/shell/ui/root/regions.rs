@@ -10,7 +10,6 @@ use crate::app::panels::protocol_view::ui::panels::Panels;
 use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::footer::footer;
 use crate::app::stage::callout::ui::annotation;
 use crate::app::stage::cluster::ui::drawing::{Annotation, Stage};
@@ -66,10 +65,10 @@ impl Root {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
                     annotation={menu.or(callout).unwrap_or_default()} clients={self.main.clients.clone()} groups={source.groups()}
-                    badges={self.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
+                    badges={self.main.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 if !self.main.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for receipts }</div> }
                 { comparison::here(run) }
-                { comparison::beside(run, &self.beside, source.badges(Side::Compared), compared_table, source.controls(), self.pointed, send) }
+                { comparison::beside(run, &self.beside, compared_table, source.controls(), self.pointed, send) }
             </>
         }
     }

@@ -19,7 +19,9 @@ use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
 use crate::app::shell::ui::header::{Header, Shared};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
+use crate::app::shell::ui::retained::Retained;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
+use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
@@ -66,19 +68,23 @@ impl Root {
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
             self.app.page().explanation().map(|_| "explaining"),
         );
+        let table_width = match self.app.page().node_table.width {
+            TableWidth::Rem(width) => width.to_string(),
+            TableWidth::Full => "full".to_owned(),
+        };
         html! {
             // Components cache their text, so a new language remounts them.
-            <main key={language().code()} {class} data-rows={self.rows().to_string()}>
-                { self.header() }
-                { sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), &self.on) }
-                { self.toolbar() }
+            <main key={language().code()} {class} data-rows={self.rows().to_string()} data-table-width={table_width}>
+                { self.region(|| self.header()) }
+                { self.region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), &self.on)) }
+                { self.region(|| self.toolbar()) }
                 { self.stage() }
                 if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {
                     { why::ui::picture(open, &context, self.sizes.diagram, self.sizes.rem, &self.on.page.reform(PageMsg::Why)) }
                 }
                 if self.app.page().session().is_some() && !self.app.page().look.is_setting_up() {
-                    { self.footer() }
-                    { self.panels() }
+                    { self.region(|| self.footer()) }
+                    { self.region(|| self.panels()) }
                     { story_regions(self.app.page().context()) }
                 }
                 if let Some(session) = self.app.page().session().filter(|_| self.is_printing) {
@@ -86,6 +92,11 @@ impl Root {
                 }
             </main>
         }
+    }
+
+    /// A region that stays as it is while only the cluster view is refreshed.
+    fn region(&self, view: impl FnOnce() -> Html) -> Html {
+        html! { <Retained content={(!self.is_cluster_only).then(view)} /> }
     }
 
     /// The screen that covers the run, if there is one.

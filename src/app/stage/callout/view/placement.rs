@@ -1,45 +1,51 @@
-//! Finds the size and the place of a callout: near its node, and clear of all nodes and of its own arrow.
+//! Finds the place of a callout: near its node, and clear of every node, arrow and label.
 //!
-//! Nodes never move for a callout. If there is no room beside its node, it stands further away and has a longer tail.
+//! A callout has one font size and at most three lines, and nodes never move for it. Without a free place, it is shown
+//! beside the picture instead.
 
 use super::content::Callout;
 use super::lines::{line_width, wrap};
-use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, Rect};
+use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::layout::{Floor, Spot};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
-use crate::app::stage::cluster::view::placement::{Point, WORDS_FROM_REM, along, distance, distance_to_segment, float};
+use crate::app::stage::cluster::view::placement::{Point, along, distance, distance_to_segment, float};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::text_width;
 
-/// Each font size, with the padding beside and above the text.
-const SIZES_REM: [(f64, Point); 4] =
-    [(1.0, (0.75, 0.45)), (0.875, (0.55, 0.35)), (0.75, (0.45, 0.3)), (0.75, (0.25, 0.1))];
-/// The following lengths are in units of the font size.
-const LINE_WIDTHS: [f64; 11] = [18.0, 15.5, 13.0, 12.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0, 24.0];
+pub const LINES_MAX: usize = 3;
+/// The font size, and the smaller one for a picture that is narrower than `NARROW_REM`.
+const FONT_REM: f64 = 0.9375;
+const NARROW_FONT_REM: f64 = 0.875;
+const NARROW_REM: f64 = 26.0;
+/// The padding beside and above the text.
+const PADDING_REM: Point = (0.6, 0.4);
+/// In units of the font size.
 pub const LINE_HEIGHT: f64 = 1.2;
+/// The line widths that are tried, in units of the font size.
+const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 9..=34;
 /// The distance between the places that are tried.
 const GRID_REM: f64 = 0.25;
 const SHORTEST_TAIL_REM: f64 = 0.8;
-/// How far the corners of a node reach, as a multiple of its radius.
-const BODY: f64 = 1.12;
+/// How far a node's outline and the ring of a speaker reach, as a multiple of the radius of its timer.
+const OUTLINE: f64 = 1.12;
+/// The distance between the points of an arrow that are kept free, and the space around each, in rem.
+const ARROW_STEP_REM: f64 = 0.6;
+const ARROW_MARGIN_REM: f64 = 0.35;
 
 /// What a place costs, as a tail that is this many rem longer.
 mod cost {
-    pub const SMALLER_FONT: f64 = 2.5;
-    pub const LINE: f64 = 0.9;
+    /// A callout that would cost more is too far from its node.
+    pub const MAX: f64 = 16.0;
     /// For each rem by which the tail is too short to be seen.
     pub const SHORT_TAIL: f64 = 4.0;
     /// Another node is nearer, and could be taken for the speaker.
-    pub const NEARER_NODE: f64 = 1.5;
-    pub const TIMER: f64 = 12.0;
+    pub const NEARER_NODE: f64 = 3.0;
     pub const TAIL_BEHIND_NODE: f64 = 8.0;
-    pub const OWN_LABEL: f64 = 12.0;
-    /// The part of its own arrow's route that is still ahead.
-    pub const OWN_ROUTE: f64 = 1.5;
-    pub const OTHER_ARROW: f64 = 0.8;
-    pub const OTHER_LABEL: f64 = 6.0;
-    pub const CAPTION: f64 = 5.0;
+    /// For each point of an arrow or each text that the tail passes.
+    pub const TAIL_CROSSING: f64 = 1.0;
+    /// For each point of a route that its arrow has not reached yet.
+    pub const ROUTE_AHEAD: f64 = 1.0;
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -52,76 +58,45 @@ pub struct Bubble {
     pub tail: [Point; 2],
 }
 
-/// Whether an arrow is the response that a callout explains.
-pub fn is_own_arrow(callout: &Callout, arrow: &Arrow) -> bool {
-    arrow.flight.from == callout.node && Some(arrow.flight.to) == callout.peer
-}
-
 struct Surroundings<'a> {
     floor: &'a Floor,
     speaker: Spot,
-    /// What must stay visible, besides the bodies of the nodes.
+    /// What must stay visible, besides the nodes.
     reserved: Vec<Rect>,
-    /// What should stay visible, and the cost of covering it.
-    avoided: Vec<(Rect, f64)>,
+    routes_ahead: Vec<Rect>,
 }
 
 impl Surroundings<'_> {
-    fn text_line(&self, centre: Point, half_width_rem: f64) -> Rect {
-        let rem = self.floor.ground().rem;
-        Rect { centre, half: (half_width_rem * rem, 0.45 * rem) }
-    }
-
     fn add_marks(&mut self, scene: &Scene, badges: &[Badges]) {
         let (floor, rem) = (self.floor, self.floor.ground().rem);
-        for (place, (&Spot { at: (x, y), radius, measures, .. }, node)) in
-            floor.spots.iter().zip(&scene.nodes).enumerate()
-        {
-            let term = self.text_line(
-                (x, y + radius.max(1.15 * rem)),
-                if radius < WORDS_FROM_REM * rem { 0.6 } else { measures.half / rem },
-            );
-            self.reserved.push(term);
-            let Some(badges) = badges.get(node.id.index()) else { continue };
-            if badges.value.is_some() && floor.spots.len() <= 2 {
-                self.reserved.push(Rect { centre: (x, y + 1.75 * radius), half: (0.8 * radius, 0.4 * radius) });
-            }
-            self.reserved.extend(badges.note.as_ref().map(|_| self.text_line((x, y - measures.ring - 0.9 * rem), 4.0)));
-            let has_caption = badges.caption.is_some()
-                || badges.last_heard.is_some()
-                || badges.vote.is_some() && floor.has_margin(place);
-            let plate = self.text_line((x, y - radius - 0.25 * rem), 1.9);
-            if !badges.voters.is_empty() || floor.badged.contains(node.id) || badges.vote.is_some() && !has_caption {
-                self.avoided.push((plate, 2.0 * cost::CAPTION));
-            }
-            if has_caption {
-                let offset = if floor.is_upper(place) { -measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
-                self.avoided.push((self.text_line((x, y + offset), 2.2), cost::CAPTION));
-            }
+        let text_line = |centre, half_width_rem: f64| Rect { centre, half: (half_width_rem * rem, 0.45 * rem) };
+        for (place, node) in scene.nodes.iter().enumerate() {
+            self.reserved.extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(floor, place));
         }
-        self.reserved.extend(floor.seated_areas());
-        let half = (floor.client_radius(), floor.client_radius() + 0.4 * rem);
+        self.reserved.extend(floor.ballot_areas().chain(floor.seated_areas()));
+        let half = (floor.client_radius() + 0.3 * rem, floor.client_radius() + 0.6 * rem);
         let client = floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half });
-        let partition = floor.cuts.caption.map(|centre| self.text_line(centre, CAPTION_HALF_REM.0));
-        let warning = (!scene.altered.is_empty()).then(|| self.text_line((0.0, rem), text_width(&scene.altered)));
-        self.avoided.extend([client, partition, warning].into_iter().flatten().map(|rect| (rect, cost::CAPTION)));
+        let partition = floor.cuts.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
+        let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
+        self.reserved.extend([client, partition, warning].into_iter().flatten());
+        let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
+        self.reserved.extend(slow_links.filter_map(|link| floor.delay_place(scene, link)).map(|at| text_line(at, 1.3)));
     }
 
-    fn add_arrows(&mut self, callout: &Callout, layout: &Arrows) {
+    fn add_arrows(&mut self, layout: &Arrows) {
+        let rem = self.floor.ground().rem;
         for arrow in &layout.arrows {
-            let (drawn, dot) =
-                (arrow.progress(layout.at_us), |part| Rect { centre: arrow.route.at(part), half: (2.0, 2.0) });
-            if is_own_arrow(callout, arrow) {
-                self.reserved.extend((0..=24).map(|step| dot(drawn * f64::from(step) / 24.0)));
-                self.avoided.extend([0.6, 0.75, 0.9].map(|part| (dot(part), cost::OWN_ROUTE)));
-                self.avoided.extend(arrow.label.as_ref().map(|label| (label.rect, cost::OWN_LABEL)));
-            } else {
-                // Beside seated clients there are only a few arrows, and each is part of the explanation.
-                let parts = if self.floor.seating.is_some() { &[0.2, 0.4, 0.6, 0.8, 1.0][..] } else { &[1.0] };
-                self.avoided.extend(parts.iter().map(|part| (dot(part * drawn), cost::OTHER_ARROW)));
-                let label = arrow.label.as_ref().filter(|_| !arrow.flight.is_quiet);
-                self.avoided.extend(label.map(|label| (label.rect, cost::OTHER_LABEL)));
-            }
+            let (drawn, step) = (arrow.progress(layout.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
+            // The entries that travel with an arrow are wider than its line.
+            let margin = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
+            let half = (margin.0 * ARROW_MARGIN_REM * rem, margin.1 * ARROW_MARGIN_REM * rem);
+            let around = |part| Rect { centre: arrow.route.at(part), half };
+            let parts = std::iter::successors(Some(0.0), |part| Some(part + step)).take_while(|&part| part < 1.0);
+            let (behind, ahead): (Vec<f64>, Vec<f64>) = parts.partition(|&part| part < drawn);
+            self.reserved.extend(behind.into_iter().chain([drawn]).map(around));
+            self.reserved.extend(arrow.label.as_ref().map(|label| label.rect));
+            self.routes_ahead
+                .extend(ahead.into_iter().map(|part| Rect { centre: arrow.route.at(part), half: (0.0, 0.0) }));
         }
     }
 
@@ -134,22 +109,25 @@ impl Surroundings<'_> {
 
     /// `None` if the place is taken, or costs at least `limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
-        let gap_rem = (rect.distance(self.speaker.at) - self.speaker.measures.ring) / self.floor.ground().rem;
-        let tail_cost = Some((gap_rem - SHORTEST_TAIL_REM).max((SHORTEST_TAIL_REM - gap_rem) * cost::SHORT_TAIL))
-            .filter(|&cost| cost < limit)?;
-        let covers_node = self.floor.spots.iter().any(|spot| rect.distance(spot.at) < BODY * spot.radius);
+        let (spots, rem, gap) = (&self.floor.spots, self.floor.ground().rem, rect.distance(self.speaker.at));
+        let tail_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
+        let tail_cost = Some(tail_rem.max(-tail_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
+        let covers_node = spots.iter().any(|spot| rect.distance(spot.at) < OUTLINE * spot.measures.ring);
         if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
             return None;
         }
         let [root, tip] = self.tail(rect);
-        let others = self.floor.spots.iter().filter(|spot| spot.at != self.speaker.at);
-        let crossed = others.filter(|spot| distance_to_segment(spot.at, root, tip) < spot.measures.outer).count();
-        let covered: f64 = self.avoided.iter().filter(|(other, _)| other.overlaps(&rect)).map(|(_, cost)| cost).sum();
-        let nodes_within =
-            |reach: f64| float(self.floor.spots.iter().filter(|spot| rect.distance(spot.at) < reach).count());
-        let crowding = nodes_within(self.speaker.measures.outer) * cost::TIMER
-            + nodes_within(rect.distance(self.speaker.at)) * cost::NEARER_NODE;
-        Some(tail_cost + covered + crowding + float(crossed) * cost::TAIL_BEHIND_NODE).filter(|&cost| cost < limit)
+        let others = || spots.iter().filter(|spot| spot.at != self.speaker.at);
+        let crossed = others().filter(|spot| distance_to_segment(spot.at, root, tip) < spot.measures.outer).count();
+        let nearer = others().filter(|spot| rect.distance(spot.at) < gap).count();
+        let is_passed =
+            |other: &&Rect| [0.25, 0.5, 0.75].iter().any(|&part| other.distance(along(root, tip, part)) < 2.0);
+        let cost = tail_cost
+            + float(crossed) * cost::TAIL_BEHIND_NODE
+            + float(nearer) * cost::NEARER_NODE
+            + float(self.reserved.iter().filter(is_passed).count()) * cost::TAIL_CROSSING
+            + float(self.routes_ahead.iter().filter(|point| point.overlaps(&rect)).count()) * cost::ROUTE_AHEAD;
+        (cost < limit).then_some(cost)
     }
 
     /// The best place for a bubble of a size, if it costs less than `limit`.
@@ -170,29 +148,33 @@ impl Surroundings<'_> {
     }
 }
 
-/// `None` if the cluster view has no room for the callout.
+/// The narrowest heading and reason for each number of lines, the most lines first.
+fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
+    let (heading, reason) = (callout.heading(), callout.explanation());
+    let mut all: Vec<_> =
+        LINE_WIDTHS.map(|width| (wrap(&heading, width.into()), wrap(&reason, width.into()))).collect();
+    all.retain(|(heading, reason)| heading.len() + reason.len() <= LINES_MAX);
+    all.dedup_by_key(|(heading, reason)| (heading.len(), reason.len()));
+    all
+}
+
+/// `None` if the cluster view has no free place for the callout.
 pub fn place(callout: &Callout, scene: &Scene, floor: &Floor, badges: &[Badges], arrows: &Arrows) -> Option<Bubble> {
     let speaker = *floor.spots.get(scene.nodes.iter().position(|node| node.id == callout.node)?)?;
-    let mut surroundings = Surroundings { floor, speaker, reserved: Vec::new(), avoided: Vec::new() };
+    let mut surroundings = Surroundings { floor, speaker, reserved: Vec::new(), routes_ahead: Vec::new() };
     surroundings.add_marks(scene, badges);
-    surroundings.add_arrows(callout, arrows);
-    let (mut best, mut lowest_cost) = (None, f64::INFINITY);
+    surroundings.add_arrows(arrows);
+    let (mut best, mut lowest_cost) = (None, cost::MAX);
     let rem = floor.ground().rem;
-    let largest = floor.seating.map_or(rem, |seating| 1.1 * seating.font_size);
-    for (rank, (size_rem, (beside, above))) in SIZES_REM.into_iter().enumerate() {
-        let font_size = (size_rem * largest).max(0.75 * rem);
-        for width in LINE_WIDTHS {
-            let (heading, reason) = (wrap(&callout.heading(), width), wrap(&callout.explanation(), width));
-            let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
-            let lines = float(heading.len() + reason.len());
-            let half = (widest * font_size / 2.0 + beside * rem, lines * LINE_HEIGHT * font_size / 2.0 + above * rem);
-            let shape_cost = float(rank) * cost::SMALLER_FONT + lines * cost::LINE;
-            if shape_cost < lowest_cost
-                && let Some((rect, cost)) = surroundings.best_place(half, lowest_cost - shape_cost)
-            {
-                lowest_cost = shape_cost + cost;
-                best = Some(Bubble { rect, font_size, heading, reason, tail: surroundings.tail(rect) });
-            }
+    let font_size = if floor.ring_width < NARROW_REM * rem { NARROW_FONT_REM } else { FONT_REM } * rem;
+    for (heading, reason) in wrappings(callout) {
+        let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
+        let height = float(heading.len() + reason.len()) * LINE_HEIGHT;
+        let half = (widest * font_size / 2.0 + PADDING_REM.0 * rem, height * font_size / 2.0 + PADDING_REM.1 * rem);
+        if let Some((rect, cost)) = surroundings.best_place(half, lowest_cost) {
+            // A wider shape has to be clearly better.
+            lowest_cost = cost - 1.0;
+            best = Some(Bubble { rect, font_size, heading, reason, tail: surroundings.tail(rect) });
         }
     }
     best

@@ -2,9 +2,10 @@
 
 use super::content::Callout;
 use super::lines::wrap;
-use super::placement::{is_own_arrow, place};
-use crate::app::stage::cluster::view::arrows::Arrows;
+use super::placement::{Bubble, LINES_MAX, place};
+use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
 use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::cluster::view::ballot_layout::place_ballots;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::placement::Ground;
 use crate::app::stage::cluster::view::scene::scene;
@@ -14,8 +15,9 @@ use crate::seeds::sample;
 use crate::session::Session;
 use crate::sim::Command;
 
-/// The width, the height and the root font size: a laptop, a phone and a projector.
-const AREAS: [(f64, f64, f64); 3] = [(508.0, 488.0, 16.0), (390.0, 281.0, 16.0), (415.0, 560.0, 22.0)];
+/// The width, the height and the root font size: a laptop with a narrow and a wide table, a projector and a phone.
+const AREAS: [(f64, f64, f64); 4] =
+    [(776.0, 488.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
 /// Among the longest in each language.
 const TEXTS: [[&str; 2]; 2] = [
     ["Node 3 gets my pre-vote.", "Its log is as up-to-date as mine: both end at offset 12, epoch 3."],
@@ -31,33 +33,42 @@ fn vote(nodes: u8, candidate: ReplicaId, voter: ReplicaId) -> Session {
 }
 
 #[test]
-fn a_callout_covers_neither_a_node_nor_its_own_arrow() {
+fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
     let pairs = |nodes: u8| {
         (0..nodes).flat_map(move |voter| (1..nodes).map(move |step| (nodes, voter, (voter + step) % nodes)))
     };
     let mut faults = Vec::new();
     for (nodes, voter, candidate) in sample([3, 5, 9].into_iter().flat_map(pairs)) {
         let session = vote(nodes, ReplicaId(candidate), ReplicaId(voter));
-        let scene = scene(&session);
-        for ((width, height, rem), [result, reason]) in
-            AREAS.into_iter().flat_map(|area| TEXTS.map(|text| (area, text)))
+        let (scene, badges, usual) = (scene(&session), badges(&session, false), Callout::last(&session).unwrap());
+        let long = TEXTS.map(|[result, reason]| Callout {
+            result: result.to_owned(),
+            reason: reason.to_owned().into(),
+            ..usual.clone()
+        });
+        for (area @ (width, height, rem), callout) in
+            AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |it| (area, it)))
         {
-            let callout = Callout {
-                result: result.to_owned(),
-                reason: reason.to_owned().into(),
-                ..Callout::last(&session).unwrap()
-            };
-            let floor = Floor::new(&scene, &Ground { width, height, rem, has_nav: false, has_client: true });
+            let ground = Ground { width, height, rem, has_nav: false, has_client: true };
+            let mut floor = Floor::with_clients(&scene, &ground, &[], width.min(508.0));
+            floor.ballots = place_ballots(&scene, &floor, &badges);
             let layout = Arrows::new(&scene, &floor, session.playhead_us(), &Arrows::default());
-            let arrow = layout.arrows.iter().find(|arrow| is_own_arrow(&callout, arrow)).unwrap();
-            let is_clear = place(&callout, &scene, &floor, &badges(&session, false), &layout).is_some_and(|bubble| {
-                let mut drawn =
-                    (0..=100).map(|step| arrow.route.at(arrow.progress(layout.at_us) * f64::from(step) / 100.0));
-                floor.spots.iter().all(|spot| bubble.rect.distance(spot.at) > spot.radius)
-                    && drawn.all(|at| bubble.rect.distance(at) > 0.0)
-            });
-            faults
-                .extend((!is_clear).then(|| format!("{nodes} nodes, {voter} to {candidate}, width {width}: {result}")));
+            let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {
+                let is_visible = |arrow: &Arrow| {
+                    let mut drawn =
+                        (0..=100).map(|step| arrow.route.at(arrow.progress(layout.at_us) * f64::from(step) / 100.0));
+                    drawn.all(|at| rect.distance(at) > 2.0)
+                        && arrow.label.as_ref().is_none_or(|label| !label.rect.overlaps(&rect))
+                };
+                heading.len() + reason.len() <= LINES_MAX
+                    && floor.spots.iter().all(|spot| rect.distance(spot.at) > spot.measures.ring)
+                    && floor.ballot_areas().all(|ballot| !ballot.overlaps(&rect))
+                    && layout.arrows.iter().all(|arrow| is_visible(arrow))
+            };
+            let must_fit = area == AREAS[0] && *callout == usual && nodes <= 5;
+            if !place(callout, &scene, &floor, &badges, &layout).map_or(!must_fit, is_clear) {
+                faults.push(format!("{nodes} nodes, {voter} to {candidate}, width {width}: {}", callout.result));
+            }
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");

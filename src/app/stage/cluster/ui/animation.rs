@@ -3,7 +3,7 @@
 //! The frame loop sets attributes directly through node references, so Yew renders only when the model changes.
 //!
 //! It also moves the travelling entries. Frames are requested only while something moves. With more than twelve nodes,
-//! unlabelled arrows share one path per term (`bundles.rs`).
+//! arrows share one path per term (`bundles.rs`).
 
 use super::bundles::Bundles;
 use super::cargo::Shipments;

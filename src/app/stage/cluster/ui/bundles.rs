@@ -2,7 +2,7 @@
 //! which is too slow for a hundred moving arrows.
 
 use super::frames::set;
-use crate::app::stage::cluster::ui::svg::hue;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH};
 use crate::app::stage::cluster::view::messages::Manner;
 use crate::app::stage::cluster::view::shapes::{closed, cross_at};

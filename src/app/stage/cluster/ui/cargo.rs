@@ -3,7 +3,8 @@
 use super::frames::{STEP_MS, mark, set};
 use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::ui::svg::{hue, px};
+use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH, Key};
 use crate::app::stage::cluster::view::cargo::{Cargo, Cargoes};
 use crate::app::stage::cluster::view::placement::{Point, along};

@@ -10,7 +10,7 @@ use super::node::Node;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::ui::svg::{Press, px};
-use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED, Rect};
+use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
@@ -28,8 +28,6 @@ use yew::prelude::*;
 pub struct Annotation {
     pub background: Html,
     pub foreground: Html,
-    /// The area that the foreground hides. A label there is omitted, rather than partly covered.
-    pub covered: Option<Rect>,
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -102,11 +100,10 @@ pub fn Stage(props: &StageProps) -> Html {
         let (refs, badges) = (motion.node(place), badges.get(node.id.index()).cloned().unwrap_or_default());
         let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
         let vote = badges.vote.as_ref().and_then(label);
-        let voters: Vec<String> = badges.voters.iter().filter_map(label).collect();
         html! {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
                 is_upper={floor.is_upper(place)} has_room_below={scene.nodes.len() <= 2} has_margin={floor.has_margin(place)} side={floor.letter(place)}
-                {badges} {voters} {vote} is_referenced={referenced.contains(node.id)}
+                {badges} ballot={floor.ballots.get(place).cloned().flatten()} {vote} is_referenced={referenced.contains(node.id)}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };
@@ -129,20 +126,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let arriving = motion.arriving().into_iter().map(|(it, refs)| {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
     });
-    let has_visible_label = |arrow: &&Rc<Arrow>| {
-        arrow.label.as_ref().zip(annotation.covered).is_none_or(|(label, covered)| !covered.overlaps(&label.rect))
-    };
     let hidden = layout.unplaced + filtered;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
     let is_crowded = scene.nodes.len() > CROWDED;
     let has_elements = |it: &&Rc<Arrow>| {
-        !is_crowded
-            || it.label.is_some()
-            || is_selected(it)
-            || is_pointed(it)
-            || it.flight.is_touched
-            || it.flight.held.is_some()
+        !is_crowded || is_selected(it) || is_pointed(it) || it.flight.is_touched || it.flight.held.is_some()
     };
 
     html! {
@@ -160,7 +149,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
-            <g aria-hidden="true">{ for layout.labelled(scene, floor, &is_selected).iter().filter(has_visible_label).map(label) }</g>
+            <g aria-hidden="true">{ for layout.labelled(scene, floor, &is_selected).iter().map(label) }</g>
             <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>

@@ -2,7 +2,8 @@
 
 use super::animation::FlightRefs;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::svg::{Press, hue, px};
+use crate::app::stage::cluster::ui::svg::{Press, px};
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Arrow;
 use crate::app::stage::cluster::view::messages::Manner;
 use crate::app::stage::cluster::view::shapes::{cross, moved};

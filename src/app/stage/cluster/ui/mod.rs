@@ -1,6 +1,7 @@
 //! Components.
 
 pub mod animation;
+mod ballot;
 pub mod bands;
 pub mod bundles;
 pub mod cargo;
@@ -13,4 +14,5 @@ pub mod message;
 pub mod node;
 pub mod ring;
 pub mod svg;
+pub mod term_colours;
 pub mod viewport;

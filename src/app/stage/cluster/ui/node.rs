@@ -1,20 +1,21 @@
 //! A node, with its role, election timer, term and votes.
 
 use super::animation::FuseRefs;
+use crate::app::common::view::wording::term_letter;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::svg::{Press, hue, look, px};
-use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::ui::svg::{Press, look, px};
+use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
+use crate::app::stage::cluster::view::ballot::PlacedBallot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::Spot;
-use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
+use crate::app::stage::cluster::view::placement::{Rect, WORDS_FROM_REM};
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node as Data};
 use crate::app::stage::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
 use crate::label;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A candidate that needs more votes than this shows a count instead of their senders.
-const TALLY_MAX: u32 = 5;
 /// The smallest text, in rem.
 const TEXT_REM: f64 = 0.75;
 
@@ -24,8 +25,7 @@ pub struct NodeProps {
     /// Empty if the node has only a number.
     pub name: String,
     pub badges: Badges,
-    /// The labels of the nodes in `badges.voters`.
-    pub voters: Vec<String>,
+    pub ballot: Option<PlacedBallot>,
     /// The label of the node in `badges.vote`.
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
@@ -53,7 +53,7 @@ pub fn Node(props: &NodeProps) -> Html {
         node,
         name,
         badges,
-        voters,
+        ballot,
         vote,
         has_margin,
         spot,
@@ -71,7 +71,11 @@ pub fn Node(props: &NodeProps) -> Html {
     let has_word = radius >= WORDS_FROM_REM * rem;
     let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
     let tag_y = if has_word { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
-    let tag = if has_word { format!("{} {}", node.term_word, node.term) } else { node.term.to_string() };
+    let tag = if has_word {
+        format!("{} {}", node.term_word, node.term)
+    } else {
+        format!("{}{}", term_letter(node.term_word), node.term)
+    };
     let chosen = Chosen::Node(node.id);
     let press = on_press.reform(move |event: MouseEvent| {
         event.stop_propagation();
@@ -95,6 +99,7 @@ pub fn Node(props: &NodeProps) -> Html {
         voted_for.as_ref(),
         Some(&node.hint),
         Some(&badges.tally),
+        Some(&badges.rejections),
         caption_text.as_ref(),
         badges.clock.as_ref(),
         badges.work.as_ref(),
@@ -108,9 +113,10 @@ pub fn Node(props: &NodeProps) -> Html {
     let plates =
         [nameplate.map(|name| ("nameplate", name)), badges.clock.as_ref().map(|rate| ("nameplate clock-rate", rate))];
     let plates: Vec<_> = plates.into_iter().flatten().collect();
-    let level =
-        |level: usize| moved((0.0, -radius - 0.25 * rem - 1.1 * rem * f64::from(u8::try_from(level).unwrap_or(0))));
-    let has_tally = node.votes.is_some() || !voters.is_empty();
+    let level = |level: usize| {
+        moved((0.0, -radius - 0.25 * rem - PLATE_REM * rem * f64::from(u8::try_from(level).unwrap_or(0))))
+    };
+    let has_tally = node.votes.is_some() || ballot.is_some();
     let word_width = text_width(node.word) * TEXT_REM * rem;
     let word_fits = has_word && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
@@ -122,9 +128,9 @@ pub fn Node(props: &NodeProps) -> Html {
     // Small nodes stand too close for the longest caption, and the lack of a time says the same.
     let last_heard = badges.last_heard.filter(|&heard| has_word || heard != LastHeard::Never);
     let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
-    // A vote is the caption, or else it takes the place that a candidate has for its tally.
+    // A vote is the caption, or else a plate above the node.
     let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
-    let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none() && !has_tally);
+    let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none());
     let vote_plate = vote_plate
         .map(|name| if has_word { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") });
     let caption = caption.or(vote_caption);
@@ -178,8 +184,11 @@ pub fn Node(props: &NodeProps) -> Html {
             if let Some(work) = &badges.work {
                 <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
             }
-            if has_tally {
-                <g class="tally" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ tally(node, voters, rem) }</g>
+            if let Some(PlacedBallot { rect: Rect { centre: (x, y), .. }, marks }) = ballot {
+                { super::ballot::ballot(marks, (x - spot.at.0, y - spot.at.1)) }
+            } else if let Some((has, needs)) = node.votes {
+                // An imported log does not say who has rejected a candidate.
+                <g class="tally vote" transform={level(plates.len())}>{ plate(&format!("{has}/{needs}"), rem, true) }</g>
             }
             if let Some(text) = &vote_plate {
                 <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ plate(text, rem, true) }</g>
@@ -256,25 +265,6 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
             }
         </>
     }
-}
-
-/// One place for each vote needed. A vote fills its place with the name of the voter.
-fn tally(node: &Data, voters: &[String], rem: f64) -> Html {
-    let named = u32::try_from(voters.len()).unwrap_or(u32::MAX);
-    let (has, needs) = node.votes.unwrap_or((named, named));
-    if needs > TALLY_MAX {
-        return html! { <g class="vote">{ plate(&format!("{has}/{needs}"), rem, true) }</g> };
-    }
-    let step = (voters.iter().map(|name| text_width(name)).fold(0.5, f64::max) + 1.0) * TEXT_REM * rem;
-    let place = |(index, name): (u32, Option<&String>)| {
-        let x = (f64::from(index) - f64::from(needs - 1) / 2.0) * step;
-        html! {
-            <g class={classes!("vote", (index < has).then_some("has"))} transform={moved((x, 0.0))}>
-                { plate(name.map_or("\u{a0}", String::as_str), rem, true) }
-            </g>
-        }
-    };
-    (0..needs).zip(voters.iter().map(Some).chain(std::iter::repeat(None))).map(place).collect()
 }
 
 /// The flag of a guess. At a node near the top edge it hangs lower, so that it is whole.

@@ -6,7 +6,6 @@ use super::svg::Press;
 use super::viewport::Viewport;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::view::badges::are_captioned;
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::picture::Picture;
@@ -62,7 +61,7 @@ pub struct Ring {
 
 impl Ring {
     fn lay_out(&mut self, props: &RingProps) {
-        self.viewport.is_captioned = are_captioned(&props.picture.badges);
+        self.viewport.badges = props.picture.badges.as_slice().into();
         self.viewport.motion.load(props.cargoes.clone());
         self.viewport.show(&props.picture.scene, self.at_us, &[]);
     }
@@ -136,7 +135,7 @@ impl Component for Ring {
             <div inert={on_select.is_none()}>
                 if let Some(floor) = &self.viewport.floor {
                     <Stage scene={Rc::new(picture.scene.clone())} floor={floor.clone()} {motion} chosen={None} pointed={*selected}
-                        badges={Rc::from(picture.badges.clone())} size={(floor.ground().width, floor.ground().height)}
+                        badges={self.viewport.badges.clone()} size={(floor.ground().width, floor.ground().height)}
                         referenced={*referenced} clients={clients.clone()} is_asking={*is_asking} {on_press} />
                 } else {
                     <svg class="stage" ref={motion.stage()} />

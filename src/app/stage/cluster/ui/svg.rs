@@ -18,11 +18,6 @@ pub enum Press {
     Background,
 }
 
-/// The colour of a term: five take turns.
-pub fn hue(term: u32) -> String {
-    format!("t{}", if term == 0 { 0 } else { (term - 1) % 5 + 1 })
-}
-
 /// The class that gives a node the look of its role.
 pub const fn look(role: Option<RoleKind>) -> &'static str {
     match role {

@@ -3,11 +3,13 @@
 use super::animation::Motion;
 use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
+use crate::app::stage::cluster::view::badges::{Badges, are_captioned};
+use crate::app::stage::cluster::view::ballot_layout::place_ballots;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::Floor;
 use crate::app::stage::cluster::view::placement::Ground;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::raft::ReplicaSet;
+use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 
 /// A stage and where everybody stands on it.
@@ -17,30 +19,32 @@ pub struct Viewport {
     pub motion: Motion,
     /// Who stands where, once the size of the stage is known.
     pub floor: Option<Rc<Floor>>,
-    /// The nodes that show their clock rate or their work.
-    pub badged: ReplicaSet,
-    /// Whether every node has a caption, as in the view of one node.
-    pub is_captioned: bool,
+    /// By node id.
+    pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
     ground: Option<Ground>,
+    /// The width for which the ring is laid out, which can be less than the ground's.
+    ring_width: f64,
 }
 
 impl Viewport {
-    /// Takes another scene in.
+    /// Lays out a scene with the current badges and clients.
     pub fn show(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
         let needs_seating = self.clients.len() == 2;
         if let Some(ground) = &self.ground
             && !self.floor.as_ref().is_some_and(|it| it.suits(scene, ground) && it.seating.is_some() == needs_seating)
         {
-            self.floor = Some(Rc::new(Floor::with_clients(scene, ground, &self.clients)));
+            self.floor = Some(Rc::new(Floor::with_clients(scene, ground, &self.clients, self.ring_width)));
         }
-        if let Some(floor) = &mut self.floor {
-            if (floor.badged, floor.is_captioned) != (self.badged, self.is_captioned) {
-                let floor = Rc::make_mut(floor);
-                (floor.badged, floor.is_captioned) = (self.badged, self.is_captioned);
-            }
-            self.motion.prepare(scene, floor, at_us, delivered);
+        let Some(floor) = &mut self.floor else { return };
+        let with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
+        let badged: ReplicaSet = with_plates.map(|(id, _)| ReplicaId(id)).collect();
+        let (is_captioned, ballots) = (are_captioned(&self.badges), place_ballots(scene, floor, &self.badges));
+        if (floor.badged, floor.is_captioned, &floor.ballots) != (badged, is_captioned, &ballots) {
+            let floor = Rc::make_mut(floor);
+            (floor.badged, floor.is_captioned, floor.ballots) = (badged, is_captioned, ballots);
         }
+        self.motion.prepare(scene, floor, at_us, delivered);
     }
 
     /// Reads the size of the stage and of the letters. True if it has changed.
@@ -64,7 +68,16 @@ impl Viewport {
         }
         let is_visible = ground.width > 0.0 && ground.height > 0.0;
         let has_changed = self.ground != Some(ground) && is_visible;
+        if has_changed {
+            self.ring_width = min_width(&stage).unwrap_or(ground.width);
+        }
         self.ground = Some(ground).filter(|_| is_visible).or(self.ground);
         has_changed
     }
+}
+
+/// The least width that the styles give a cluster view whose width depends on the table, in pixels.
+fn min_width(stage: &web_sys::Element) -> Option<f64> {
+    let value = gloo_utils::window().get_computed_style(stage).ok()??.get_property_value("min-width").ok()?;
+    value.strip_suffix("px")?.parse().ok().filter(|&width| width > 0.0)
 }

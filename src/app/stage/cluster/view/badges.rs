@@ -1,20 +1,31 @@
-//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: who voted for it, its clock rate,
+//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: its ballot, its clock rate,
 //! its membership and its work.
 
+use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership};
+use super::layout::{Floor, Spot};
+use super::placement::{Rect, WORDS_FROM_REM, float};
+use super::scene::node_label;
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, What};
+use crate::sim::Sim;
+
+/// The height of each plate that is stacked above a node.
+pub const PLATE_REM: f64 = 1.1;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Badges {
-    /// The nodes whose votes a candidate has counted, or a leader at the moment of its election.
-    pub voters: Vec<ReplicaId>,
-    /// The same in words.
+    /// The ballot of a candidate, or of a leader at the moment of its election.
+    pub ballot: Option<Ballot>,
+    /// Its votes in words.
     pub tally: String,
+    /// Its rejections in words.
+    pub rejections: String,
+    /// Whether its name is shown above it.
+    pub has_nameplate: bool,
     /// The other node that it has voted for, while that term has no leader.
     pub vote: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
@@ -36,10 +47,46 @@ pub struct Badges {
 }
 
 impl Badges {
-    pub fn of_votes(session: &Session, votes: ReplicaSet) -> Self {
-        let names = || votes.iter().map(|id| wording::short(session, id)).collect::<Vec<_>>().join(", ");
-        let tally = if votes.is_empty() { String::new() } else { label!("node-votes", nodes = names()) };
-        Self { voters: votes.iter().collect(), tally, ..Self::default() }
+    pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
+        let in_words = |message: &str, voters: Option<ReplicaSet>| {
+            let names: Vec<_> = voters.unwrap_or_default().iter().map(|id| wording::short(session, id)).collect();
+            if names.is_empty() { String::new() } else { label!(message, nodes = names.join(", ")) }
+        };
+        Self {
+            ballot,
+            tally: in_words("node-votes", ballot.map(|ballot| ballot.granted)),
+            rejections: in_words("node-rejections", ballot.map(|ballot| ballot.rejected)),
+            ..Self::default()
+        }
+    }
+
+    /// The height of the plates above the node.
+    pub fn plates_rem(&self) -> f64 {
+        let plates = [self.has_nameplate, self.clock.is_some(), self.work.is_some()];
+        PLATE_REM * float(plates.into_iter().filter(|&is_shown| is_shown).count())
+    }
+
+    /// The areas of the text around a node of the floor, apart from its ballot.
+    pub fn text_areas(&self, floor: &Floor, place: usize) -> Vec<Rect> {
+        let (Spot { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
+        let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
+        let has_words = radius >= WORDS_FROM_REM * rem;
+        let tag_y = radius.max(if has_words { 1.6 } else { 1.15 } * rem);
+        let has_caption = self.caption.is_some() || self.last_heard.is_some();
+        let is_vote_caption = self.vote.is_some() && floor.has_margin(place) && !has_caption;
+        let plates = (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
+        let is_caption_above = floor.is_upper(place) && plates == 0.0 && self.note.is_none() && self.ballot.is_none();
+        let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { tag_y + 1.1 * rem };
+        let plates_half = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates / 2.0);
+        let has_value_below = self.value.is_some() && floor.spots.len() <= 2;
+        let areas = [
+            Some(line(tag_y, if has_words { 1.7 } else { 0.8 })),
+            (has_caption || is_vote_caption).then(|| line(caption_y, if has_caption { 2.5 } else { 2.2 })),
+            (plates > 0.0).then_some(Rect { centre: (x, y - radius + 0.3 * rem - plates / 2.0), half: plates_half }),
+            self.note.as_ref().map(|_| line(-measures.ring - 0.9 * rem, 4.0)),
+            has_value_below.then_some(Rect { centre: (x, y + 1.75 * radius), half: (0.8 * radius, 0.4 * radius) }),
+        ];
+        areas.into_iter().flatten().collect()
     }
 }
 
@@ -48,53 +95,11 @@ pub fn are_captioned(badges: &[Badges]) -> bool {
     !badges.is_empty() && badges.iter().all(|node| node.caption == Some(Caption::You) || node.last_heard.is_some())
 }
 
-fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
-    trace.iter().any(|event| match event.what {
-        What::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
-        _ => false,
-    })
-}
-
-/// The votes that elected a leader, if that was recent. The replica itself discards its tally when it wins.
-fn winning_votes(session: &Session, leader: ReplicaId) -> ReplicaSet {
-    let sim = session.sim();
-    let term = sim.status(leader).map(|status| status.epoch);
-    let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
-    let past = past.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
-    let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
-    let granted = events.filter_map(|event| match event.what {
-        What::Delivered { from, summary, is_wasted: false, .. } if event.replica == leader => {
-            let is_vote = (summary.verdict, summary.traffic()) == (Verdict::Granted, Traffic::Votes);
-            (is_vote && Some(summary.epoch) == term).then_some(from)
-        }
-        _ => None,
-    });
-    // A late pre-vote looks like a vote, so the tally is shown only if the count is the one that wins.
-    let votes: ReplicaSet = granted.chain([leader]).collect();
-    let is_exact = sim.votes(leader).is_some_and(|it| {
-        it.voters.is_majority(votes)
-            && votes.iter().any(|id| !it.voters.is_majority(votes.without(ReplicaSet::only(id))))
-    });
-    if is_exact { votes } else { ReplicaSet::default() }
-}
-
 /// The other node that a node has voted for, while that term has no leader.
 pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let own = sim.replica(id)?.status();
     let knows_leader = |other| sim.status(other).is_some_and(|it| it.epoch >= own.epoch && it.leader.is_some());
     own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
-}
-
-/// The votes that a node has counted. With `keeps_tally`, a leader shows them after the election too.
-pub fn counted_votes(session: &Session, id: ReplicaId, keeps_tally: bool) -> ReplicaSet {
-    let is_leader = || session.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader);
-    match session.sim().votes(id) {
-        Some(_) if becomes(session.last_step(), id, RoleKind::Leader) || keeps_tally && is_leader() => {
-            winning_votes(session, id)
-        }
-        Some(votes) => votes.granted.intersection(votes.voters.all()),
-        None => ReplicaSet::default(),
-    }
 }
 
 /// All the badges of each node, by id.
@@ -110,7 +115,11 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
 
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
             caption: membership(sim, wording::words(session), id),
-            ..Badges::of_votes(session, counted_votes(session, id, keeps_tally))
+            has_nameplate: session
+                .names()
+                .get(id.index())
+                .is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),
+            ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
         }
     };
     sim.ids().map(badges).collect()

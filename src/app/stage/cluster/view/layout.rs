@@ -1,10 +1,11 @@
 //! Lays out a scene. Layout is slow, so the page reuses a [`Floor`] until the nodes, the partition or the size change.
 
+use super::ballot::PlacedBallot;
 use super::clients::NamedClient;
 use super::messages::Flight;
 use super::partitions::{Cuts, Group, Islands};
 use super::placement::{Ground, Measures, Point, Rect, SMALL, usual};
-use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange};
+use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange_within};
 use super::scene::{Link, Scene};
 use super::seating::Seating;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -80,6 +81,10 @@ pub struct Floor {
     pub(crate) badged: ReplicaSet,
     /// Whether every node has a caption even without a margin, as in the view of one node.
     pub(crate) is_captioned: bool,
+    /// The width for which the ring is laid out.
+    pub(crate) ring_width: f64,
+    /// The ballot of each node of the scene. Empty if there is none.
+    pub(crate) ballots: Vec<Option<PlacedBallot>>,
     /// Set if two clients stand beside the nodes, instead of one inside their ring.
     pub(crate) seating: Option<Seating>,
 }
@@ -124,10 +129,11 @@ const ASIDE: f64 = 6.0;
 
 impl Floor {
     pub(crate) fn new(scene: &Scene, ground: &Ground) -> Self {
-        Self::with_clients(scene, ground, &[])
+        Self::with_clients(scene, ground, &[], ground.width)
     }
 
-    pub(crate) fn with_clients(scene: &Scene, ground: &Ground, clients: &[NamedClient]) -> Self {
+    /// The ring is laid out for `ring_width`, in the middle of the ground.
+    pub(crate) fn with_clients(scene: &Scene, ground: &Ground, clients: &[NamedClient], ring_width: f64) -> Self {
         let plan = Plan::of(scene, ground);
         let (sides, open) = plan.sides();
         let (places, cuts, seating) = if let [left, right] = clients {
@@ -136,7 +142,7 @@ impl Floor {
             let cuts = seating.cuts(&sides, client_sides, &places, ground);
             (places, cuts, Some(seating))
         } else {
-            let (places, ring) = arrange(sides.len(), ground);
+            let (places, ring) = arrange_within(sides.len(), ground, ring_width);
             let mut cuts = Cuts::new(&sides, open, ring.as_ref(), &places, ground);
             if sides.len() == 2 && !plan.has_client {
                 cuts.straighten();
@@ -163,6 +169,8 @@ impl Floor {
             cuts,
             badged: ReplicaSet::default(),
             is_captioned: false,
+            ring_width,
+            ballots: Vec::new(),
             seating,
             plan,
         }
@@ -200,6 +208,10 @@ impl Floor {
     /// The centre of a client's figure. Without a seating, all clients share one.
     pub(crate) fn client_place(&self, number: u8) -> Option<Point> {
         self.seating.map_or(self.client, |seating| seating.clients.get(usize::from(number)).copied())
+    }
+
+    pub(crate) fn ballot_areas(&self) -> impl Iterator<Item = Rect> {
+        self.ballots.iter().flatten().map(|ballot| ballot.rect)
     }
 
     /// What the seated clients and their receipts can cover.

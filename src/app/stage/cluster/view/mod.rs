@@ -2,6 +2,8 @@
 
 pub mod arrows;
 pub mod badges;
+pub mod ballot;
+pub mod ballot_layout;
 pub mod bands;
 pub mod captions;
 pub mod cargo;

@@ -135,7 +135,7 @@ fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f6
 }
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
-pub(super) fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
+fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
     let mut best = largest_ring(count, ground, 1.0);
     // A ring is round, unless the area is so low that its arrows would be too short to read.
     if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * ground.rem) {
@@ -146,6 +146,15 @@ pub(super) fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
     }
     let Some((ring, radius)) = best else { return (rows(count, ground), None) };
     (Places { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
+}
+
+/// Like [`arrange`], but uses only `width` in the middle of the ground.
+pub(super) fn arrange_within(count: usize, ground: &Ground, width: f64) -> (Places, Option<Ring>) {
+    let margin = (ground.width - width).max(0.0) / 2.0;
+    let (mut places, mut ring) = arrange(count, &Ground { width: width.min(ground.width), ..*ground });
+    let centre = ring.as_mut().map(|ring| &mut ring.centre);
+    places.spots.iter_mut().chain(&mut places.client).chain(centre).for_each(|(x, _)| *x += margin);
+    (places, ring)
 }
 
 /// Places all nodes.

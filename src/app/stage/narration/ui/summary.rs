@@ -3,7 +3,7 @@
 use crate::app::common::ui::sentence::{SentenceMsg, says};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard};
+use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard, repeated_outcome};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::Narration as Data;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -31,6 +31,8 @@ pub struct NarrationProps {
     pub is_line_replaced: bool,
     /// A screen reader then announces the callout instead of that line.
     pub has_callout: bool,
+    /// What the last step has covered, if that was a run of identical outcomes.
+    pub repeats: Option<crate::text::Sentence>,
     pub explained: Option<String>,
     /// Whether the run is at its start: then the next thing is to let time begin.
     pub is_start: bool,
@@ -62,6 +64,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         is_going,
         is_line_replaced,
         has_callout,
+        repeats,
         explained: art,
         is_start,
         has_past,
@@ -95,6 +98,9 @@ pub fn Narration(props: &NarrationProps) -> Html {
             } else {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>{ says(&narration.brief) }</p>
+            }
+            if let Some(repeats) = repeats {
+                <p class="says repeats">{ says(repeats) }</p>
             }
             if let Some(art) = art {
                 <p class="note" role="status">{ art.clone() }</p>
@@ -161,8 +167,9 @@ pub fn panel(
         && !run.time.is_going()
         && !run.look.is_close
         && session.sim().flights().next().is_some();
+    let repeats = repeated_outcome(run);
     html! {
-        <Narration has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
+        <Narration {repeats} has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
             is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
             has_question={has_buttons && run.can_return_to_question()} {is_answer}
             safeguard={offered_safeguard(run, controls)}

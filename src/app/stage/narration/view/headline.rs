@@ -4,6 +4,7 @@
 //! that are not voters, and the two voter sets of a joint configuration.
 
 use super::disks;
+use super::election::standings;
 use super::lost_write::LostWrite;
 use super::stall;
 use crate::app::common::view::wording::{self, language};
@@ -205,7 +206,12 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     {
         return Summary { text, lesson: Some("old-entry"), loss: None, stall: None };
     }
-    let text = specific(sim, phrases, &headline).unwrap_or_else(|| phrases.headline(&headline));
+    let election = match headline {
+        Headline::Asks { .. } | Headline::Rivals { .. } => standings(session, RoleKind::Candidate),
+        Headline::PreVote { .. } => standings(session, RoleKind::Prospective),
+        _ => None,
+    };
+    let text = election.or_else(|| specific(sim, phrases, &headline)).unwrap_or_else(|| phrases.headline(&headline));
     let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
     Summary { text, lesson: headline.lesson(), loss: None, stall: None }
 }

@@ -52,9 +52,10 @@ pub const fn mark_class(mark: Mark) -> &'static str {
 }
 
 pub fn legend(table: &NodeTable) -> Html {
-    // The samples have no colour, because colour means the term. The two basic states are always explained.
+    // The samples have no colour, because colour means the term. The two basic states are explained together.
+    let has_log = !table.columns.is_empty() || table.spare > 0;
     let basic = [State::Committed, State::Uncommitted].into_iter().filter(|_| {
-        table.cells().all(|it| !matches!(it.slot.state, State::Stored | State::Unconfirmed | State::Unknown))
+        has_log && table.cells().all(|it| !matches!(it.slot.state, State::Stored | State::Unconfirmed | State::Unknown))
     });
     let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: State| {

@@ -3,10 +3,10 @@
 use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::controls::send;
 use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::svg::hue;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
-use crate::app::stage::node_table::view::variables::StateCell;
+use crate::app::stage::node_table::view::variables::{ABSENT, StateCell};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::label;
@@ -46,7 +46,8 @@ fn select(chosen: Chosen, on: &Callback<Effect>) -> Callback<MouseEvent> {
 }
 
 fn variable(cell: &StateCell, class: Classes) -> Html {
-    let is_short = |old: &&String| old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
+    let is_short =
+        |old: &&String| *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
     match &cell.old {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
         Some(old) => {

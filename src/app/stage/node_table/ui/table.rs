@@ -3,6 +3,7 @@
 use super::row::{NodeRow, Style};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::{reveal, send};
+use crate::app::stage::cluster::ui::term_colours::add_terms;
 use crate::app::stage::node_table::view::columns::Column;
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::stage::run::model::effect::Effect;
@@ -58,9 +59,9 @@ fn move_focus(event: &KeyboardEvent) {
     }
 }
 
-/// Where variables separate the log from the corner, its first column names it.
+/// The first column of the log names it.
 fn log_caption(table: &NodeTable, offset: u64) -> Option<String> {
-    (offset == 0 && !table.leading.is_empty()).then(|| label!("table-log"))
+    (offset == 0).then(|| label!("table-positions", place = table.numbering.0))
 }
 
 fn position(column: Column, props: &TableProps) -> Html {
@@ -85,6 +86,7 @@ fn position(column: Column, props: &TableProps) -> Html {
 pub fn Table(props: &TableProps) -> Html {
     let TableProps { table, highlights, selectable, is_playing, on } = props;
     let element = use_node_ref();
+    add_terms(table.terms());
     // Scrolling forces a layout, so during playback only some tables follow the active node.
     let followed = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
     use_effect_with((followed, highlights.nodes, table.rows.len()), {
@@ -118,14 +120,7 @@ pub fn Table(props: &TableProps) -> Html {
             <table aria-label={label!("list-logs")}>
                 <thead>
                     <tr>
-                        <th scope="col" class="corner">
-                            if table.leading.is_empty() {
-                                <span class="spoken">{ label!("details-node") }</span>
-                                <span aria-hidden="true">{ label!("table-positions", place = table.numbering.0) }</span>
-                            } else {
-                                { label!("details-node") }
-                            }
-                        </th>
+                        <th scope="col" class="corner">{ label!("details-node") }</th>
                         if has_roles {
                             <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>
                         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
 const FONT_REM: f64 = 0.75;
-const PADDING_REM: f64 = 0.55;
+const PADDING_REM: f64 = 0.6;
 pub const ENTRY_MIN_REM: f64 = 1.5;
 /// The usual width of an entry with its command.
 pub const ENTRY_REM: f64 = 3.75;
@@ -147,6 +147,8 @@ pub struct Choice {
     pub has_commands: bool,
     /// How many further entries would fit.
     pub spare: usize,
+    /// The width of the entries at their usual size.
+    pub used_rem: f64,
 }
 
 /// The offsets shown so far, each with its width.
@@ -261,5 +263,10 @@ pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room:
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
     let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    Choice { columns, has_commands: selection.has_commands, spare: if is_whole { spare(used_rem) } else { 0 } }
+    Choice {
+        columns,
+        has_commands: selection.has_commands,
+        spare: if is_whole { spare(used_rem) } else { 0 },
+        used_rem,
+    }
 }

@@ -5,6 +5,7 @@ pub mod entries;
 pub mod run;
 pub mod table;
 pub mod variables;
+pub mod width;
 
 #[cfg(test)]
 mod tests;

@@ -33,6 +33,8 @@ pub struct Request<'a> {
     pub has_votes: bool,
     /// Whether the state machine may give way to the logs.
     pub prefers_logs: bool,
+    /// Whether empty logs get a statement instead of empty cells.
+    pub omits_empty_logs: bool,
     /// The keys of the variables to show in any case.
     pub variables: &'a [&'a str],
     /// The offsets that must not be folded.
@@ -44,6 +46,11 @@ pub struct Request<'a> {
     /// Each node and offset that a callout or a beat is about. The table then points out no check of its own.
     pub framed: Option<&'a [(ReplicaId, u64)]>,
     pub withheld: Withheld,
+}
+
+pub fn longest_log(session: &Session) -> u64 {
+    let sim = session.sim();
+    sim.ids().filter_map(|id| Some(stored_log(sim, id)?.end_offset())).max().unwrap_or(0)
 }
 
 /// The entries that the last event appended, replaced or removed.
@@ -158,7 +165,8 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.retain(|(key, _)| outline.leading.iter().all(|(other, _)| key != other));
     }
     // On a phone, the variables that a lesson is about take the place of the state machine.
-    if wanted("machine") || outline.trailing.len() < 2 || request.width_rem >= NARROW_REM {
+    let has_logs = !request.omits_empty_logs || longest_log(session) > 0;
+    if wanted("machine") || has_logs && (outline.trailing.len() < 2 || request.width_rem >= NARROW_REM) {
         outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
     }
     // The marker on the log says the same as the column.
@@ -194,14 +202,17 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
     outline.is_browsing = request.browsed.is_some();
     outline.marks = [message, changed, progress_marks(sim, &wanted), unsynced_marks(session)].concat();
 
+    let logs = RunLogs::new(session).withholding(request.withheld);
+    let table = NodeTable::new(wording::words(session), outline, &logs, request.width_rem);
+    let check = check.map(|check| check_sentence(session, &check));
     NodeTable {
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: tallies(session).into_iter().chain(check.map(|it| check_sentence(session, &it))).collect(),
-        ..NodeTable::new(
-            wording::words(session),
-            outline,
-            &RunLogs::new(session).withholding(request.withheld),
-            request.width_rem,
-        )
+        notes: tallies(session)
+            .into_iter()
+            .chain(check)
+            .chain((!has_logs).then(|| label!("table-no-entries")))
+            .collect(),
+        spare: if has_logs { table.spare } else { 0 },
+        ..table
     }
 }

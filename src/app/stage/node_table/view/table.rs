@@ -1,14 +1,15 @@
 //! The content of a node table, and how it is assembled from any source of logs.
 
-use super::columns::{Choice, Column, ENTRY_MIN_REM, Logs, Room, Slot, State, choose, float, text_rem};
-use super::variables::{StateCell, Variable};
+use super::columns::{Choice, Column, ENTRY_MIN_REM, ENTRY_REM, Logs, Room, Slot, State, choose, float, text_rem};
+use super::variables::{ABSENT, StateCell, Variable};
+use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::common::view::wording::term_prefix;
 use crate::raft::ReplicaId;
 use crate::text::Words;
 use std::rc::Rc;
 
 const ROLES_REM: f64 = 3.75;
-/// The least width of the names of the nodes, which stand under the heading of the positions.
+/// The least width of the names of the nodes.
 const NAMES_MIN_REM: f64 = 2.25;
 /// The width kept for the state machine, so that the log does not move when it changes.
 const MACHINE_REM: f64 = 3.5;
@@ -68,7 +69,7 @@ pub struct Heading {
     pub text: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct NodeTable {
     /// The word for a position in the log, and the number of the first one.
     pub numbering: (&'static str, u64),
@@ -87,6 +88,8 @@ pub struct NodeTable {
     pub is_large: bool,
     pub term_word: &'static str,
     pub term_prefix: char,
+    /// The width that the columns need, without the spare ones.
+    pub content_rem: f64,
 }
 
 /// The nodes and variables of a table.
@@ -129,7 +132,8 @@ impl NodeTable {
         let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
         // The roles give way if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
-        let has_room = !outline.is_browsing && free - variables - ROLES_REM >= LOG_ROOMY_REM;
+        let log_rem = LOG_ROOMY_REM.min(ENTRY_REM * float(end));
+        let has_room = !outline.is_browsing && free - variables - ROLES_REM >= log_rem;
         let has_room = has_room && (spare >= 0.0 || outline.leading.is_empty());
         let mut roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
         free -= if roles.is_some() { ROLES_REM } else { 0.0 };
@@ -156,7 +160,17 @@ impl NodeTable {
             }
         }
         let room = Room { width_rem: room, is_large: outline.is_large };
-        let Choice { columns, has_commands, spare } = choose(logs, end, &outline.focus, outline.is_browsing, room);
+        let Choice { columns, has_commands, spare, used_rem } =
+            choose(logs, end, &outline.focus, outline.is_browsing, room);
+        let content_rem = width_rem - room.width_rem + used_rem;
+        // Directly after the number of its node, a bare term would read as part of it.
+        if let Some((_, terms)) =
+            outline.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
+        {
+            for cell in terms.cells.iter_mut().filter(|cell| cell.value != ABSENT) {
+                cell.value.insert(0, term_prefix(words));
+            }
+        }
 
         let row = |(row, (id, name)): (usize, &(ReplicaId, String))| {
             let cell = |&column: &Column| {
@@ -196,6 +210,7 @@ impl NodeTable {
             is_large: outline.is_large,
             term_word: words.epoch,
             term_prefix: term_prefix(words),
+            content_rem,
         }
     }
 
@@ -207,6 +222,10 @@ impl NodeTable {
         let table = Self::new(words, Outline { nodes, ..Outline::default() }, &terms, 20.0 + 4.0 * float(terms.end()));
         debug_assert!(table.columns.iter().all(|column| !column.is_fold));
         Self { spare: 0, ..table }
+    }
+
+    pub fn terms(&self) -> impl Iterator<Item = u32> {
+        self.cells().filter_map(|cell| cell.slot.term)
     }
 
     pub fn cells(&self) -> impl Iterator<Item = &Cell> {

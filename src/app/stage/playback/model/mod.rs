@@ -2,5 +2,6 @@
 
 pub mod callouts;
 pub mod player;
+pub mod repeats;
 pub mod speed;
 mod stepping;

@@ -5,7 +5,7 @@
 
 use super::callouts::{CalloutPauses, callout_ms};
 use super::speed::{float, speed, stands_ms, words_ms};
-use super::stepping::{STEPS_A_SEARCH, search_rule, step_back, step_forward};
+use super::stepping::{STEPS_A_SEARCH, pass_repeats, search_rule, step_back, step_back_over_repeats, step_forward};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -134,6 +134,8 @@ pub struct Time {
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
     pub(crate) callouts: CalloutPauses,
+    /// Whether one step covers a run of identical outcomes.
+    pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
 }
@@ -243,6 +245,7 @@ impl Time {
                 match self.viewer {
                     Some(node) => session.seek(previous_event(session, node)),
                     None if is_event => session.step_back(),
+                    None if self.groups_repeats => step_back_over_repeats(session),
                     None => step_back(session),
                 }
             }
@@ -302,6 +305,9 @@ impl Time {
         } else {
             step_forward(session, self.viewer)
         };
+        if has_stepped && !is_event && self.groups_repeats {
+            pass_repeats(session);
+        }
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
     }
 

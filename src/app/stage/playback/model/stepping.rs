@@ -1,5 +1,6 @@
 //! Moves at once to the next or the previous event of interest.
 
+use super::repeats::Repeat;
 use crate::app::common::view::changes::{STEPS_BACK, change_at, last_moment};
 use crate::app::common::view::observation::is_event_of;
 use crate::decision::Decision;
@@ -41,6 +42,31 @@ pub(super) fn step_back(session: &mut Session) {
     let decisions = Decision::since(session, change.max(session.position().saturating_sub(STEPS_BACK)));
     let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
     session.seek(notable.map_or(change, |(position, _)| position));
+}
+
+/// Continues for as long as the next step would repeat the outcome of the last one.
+pub(super) fn pass_repeats(session: &mut Session) {
+    let Some(kind) = Repeat::last(session) else { return };
+    // Looking ahead in the session itself would give it a future that the user has not seen.
+    let (mut probe, mut end) = (session.clone(), session.position());
+    let violations = session.sim().violations().len();
+    while probe.position() < session.position() + u64::from(STEPS_A_SEARCH)
+        && step_forward(&mut probe, None)
+        && Repeat::last(&probe) == Some(kind)
+        && probe.sim().violations().len() == violations
+    {
+        end = probe.position();
+    }
+    while session.position() < end && step_forward(session, None) {}
+}
+
+/// Goes back to before the last change, and before those that it has repeated.
+pub(super) fn step_back_over_repeats(session: &mut Session) {
+    let kind = Repeat::last(session);
+    step_back(session);
+    while kind.is_some() && Repeat::last(session) == kind && session.position() > 0 {
+        step_back(session);
+    }
 }
 
 /// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.

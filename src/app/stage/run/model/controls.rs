@@ -15,6 +15,10 @@ pub struct Controls {
     /// Whether a compared branch offers to go to its first difference.
     pub has_first_difference: bool,
     pub has_timeline_bar: bool,
+    /// Whether one step covers a run of identical outcomes.
+    pub groups_repeats: bool,
+    /// Whether the table takes only the width that the run's logs need.
+    pub has_fitted_table: bool,
     /// Whether the card has the playback controls, instead of the footer.
     pub hides_footer: bool,
 }

@@ -25,6 +25,10 @@ pub enum ToolbarMsg {
     AddNode,
     /// Fires the election timers of all nodes at once.
     SplitVote,
+    /// Makes two nodes candidates in the same term.
+    TwoCandidates,
+    /// Also divides the other voters evenly between them.
+    Tie,
     /// Selects a target.
     Pick(ReplicaId),
     /// Partitions the selected nodes from the others.

@@ -1,7 +1,8 @@
 //! The marks on the nodes in the story. Each appears with the idea that it shows.
 
 use super::words::price;
-use crate::app::stage::cluster::view::badges::{Badges, counted_votes, open_vote};
+use crate::app::stage::cluster::view::badges::{Badges, open_vote};
+use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::label;
 use crate::lesson::story::{Vocabulary, bids, values};
@@ -37,13 +38,13 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
     let sim = session.sim();
     let has_values = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
     let badges = |id| {
-        let votes = (vocabulary >= Vocabulary::Votes).then(|| counted_votes(session, id, keeps_tally));
+        let ballot = Ballot::of(session, id, keeps_tally).filter(|_| vocabulary >= Vocabulary::Votes);
         Badges {
             vote: open_vote(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
             value: has_values.then(|| values(sim, id).last().map_or_else(|| label!("story-empty"), price)),
             note: volatile_vote(session, id),
             reserve: reserve(session, id),
-            ..Badges::of_votes(session, votes.unwrap_or_default())
+            ..Badges::of_ballot(session, ballot)
         }
     };
     sim.ids().map(badges).collect()

@@ -20,16 +20,19 @@ pub const TAKEOVER_MAX_US: u64 = 60_000_000;
 /// `None` for a message that the design does not have.
 fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let is_vote = flight.kind == Traffic::Votes as usize;
+    let for_candidate =
+        |message: &str, id: ReplicaId| label!(message, vote = label!("callout-vote"), node = id.to_string());
     let (needs, name) = match flight.manner {
+        _ if flight.is_no && is_vote => {
+            (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
+        }
         _ if flight.is_no => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
         Manner::Heard => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
         Manner::Beat => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        Manner::Ask if is_vote => (Vocabulary::Votes, label!("story-arrow-ask")),
-        Manner::Answer if is_vote => {
-            (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote-for", node = flight.to.to_string())))
-        }
+        Manner::Ask if is_vote => (Vocabulary::Votes, for_candidate("arrow-vote-request", flight.from)),
+        Manner::Answer if is_vote => (Vocabulary::Votes, format!("\n✓ {}", for_candidate("arrow-vote-for", flight.to))),
         Manner::Ask => (Vocabulary::Backups, label!("story-arrow-copy")),
         Manner::Answer => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };

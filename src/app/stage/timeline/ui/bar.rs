@@ -1,7 +1,8 @@
 //! Draws the timeline in three lanes: marks for elections and actions, the bar of leaders, and the other branches or
 //! the times of an imported log. Dragging on it seeks.
 
-use crate::app::stage::cluster::ui::svg::{hue, px};
+use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::shapes::{long, moved, shape};
 use crate::app::stage::playback::model::speed::float;
 use crate::app::stage::timeline::view::reigns::{Axis, Reign, Reigns};

@@ -10,7 +10,7 @@ use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::app::stage::toolbar::model::{ToolButton, Tools};
+use crate::app::stage::toolbar::model::{ToolButton, Tools, contests};
 use crate::label;
 use crate::raft::Family;
 use yew::prelude::*;
@@ -73,7 +73,7 @@ pub fn toolbar(
                 if run.attempt().is_none() {
                     { setup(run, &switches, on) }
                 }
-                <Hint text={hint} {tool} can_split={run.can_split()} offers_all={run.attempt().is_none()} on={on.reform(Effect::Toolbar)} />
+                <Hint text={hint} {tool} can_split={run.can_split()} contests={contests(run)} on={on.reform(Effect::Toolbar)} />
             }
             <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }</div>
         </div>

@@ -3,7 +3,6 @@
 use crate::app::common::ui::browser;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
-use crate::lesson::challenge::Tool as Kind;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -11,13 +10,13 @@ pub struct HintProps {
     pub text: Option<String>,
     pub tool: Option<Tool>,
     pub can_split: bool,
-    /// Whether all nodes may be forced to time out at once.
-    pub offers_all: bool,
+    /// The ways to force several timeouts at once, each with its label.
+    pub contests: Vec<(ToolbarMsg, String)>,
     pub on: Callback<ToolbarMsg>,
 }
 
 #[component]
-pub fn Hint(HintProps { text, tool, can_split, offers_all, on }: &HintProps) -> Html {
+pub fn Hint(HintProps { text, tool, can_split, contests, on }: &HintProps) -> Html {
     // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
     use_effect_with(*tool, |&tool| {
         let button = tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
@@ -35,9 +34,9 @@ pub fn Hint(HintProps { text, tool, can_split, offers_all, on }: &HintProps) -> 
                     { label!("toolbar-split") }
                 </button>
             }
-            if *tool == Some(Tool::OnNode(Kind::Timeout)) && *offers_all {
-                <button class="button" type="button" onclick={on.reform(|_| ToolbarMsg::SplitVote)}>{ label!("toolbar-split-vote") }</button>
-            }
+            { for contests.iter().cloned().map(|(msg, text)| html! {
+                <button class="button contest" type="button" onclick={on.reform(move |_| msg)}>{ text }</button>
+            }) }
             if text.is_some() {
                 <button class="button quiet" type="button" onclick={on.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</button>
             }

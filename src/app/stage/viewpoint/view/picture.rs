@@ -5,6 +5,7 @@ use crate::app::common::view::rpc::{Namer, describe};
 use crate::app::common::view::wording;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::messages::{Flight, flight};
 use crate::app::stage::cluster::view::picture::Picture;
@@ -85,8 +86,7 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     let tally = session.sim().votes(id);
     let mut node = local_node(session, id, tally.is_none_or(|it| it.voters.contains(id)));
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
-    let votes = tally.filter(|_| node.votes.is_some()).map(|it| it.granted.intersection(it.voters.all()));
-    (node, Badges { caption: Some(Caption::You), ..Badges::of_votes(session, votes.unwrap_or_default()) })
+    (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::open(session.sim(), id)) })
 }
 
 /// A received message is drawn up to the node. A sent one stops halfway, because the node cannot know whether it arrives.

@@ -68,19 +68,19 @@ impl Obstacles {
         let (ground, rem) = (floor.ground(), floor.ground().rem);
         let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
         let mut rects = Vec::new();
-        // The room for a term, a tally and a vote is always kept, so that no label has to give way to them.
+        // The space for a term and a vote is always kept, so that no label has to give way to them.
         for (index, (spot, node)) in floor.spots.iter().zip(&scene.nodes).enumerate() {
             let ((x, y), radius) = (spot.at, spot.radius);
             rects.push(line((x, y + radius), 1.6));
-            rects.push(line((x, y - radius - 0.25 * rem), if floor.badged.contains(node.id) { 2.4 } else { 1.9 }));
+            rects.push(line((x, y - radius - 0.25 * rem), if floor.badged.contains(node.id) { 2.4 } else { 1.2 }));
             let caption_y = if floor.is_upper(index) { -spot.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
             rects.extend((floor.has_margin(index) || floor.is_captioned).then(|| line((x, y + caption_y), 2.1)));
-            // A tally moves the caption below the node.
+            // A ballot moves the caption below the node.
             rects.extend((floor.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
         }
         let half = (floor.client_radius() + 0.2 * rem, floor.client_radius() + 0.4 * rem);
         rects.extend(floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));
-        rects.extend(floor.seated_areas());
+        rects.extend(floor.seated_areas().chain(floor.ballot_areas()));
         rects.extend(floor.cuts.caption.map(|at| line(at, CAPTION_HALF_REM.0)));
         let slow = scene.links.iter().filter(|link| link.takes.is_some());
         rects.extend(slow.filter_map(|link| floor.delay_place(scene, link)).map(|at| line(at, 1.3)));
@@ -163,9 +163,9 @@ pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor:
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
-    // While a node asks for votes, the label of a routine Fetch would take their room, and be mistaken for theirs.
+    // While a node asks for votes, the label of a routine Fetch or of its rejection would be mistaken for a vote's.
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
-    let gives_way = |flight: &Flight| is_electing && flight.is_quiet && flight.manner == Manner::Ask;
+    let gives_way = |flight: &Flight| is_electing && flight.is_quiet && (flight.manner == Manner::Ask || flight.is_no);
     let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();
@@ -214,6 +214,8 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
         if is_due && !gives_way(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
             let mut wording = Wording::new(flight, scene, &labelled);
             *copies = count_copies(flight);
+            // A vote is rather labelled in a tight place than without its candidate.
+            wording.texts.retain(|text| !(text.is_empty() && wording.names_candidate && fit == Fit::Clear));
             if has_count {
                 wording.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
             }

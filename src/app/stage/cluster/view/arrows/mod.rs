@@ -22,7 +22,8 @@ use route::LANES;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// With more nodes than this, the logs are compact rows, and unlabelled arrows share their paths.
+/// With more nodes than this, the logs are compact rows, and arrows share their paths. Only the selected arrow has a
+/// label, because they lie too close together for a label to belong to one.
 pub(crate) const CROWDED: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -79,7 +80,9 @@ impl Arrows {
                 Some(Arrow { flight: flight.clone(), route, end, label, lane, copies, is_new })
             }));
         }
-        labels::place(&mut arrows, scene, floor, at_us);
+        if scene.nodes.len() <= CROWDED {
+            labels::place(&mut arrows, scene, floor, at_us);
+        }
         layout.arrows = arrows.into_iter().map(Rc::new).collect();
         layout
     }

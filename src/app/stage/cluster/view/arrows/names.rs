@@ -1,4 +1,6 @@
-//! The wording of an arrow's label. Details are dropped for lack of room, but a name is never shortened.
+//! The wording of an arrow's label. Details are dropped for lack of space, but the name of an RPC is never cut.
+//!
+//! A vote and its request name their candidate, so that rivals can be told apart without colour.
 
 use crate::app::stage::cluster::view::messages::{Flight, Manner};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -6,12 +8,15 @@ use crate::label;
 use std::rc::Rc;
 
 const APPEND_ENTRIES: &str = "AppendEntries";
+const PRE_VOTE: &str = "PreVote";
+const VOTE_REQUESTS: [&str; 3] = ["RequestVote", "Vote", PRE_VOTE];
 
 pub struct Wording {
     /// The possible texts, longest first.
     pub texts: Vec<String>,
     /// The check mark or cross of a response.
     pub mark: String,
+    pub names_candidate: bool,
 }
 
 /// Whether two requests are copies of one broadcast, and have had the same fate.
@@ -40,7 +45,42 @@ fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|it| it.parse::<u32>().is_ok());
     let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
     let is_stale = scene.nodes.iter().any(|node| node.term > flight.term);
-    is_stale.then_some(title).into_iter().chain([name]).map(str::to_owned).collect()
+    let names = is_stale.then_some(title).into_iter().chain([name]).map(str::to_owned);
+    let Some(node) = candidate(flight, scene) else { return names.collect() };
+    // Where the name and the candidate do not both fit, the candidate matters more only if it has a rival.
+    let has_rival = scene.nodes.iter().any(|other| other.id != flight.from && other.votes.is_some());
+    let shorter = if has_rival {
+        vec![
+            label!("arrow-vote-request", vote = vote_name(flight), node = node),
+            label!("arrow-short-request", node = node),
+        ]
+    } else {
+        vec![name.to_owned()]
+    };
+    names.map(|name| label!("arrow-request-for", request = name, node = node)).chain(shorter).collect()
+}
+
+fn vote_name(flight: &Flight) -> String {
+    if flight.says.starts_with(PRE_VOTE) { label!("callout-pre-vote") } else { label!("callout-vote") }
+}
+
+/// The label of the node that a vote or a pre-vote is for.
+fn candidate<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
+    let name = flight.says.split([' ', '\n']).next()?;
+    let id = if flight.manner == Manner::Ask { flight.from } else { flight.to };
+    let node = scene.nodes.iter().find(|node| node.id == id).filter(|_| VOTE_REQUESTS.contains(&name))?;
+    Some(&node.label)
+}
+
+/// The outcome of a vote or a pre-vote, with its candidate.
+fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
+    let vote = vote_name(flight);
+    let messages = if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
+    messages
+        .map(|message| label!(message, vote = vote.as_str(), node = node))
+        .into_iter()
+        .chain([String::new()])
+        .collect()
 }
 
 impl Wording {
@@ -50,14 +90,12 @@ impl Wording {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
             let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
-            let is_vote = !flight.is_no && ["RequestVote ", "Vote "].iter().any(|name| flight.says.starts_with(name));
-            let candidate = scene.nodes.iter().find(|node| is_vote && node.id == flight.to);
-            let text = candidate.map_or(text, |node| label!("arrow-vote-for", node = node.label.as_str()));
             // A routine response is spelled out once.
             let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
             let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
             let shorter = flight.is_no.then(|| label!("arrow-rejected"));
-            ((!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect(), mark)
+            let general = || (!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect();
+            (candidate(flight, scene).map_or_else(general, |node| vote_outcomes(flight, node)), mark)
         } else {
             (request_names(flight, scene), "")
         };
@@ -67,6 +105,6 @@ impl Wording {
             mark = "";
         }
         texts.dedup();
-        Self { texts, mark: mark.to_owned() }
+        Self { texts, mark: mark.to_owned(), names_candidate: candidate(flight, scene).is_some() }
     }
 }

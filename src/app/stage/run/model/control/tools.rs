@@ -13,8 +13,9 @@ use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool as Kind;
 use crate::lesson::story::leaders;
+use crate::outcome::contest::{tie, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::Sim;
+use crate::sim::{Command, Sim};
 
 /// The node itself if it is a leader, or else the latest leader on its side of the partition.
 fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
@@ -52,6 +53,10 @@ impl RunControl<'_> {
                 return self.refuse(label!("challenge-not-allowed"));
             }
             (ToolbarMsg::AddNode, _) => return self.add_node(outside),
+            (ToolbarMsg::TwoCandidates, _) => {
+                return self.start_contest(two_candidates(session), "toolbar-no-two-candidates", outside);
+            }
+            (ToolbarMsg::Tie, _) => return self.start_contest(tie(session), "toolbar-no-tie", outside),
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(outside),
             (ToolbarMsg::Pick(node), Some(Tool::Write)) => match leader_for(sim, node) {
                 Some(leader) => Act::WriteHere(leader),
@@ -94,6 +99,13 @@ impl RunControl<'_> {
         }
         self.toolbar.cancel();
         self.toolbar.refusal = Some(reason);
+    }
+
+    fn start_contest(&mut self, script: Option<Vec<Command>>, refusal: &str, outside: &mut dyn Outside) {
+        match script {
+            Some(commands) => self.act(commands, outside),
+            None => self.refuse(label!(refusal)),
+        }
     }
 
     fn time_out_all(&mut self, outside: &mut dyn Outside) {

@@ -1,0 +1,135 @@
+//! Scripts that start an election with two candidates, for the user to step through.
+
+use super::ballots::{candidates, open_term};
+use super::script::{BUDGET, messages};
+use crate::explain::{is_loyal_until_timer, is_running};
+use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
+use crate::session::{Driver, DryRun, Session};
+use crate::sim::{Command, EventName, Sim};
+use std::cmp::Reverse;
+
+/// How many pairs of candidates are tried.
+const PAIRS_MAX: usize = 12;
+/// How long after the last vote of a tie the rivals' other requests arrive.
+const REJECTIONS_AFTER_US: u64 = 1_000;
+
+fn running_voters(sim: &Sim) -> Vec<ReplicaId> {
+    sim.ids().filter(|&id| sim.is_voter(id) && is_running(sim, id)).collect()
+}
+
+/// The node that has to crash for a tie, which needs an even number of voters: the leader, or else the last voter.
+#[must_use]
+pub fn tie_crash(sim: &Sim) -> Option<ReplicaId> {
+    let voters = running_voters(sim);
+    let leader = sim.leader().map(|(id, _)| id).filter(|id| voters.contains(id));
+    leader.or(voters.last().copied()).filter(|_| voters.len() % 2 == 1)
+}
+
+/// The pairs of possible candidates: those with the best logs first, and then those that are furthest apart on the ring.
+fn pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
+    let mut nodes = running_voters(sim);
+    nodes.retain(|&id| sim.campaign(id).is_some() && sim.status(id).is_some_and(|it| it.role != RoleKind::Leader));
+    let mut pairs: Vec<_> = nodes
+        .iter()
+        .flat_map(|&one| nodes.iter().filter(move |&&other| other > one).map(move |&other| [one, other]))
+        .collect();
+    pairs.sort_by_key(|&[one, other]| {
+        let worse_log = sim.log(one).map(Log::last).min(sim.log(other).map(Log::last));
+        let gap = other.0 - one.0;
+        Reverse((worse_log, gap.min(sim.replicas() - gap)))
+    });
+    pairs.truncate(PAIRS_MAX);
+    pairs
+}
+
+/// Makes both nodes candidates in one term, and returns that term. Their pre-votes are completed at once.
+fn nominate(run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
+    let term_before = run.sim().ids().filter_map(|id| Some(run.sim().status(id)?.epoch)).max()?;
+    for id in pair {
+        run.time_out(id).then_some(())?;
+    }
+    let is_prospective = |sim: &Sim, id| sim.status(id).is_some_and(|status| status.role == RoleKind::Prospective);
+    if pair.iter().any(|&id| is_prospective(run.sim(), id)) {
+        // A follower that would reject the pre-vote until its own timeout has to time out as well.
+        for voter in running_voters(run.sim()) {
+            if is_loyal_until_timer(run.sim(), voter, pair[0]) && !pair.contains(&voter) && run.time_out(voter) {
+                run.drop_where(|(from, ..)| from == voter);
+            }
+        }
+        let requests = messages(run).into_iter().filter(|it| pair.contains(&it.from) && it.verdict == Verdict::Asks);
+        for request in requests {
+            run.run_now(request.event);
+        }
+        // A response that arrives after the pre-vote is won has no effect, but would crowd the picture.
+        let responses = messages(run).into_iter().filter(|it| pair.contains(&it.to) && it.verdict != Verdict::Asks);
+        for response in responses {
+            run.run_now(response.event);
+        }
+    }
+    run.finish_work(BUDGET, |_, id| pair.contains(&id));
+    let term = open_term(run.sim()).filter(|&term| term > term_before)?;
+    (candidates(run.sim(), term) == pair.into_iter().collect::<ReplicaSet>()).then_some(term)
+}
+
+/// Delays requests so that each half of the other voters hears first from its own candidate.
+fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()> {
+    let others = running_voters(run.sim()).into_iter().filter(|id| !pair.contains(id));
+    let favourites: Vec<_> = others.zip(pair.into_iter().cycle()).collect();
+    let requests = messages(run).into_iter().filter(|it| (it.verdict, it.term) == (Verdict::Asks, term));
+    let (first, second): (Vec<_>, Vec<_>) = requests.partition(|it| favourites.contains(&(it.to, it.from)));
+    let pending = run.sim().pending();
+    let arrival_us = |event| pending.iter().find(|next| next.name == event).map(|next| next.at_us);
+    let Some(last_vote_us) = first.iter().filter_map(|request| arrival_us(request.event)).max() else {
+        return Some(());
+    };
+    for request in second {
+        let EventName::Delivery { from, to, number, is_copy } = request.event else { continue };
+        let by_us = (last_vote_us + REJECTIONS_AFTER_US).saturating_sub(arrival_us(request.event)?);
+        if by_us > 0 && is_running(run.sim(), to) {
+            run.apply(Command::Delay { from, to, number, is_copy, by_us: by_us.try_into().ok()? }).then_some(())?;
+        }
+    }
+    Some(())
+}
+
+/// The term of the next leader, if the candidates of `term` get the same number of votes and neither wins.
+fn term_after_tie(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<u32> {
+    let votes = |sim: &Sim, id| {
+        sim.ids().filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id)))).count()
+    };
+    let half = running_voters(run.sim()).len() / 2;
+    let is_tied = |run: &DryRun| pair.iter().all(|&id| votes(run.sim(), id) == half);
+    let next_term = |run: &DryRun| run.sim().leader().map(|(_, led)| led).filter(|&led| led >= term);
+    run.drive_until(BUDGET, is_tied, |_, _| None).then_some(())?;
+    run.drive_until(BUDGET, |run| next_term(run).is_some(), |_, _| None);
+    next_term(&run).filter(|&next| next > term)
+}
+
+fn commands(run: &DryRun) -> Vec<Command> {
+    run.commands().map(|placed| placed.command).collect()
+}
+
+/// The commands that make two nodes candidates in the same term. The network then decides between them.
+#[must_use]
+pub fn two_candidates(session: &Session) -> Option<Vec<Command>> {
+    pairs(session.sim()).into_iter().find_map(|pair| {
+        let mut run = DryRun::new(session);
+        nominate(&mut run, pair).map(|_| commands(&run))
+    })
+}
+
+/// The commands after which two candidates each get half of the votes. Prefers a tie that the next term resolves.
+#[must_use]
+pub fn tie(session: &Session) -> Option<Vec<Command>> {
+    let mut start = DryRun::new(session);
+    if let Some(replica) = tie_crash(session.sim()) {
+        start.apply(Command::Crash { replica, keep_unflushed: false }).then_some(())?;
+    }
+    let ties = pairs(start.sim()).into_iter().filter_map(|pair| {
+        let mut run = start.clone();
+        let term = nominate(&mut run, pair)?;
+        divide_voters(&mut run, pair, term)?;
+        Some((term_after_tie(run.clone(), pair, term)? - term, run))
+    });
+    ties.min_by_key(|&(terms_to_resolve, _)| terms_to_resolve).map(|(_, run)| commands(&run))
+}

@@ -1,0 +1,140 @@
+//! Whether a node can still win the election or the pre-vote that it is holding, and if not, why.
+//!
+//! A candidate can win only if the messages in flight can elect it, and has lost only if an argument excludes it. Otherwise nothing is
+//! claimed.
+
+use super::obstacle::{Obstacle, Proofs};
+use super::script::{BUDGET, messages};
+use crate::explain::{is_running, reach};
+use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::session::{Driver, DryRun, Session};
+use crate::sim::Sim;
+
+/// Why a voter's vote is not available to a candidate, from the most lasting cause to the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Hindrance {
+    /// It has voted for another node in this term.
+    VotedForRival,
+    /// Its log is more up-to-date.
+    LogAhead,
+    LaterTerm,
+    /// It has rejected a pre-vote, and still follows a leader or is one.
+    HasLeader,
+    /// It has rejected the request for a reason that its state no longer shows.
+    Rejected,
+    Down,
+    /// It is paused, or a link to it is blocked.
+    Unreachable,
+    /// The request or the response was lost or ignored.
+    Silent,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Standing {
+    CanWin,
+    /// The voters with more up-to-date logs are enough to defeat it.
+    LogBehind,
+    /// These voters together are enough to defeat it.
+    TooFewVotes(Vec<(Hindrance, ReplicaSet)>),
+    Unknown,
+}
+
+/// The voters that have rejected a node in its current round, and from which no grant can follow.
+fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
+    let tally = sim.votes(id).unwrap_or_default();
+    let is_pending = |from, to, verdict| {
+        sim.flights().any(|(key, flight)| {
+            let summary = flight.message.summary();
+            (key.from, key.to, summary.traffic(), summary.verdict) == (from, to, Traffic::Votes, verdict)
+        })
+    };
+    let may_grant = |voter| {
+        is_pending(id, voter, Verdict::Asks)
+            || is_pending(voter, id, Verdict::Granted)
+            || [id, voter].into_iter().any(|node| sim.has_unfinished_work(node))
+    };
+    tally.refused.without(tally.granted).iter().filter(|&voter| !may_grant(voter)).collect()
+}
+
+/// The most lasting reason why a voter does not vote for a node.
+fn hindrance(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<Hindrance> {
+    let (sim, protocol) = (session.sim(), &session.base().protocol);
+    let (own, tally, theirs) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
+    let is_pre_vote = own.role == RoleKind::Prospective;
+    let has_changed_rules = !protocol.changes().is_empty();
+    let now_us = sim.clock(voter).local_us(session.playhead_us());
+    let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
+    Some(match tally.refused.contains(voter) {
+        true if has_changed_rules => Hindrance::Rejected,
+        _ if theirs.epoch > own.epoch => Hindrance::LaterTerm,
+        _ if !is_pre_vote && theirs.epoch == own.epoch && theirs.voted.is_some_and(|voted| voted != id) => {
+            Hindrance::VotedForRival
+        }
+        _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => Hindrance::LogAhead,
+        true if is_pre_vote && has_leader() => Hindrance::HasLeader,
+        true => Hindrance::Rejected,
+        false if sim.replica(voter).is_none() => Hindrance::Down,
+        false if !reach(sim, id, tally.voters).contains(voter) => Hindrance::Unreachable,
+        false => Hindrance::Silent,
+    })
+}
+
+/// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
+fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> Standing {
+    let voters = session.sim().votes(id).unwrap_or_default().voters;
+    let mut groups = std::collections::BTreeMap::<Hindrance, ReplicaSet>::new();
+    for voter in unavailable.iter() {
+        groups.entry(hindrance(session, id, voter).unwrap_or(Hindrance::Down)).or_default().insert(voter);
+    }
+    let is_enough = |lost: ReplicaSet| !voters.is_majority(voters.all().without(lost));
+    if groups.get(&Hindrance::LogAhead).is_some_and(|&ahead| is_enough(ahead)) {
+        return Standing::LogBehind;
+    }
+    // Leaves out each reason without which the others still suffice, starting with the least lasting.
+    let (mut reasons, mut lost): (Vec<_>, _) = (groups.into_iter().rev().collect(), unavailable);
+    reasons.retain(|&(_, nodes)| {
+        let is_needed = !is_enough(lost.without(nodes));
+        lost = if is_needed { lost } else { lost.without(nodes) };
+        is_needed
+    });
+    reasons.reverse();
+    Standing::TooFewVotes(reasons)
+}
+
+/// Whether a candidate wins if its requests arrive first, and then the votes for it.
+fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
+    let mut run = DryRun::new(session);
+    let term = run.sim().status(id).map(|status| status.epoch);
+    for request in messages(&mut run).into_iter().filter(|it| (it.from, it.verdict) == (id, Verdict::Asks)) {
+        run.run_now(request.event);
+    }
+    for vote in messages(&mut run).into_iter().filter(|it| (it.to, it.verdict) == (id, Verdict::Granted)) {
+        run.run_now(vote.event);
+    }
+    run.finish_work(BUDGET, |_, node| node == id);
+    run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
+}
+
+/// The standing of a candidate or a prospective node.
+#[must_use]
+pub fn standing(session: &Session, id: ReplicaId) -> Standing {
+    let sim = session.sim();
+    let Some((status, tally)) = sim.status(id).zip(sim.votes(id)).filter(|_| is_running(sim, id)) else {
+        return Standing::Unknown;
+    };
+    let is_candidate = status.role == RoleKind::Candidate;
+    let mut unavailable = final_rejections(sim, id);
+    if is_candidate {
+        let proofs = Proofs::new(session, status.epoch);
+        if matches!(proofs.obstacle(id), Some(Obstacle::TooFewVotes { .. } | Obstacle::LogBehind { .. })) {
+            unavailable = proofs.unavailable_votes(id).union(proofs.voters_ahead(id));
+        }
+    }
+    if !tally.voters.is_majority(tally.voters.all().without(unavailable)) {
+        defeat(session, id, unavailable.intersection(tally.voters.all()))
+    } else if is_candidate && wins_by_delivery(session, id) {
+        Standing::CanWin
+    } else {
+        Standing::Unknown
+    }
+}

@@ -1,0 +1,59 @@
+//! Chooses the width of the table in the simple view.
+//!
+//! A chapter's run is known to its end, so its table has its final width from the start, and the ring stays in place.
+//! In the sandbox, the table widens with the first entry, and once more when the logs outgrow that.
+
+use crate::app::panels::protocol_view::model::panels::shows_votes;
+use crate::app::stage::node_table::view::run::{Request, longest_log};
+use crate::app::stage::node_table::view::width::TableWidth;
+use crate::app::stage::run::model::context::RunContext;
+use crate::session::Session;
+
+/// The width that the sandbox takes for its first entries.
+const FIRST_ENTRIES: TableWidth = TableWidth::Rem(27);
+/// At how many evenly spaced positions a chapter's run is measured. Logs can also get shorter.
+const SAMPLES: u64 = 8;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct TablePlan {
+    pub width: TableWidth,
+    /// The run's generation and the chapter for which the width was measured in advance.
+    chapter: Option<(u64, usize)>,
+}
+
+fn widest(session: &Session, request: Request<'_>) -> TableWidth {
+    let (mut replay, end) = (session.clone(), session.length());
+    let width_at = |sample| {
+        replay.seek(end * sample / SAMPLES);
+        TableWidth::of(&replay, request)
+    };
+    (0..=SAMPLES).map(width_at).max().unwrap_or_default()
+}
+
+impl TablePlan {
+    /// The plan for the current moment. `generation` identifies the open run.
+    pub fn following(self, generation: u64, session: &Session, run: RunContext<'_>) -> Self {
+        let references = run.references().unwrap_or_default();
+        let request = Request {
+            has_votes: shows_votes(run),
+            omits_empty_logs: run.is_sandbox(),
+            variables: &references.variables,
+            ..Request::default()
+        };
+        let Some(course) = run.school.course() else {
+            let width = TableWidth::of(session, request);
+            return Self {
+                width: if longest_log(session) == 0 { width } else { width.max(FIRST_ENTRIES) },
+                chapter: None,
+            };
+        };
+        // What a student does in a task is not known in advance.
+        if course.attempt().is_some() || !course.task().is_empty() {
+            return Self::default();
+        }
+        let (index, _) = course.place();
+        let chapter = Some((generation, index));
+        let planned = if chapter == self.chapter { self.width } else { widest(session, request) };
+        Self { width: planned.max(TableWidth::of(session, request)), chapter }
+    }
+}

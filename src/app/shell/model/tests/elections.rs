@@ -1,0 +1,155 @@
+use super::Visit;
+use crate::app::shell::model::source::interface::Side;
+use crate::app::stage::node_table::view::width::TableWidth;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::toolbar::model::contests;
+use crate::lesson::challenge::Tool as Kind;
+use crate::raft::{Family, ReplicaId, RoleKind};
+use crate::scenario::Run;
+use crate::seeds::seeds;
+use crate::session::Session;
+
+const REJECTED: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFBQcBARgBBf3YawAAnsJDAAUABAAZ3Av6AQUAGmUAAQEEAAMEAAADAAAABZ1FZs6-CC4Aree8AQGh4Oe9BQWy55lQ";
+const TIE_STEPS_MAX: usize = 25;
+
+fn sandbox(family: Family, replicas: u8, seed: u64, has_leader: bool) -> Visit {
+    let mut run = Run::of(family).resized(replicas);
+    run.seed = seed;
+    let mut session = Session::from_run(run).unwrap();
+    while has_leader && (session.leader().is_none() || session.position() < 120) {
+        assert!(session.step());
+    }
+    Visit::new(&format!("#{}", session.run().to_link()))
+}
+
+fn session(visit: &Visit) -> &Session {
+    visit.page.session().unwrap()
+}
+
+fn headline(visit: &Visit) -> String {
+    visit.page.narration().unwrap().headline.plain(&[])
+}
+
+fn step(visit: &mut Visit) -> u64 {
+    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+    session(visit).position()
+}
+
+/// The candidates, each with its term.
+fn candidates(visit: &Visit) -> Vec<(ReplicaId, u32)> {
+    let sim = session(visit).sim();
+    let running = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| Some((id, sim.status(id)?)));
+    running.filter(|(_, status)| status.role == RoleKind::Candidate).map(|(id, status)| (id, status.epoch)).collect()
+}
+
+#[test]
+fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
+    let visit = Visit::new(REJECTED);
+    assert_eq!(headline(&visit), "Node 4 cannot win term 2: its log is behind.");
+    let badges = &visit.page.source().badges(Side::Main)[3];
+    assert_eq!([&badges.tally, &badges.rejections], ["votes from 4", "rejected by 1, 2, 3, 5"]);
+}
+
+#[test]
+fn two_candidates_start_in_one_term_without_a_crash() {
+    for (family, has_leader) in Family::ALL.into_iter().flat_map(|family| [(family, false), (family, true)]) {
+        let mut visit = sandbox(family, 5, 1, has_leader);
+        visit.send(Effect::Toolbar(ToolbarMsg::TwoCandidates));
+        let [(one, term), (other, other_term)] = candidates(&visit)[..] else { panic!("{family:?} {has_leader}") };
+        assert_eq!(term, other_term);
+        assert_eq!(headline(&visit), format!("Nodes {one} and {other} can still win. Each needs 3 votes."));
+        assert!(session(&visit).sim().ids().all(|id| session(&visit).sim().replica(id).is_some()));
+    }
+}
+
+#[test]
+fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
+    let clusters = Family::ALL.into_iter().flat_map(|family| [3, 4, 5].map(|replicas| (family, replicas)));
+    for ((family, replicas), seed) in clusters.flat_map(|cluster| seeds(20).map(move |seed| (cluster, seed))) {
+        let (mut visit, context) =
+            (sandbox(family, replicas, seed, seed % 2 == 1), format!("{family:?} {replicas} seed {seed}"));
+        let start = session(&visit).position();
+        visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::OnNode(Kind::Timeout))));
+        let (_, offer) = contests(visit.page.context()).remove(1);
+        visit.send(Effect::Toolbar(ToolbarMsg::Tie));
+        let sim = session(&visit).sim();
+        let crashed = sim.ids().find(|&id| sim.replica(id).is_none());
+        assert_eq!(
+            offer,
+            crashed.map_or_else(|| "Split vote".to_owned(), |id| format!("Split vote (crashes node {id})")),
+            "{context}"
+        );
+        let [(one, term), (other, _)] = candidates(&visit)[..] else { panic!("{context}") };
+        let (mut steps, mut has_tied) = (0, false);
+        while session(&visit).leader().is_none_or(|(_, led)| led < term) {
+            step(&mut visit);
+            steps += 1;
+            let sim = session(&visit).sim();
+            let votes = |id| {
+                sim.ids()
+                    .filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id))))
+                    .count()
+            };
+            has_tied |=
+                [one, other].map(votes) == [usize::from(replicas / 2); 2] && headline(&visit).starts_with("Split vote");
+            assert!(steps <= TIE_STEPS_MAX, "{context}");
+        }
+        assert!(has_tied && session(&visit).leader().is_some_and(|(_, led)| led > term), "{context}");
+        visit.send(Effect::Branches(FuturesMsg::Undo));
+        assert_eq!(session(&visit).position(), start, "{context}");
+    }
+}
+
+#[test]
+fn a_tie_that_could_not_resolve_is_refused_and_changes_nothing() {
+    let mut visit = sandbox(Family::PAPER, 5, 1, false);
+    for node in [0, 1] {
+        visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::Crash)));
+        visit.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node))));
+    }
+    let before = session(&visit).digests();
+    visit.send(Effect::Toolbar(ToolbarMsg::Tie));
+    assert!(visit.page.context().toolbar_hint().unwrap().starts_with("No split vote"));
+    assert_eq!(session(&visit).digests(), before);
+}
+
+#[test]
+fn one_step_covers_a_run_of_rejections_and_back_retraces_the_steps() {
+    for family in Family::ALL {
+        let mut visit = sandbox(family, 5, 1, false);
+        visit.send(Effect::Toolbar(ToolbarMsg::SplitVote));
+        let mut stops = vec![session(&visit).position()];
+        while session(&visit).leader().is_none() && stops.len() < 20 {
+            stops.push(step(&mut visit));
+        }
+        assert!(stops.windows(2).any(|pair| pair[1] - pair[0] >= 10), "{family:?}: {stops:?}");
+        assert_eq!(session(&visit).length(), session(&visit).position());
+        while let Some(stop) = stops.pop() {
+            assert_eq!(session(&visit).position(), stop, "{family:?}");
+            visit.send(Effect::Time(TimeMsg::Back { is_event: false }));
+        }
+    }
+}
+
+#[test]
+fn each_granted_vote_has_a_step_of_its_own() {
+    let mut visit = Visit::new("");
+    step(&mut visit);
+    for voters in 2..=5 {
+        step(&mut visit);
+        let sim = session(&visit).sim();
+        assert_eq!(sim.ids().filter(|&id| sim.status(id).unwrap().voted.is_some()).count(), voters);
+    }
+}
+
+#[test]
+fn the_table_of_the_sandbox_is_narrow_until_a_log_has_an_entry() {
+    let mut visit = sandbox(Family::PAPER, 5, 1, true);
+    let empty = visit.page.node_table.width;
+    visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::Write)));
+    (0..3).for_each(|_| _ = step(&mut visit));
+    assert_eq!((empty, visit.page.node_table.width), (TableWidth::Rem(15), TableWidth::Rem(27)));
+}

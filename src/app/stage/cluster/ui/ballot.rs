@@ -1,0 +1,36 @@
+//! Draws a ballot. The three responses differ in fill and outline, so they do not depend on colour.
+
+use super::svg::px;
+use crate::app::stage::cluster::view::ballot::{Mark, MarkKind, Response};
+use crate::app::stage::cluster::view::placement::{Point, Rect};
+use crate::app::stage::cluster::view::shapes::{moved, point};
+use yew::prelude::*;
+
+fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &Mark) -> Html {
+    let state = match kind {
+        MarkKind::Voter(response) | MarkKind::Count(response) => match response {
+            Response::Granted => "has",
+            Response::Rejected => "rejected",
+            Response::NotHeard => "not-heard",
+        },
+        MarkKind::SetName => "set-name",
+    };
+    let is_rejection = matches!(kind, MarkKind::Voter(Response::Rejected));
+    let corner_radius = if is_rejection { 0.2 * half_height } else { *half_height };
+    html! {
+        <g class={classes!("vote", state)} transform={moved(*centre)}>
+            if *kind != MarkKind::SetName {
+                <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner_radius)} />
+            }
+            if is_rejection {
+                <path d={format!("M{}L{}", point((-half_width, *half_height)), point((*half_width, -half_height)))} />
+            }
+            <text y={px(0.45 * half_height)} font-size={px(4.0 / 3.0 * half_height)}>{ text.clone() }</text>
+        </g>
+    }
+}
+
+/// `offset` is the ballot's centre, relative to that of its candidate.
+pub fn ballot(marks: &[Mark], offset: Point) -> Html {
+    html! { <g class="tally" transform={moved(offset)}>{ for marks.iter().map(mark) }</g> }
+}

@@ -1,0 +1,96 @@
+//! Gives the terms on screen different colours.
+//!
+//! Terms take the colours in turn. If a term's colour belongs to another term on screen, it borrows a free one. A term
+//! keeps its colour for as long as it is on screen, so components that Yew does not render again stay correct.
+
+use std::cell::Cell;
+
+/// The styles define this many colours, as the classes `t1` and up.
+const COLOURS: usize = 8;
+
+/// The term that has each colour.
+#[derive(Clone, Copy, Debug, Default)]
+struct Palette([Option<u32>; COLOURS]);
+
+thread_local! {
+    static PALETTE: Cell<Palette> = Cell::default();
+}
+
+const fn usual_colour(term: u32) -> usize {
+    (term as usize - 1) % COLOURS
+}
+
+impl Palette {
+    fn colour(self, term: u32) -> usize {
+        self.0.iter().position(|&owner| owner == Some(term)).unwrap_or_else(|| usual_colour(term))
+    }
+
+    /// Gives a colour to each term that has none, as long as some are free. Only terms that must borrow one do so.
+    fn with(mut self, terms: &[u32]) -> Self {
+        for reach in [1, COLOURS] {
+            for &term in terms.iter().filter(|&&term| term > 0) {
+                let mut colours = (0..reach).map(|step| (usual_colour(term) + step) % COLOURS);
+                if let Some(free) =
+                    colours.find(|&colour| self.0[colour].is_none()).filter(|_| !self.0.contains(&Some(term)))
+                {
+                    self.0[free] = Some(term);
+                }
+            }
+        }
+        self
+    }
+
+    /// The palette for exactly these terms. If there are too many, the first ones get the colours.
+    fn only(self, terms: impl Iterator<Item = u32>) -> Self {
+        let mut distinct = Vec::new();
+        for term in terms.filter(|&term| term > 0) {
+            if distinct.len() < COLOURS && !distinct.contains(&term) {
+                distinct.push(term);
+            }
+        }
+        distinct.sort_unstable();
+        Self(self.0.map(|owner| owner.filter(|term| distinct.contains(term)))).with(&distinct)
+    }
+}
+
+/// Declares the terms of a screen, the most important first. Call it before the screen is rendered.
+pub fn show_terms(terms: impl Iterator<Item = u32>) {
+    PALETTE.set(PALETTE.get().only(terms));
+}
+
+/// Declares further terms, such as those of a table that stands alone.
+pub fn add_terms(terms: impl Iterator<Item = u32>) {
+    PALETTE.set(PALETTE.get().with(&terms.collect::<Vec<_>>()));
+}
+
+/// The class that gives an element the colour of a term.
+pub fn hue(term: u32) -> String {
+    format!("t{}", if term == 0 { 0 } else { PALETTE.get().colour(term) + 1 })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn terms_on_screen_differ_in_colour_and_keep_it() {
+        let (mut palette, mut before) = (Palette::default(), Vec::new());
+        for screen in 0..500_u32 {
+            // A window over a scattered sequence, so that consecutive screens share most of their terms.
+            let terms: BTreeSet<u32> = (screen..=screen + screen % 8).map(|index| index * index % 41 + 1).collect();
+            let next = palette.only(terms.iter().copied());
+            assert_eq!(terms.iter().map(|&term| next.colour(term)).collect::<BTreeSet<_>>().len(), terms.len());
+            for &term in before.iter().filter(|term| terms.contains(term)) {
+                assert_eq!(next.colour(term), palette.colour(term), "term {term} on screen {screen}");
+            }
+            (palette, before) = (next, terms.into_iter().collect());
+        }
+    }
+
+    #[test]
+    fn a_term_borrows_no_colour_that_another_term_on_screen_usually_has() {
+        let palette = Palette::default().only([1, 9, 10].into_iter());
+        assert_eq!([1, 9, 10].map(|term| palette.colour(term)), [0, 2, 1]);
+    }
+}

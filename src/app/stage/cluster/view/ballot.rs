@@ -1,0 +1,108 @@
+//! The responses that a candidate has received from its voters.
+//!
+//! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.
+
+use super::placement::Rect;
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Theme, Voters};
+use crate::session::Session;
+use crate::sim::{Sim, TraceEvent, What};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Response {
+    Granted,
+    Rejected,
+    NotHeard,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ballot {
+    pub voters: Voters,
+    pub granted: ReplicaSet,
+    pub rejected: ReplicaSet,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    /// One voter, by its label.
+    Voter(Response),
+    /// The number of voters with one response.
+    Count(Response),
+    /// The name of a voter set in a joint configuration.
+    SetName,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    pub kind: MarkKind,
+    pub text: String,
+    /// Relative to the centre of the ballot.
+    pub rect: Rect,
+}
+
+/// A ballot as it is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlacedBallot {
+    pub rect: Rect,
+    pub marks: Vec<Mark>,
+}
+
+fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
+    trace.iter().any(|event| match event.what {
+        What::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
+        _ => false,
+    })
+}
+
+impl Ballot {
+    fn new(voters: Voters, granted: ReplicaSet, rejected: ReplicaSet) -> Self {
+        let granted = granted.intersection(voters.all());
+        Self { voters, granted, rejected: rejected.intersection(voters.all()).without(granted) }
+    }
+
+    /// The ballot of a node that is requesting votes or pre-votes.
+    pub fn open(sim: &Sim, id: ReplicaId) -> Option<Self> {
+        let (role, tally) = (sim.status(id)?.role, sim.votes(id)?);
+        matches!(role, RoleKind::Candidate | RoleKind::Prospective)
+            .then(|| Self::new(tally.voters, tally.granted, tally.refused))
+    }
+
+    /// The ballot that elected a leader, if that was recent. The replica itself discards its tally when it wins.
+    fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
+        let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
+        let past = past.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
+        let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
+        let responses: Vec<_> = events
+            .filter_map(|event| match event.what {
+                What::Note(note) if event.replica == leader && note.summary().theme == Theme::Count => note.vote(),
+                _ => None,
+            })
+            .collect();
+        let senders =
+            |wanted: bool| responses.iter().filter(move |&&(_, is_granted)| is_granted == wanted).map(|&(id, _)| id);
+        let voters = session.sim().votes(leader)?.voters;
+        let ballot = Self::new(voters, senders(true).chain([leader]).collect(), senders(false).collect());
+        // The start of the election may be forgotten, and the configuration may have changed since.
+        let is_deciding = |id| !voters.is_majority(ballot.granted.without(ReplicaSet::only(id)));
+        (voters.is_majority(ballot.granted) && ballot.granted.iter().any(is_deciding)).then_some(ballot)
+    }
+
+    /// A node's ballot, up to the event that elects it. With `keeps_winner`, a leader's ballot stays after that.
+    pub fn of(session: &Session, id: ReplicaId, keeps_winner: bool) -> Option<Self> {
+        let is_leader = session.sim().replica(id).is_some() && session.sim().status(id)?.role == RoleKind::Leader;
+        if is_leader && (keeps_winner || becomes(session.last_step(), id, RoleKind::Leader)) {
+            Self::winning(session, id)
+        } else {
+            Self::open(session.sim(), id)
+        }
+    }
+
+    pub const fn response(self, voter: ReplicaId) -> Response {
+        if self.granted.contains(voter) {
+            Response::Granted
+        } else if self.rejected.contains(voter) {
+            Response::Rejected
+        } else {
+            Response::NotHeard
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Arranges each ballot as rows of marks, and places it beside its candidate, away from the links.
+
+use super::badges::Badges;
+use super::ballot::{Ballot, Mark, MarkKind, PlacedBallot, Response};
+use super::layout::{Floor, Spot};
+use super::placement::{CLEAR_LINKS_MAX, Point, Rect, along, float};
+use super::scene::Scene;
+use super::shapes::text_width;
+use crate::label;
+use crate::raft::{ReplicaId, ReplicaSet};
+
+/// The font size and the height of a mark, and the space between two marks, in rem.
+const TEXT_REM: f64 = 0.75;
+const MARK_REM: f64 = 1.125;
+const GAP_REM: f64 = 0.1;
+/// The most marks in a row.
+const ROW_MAX: usize = 5;
+/// Below this radius, in rem, nodes stand too close for a second row of marks.
+const TWO_ROWS_FROM_REM: f64 = 1.5;
+/// Beside nodes that are larger than this radius, the marks grow too.
+const USUAL_RADIUS_REM: f64 = 2.1;
+const SCALE_MAX: f64 = 1.25;
+/// How many points of each link are compared with a ballot.
+const LINK_SAMPLES: u8 = 16;
+
+/// What covering something costs, in units of the step from one preferred place to the next.
+mod cost {
+    pub const NODE: f64 = 100.0;
+    pub const TEXT: f64 = 40.0;
+    pub const LINK: f64 = 6.0;
+}
+
+type Row = Vec<(MarkKind, String)>;
+
+fn counts(ballot: Ballot, set: ReplicaSet) -> Row {
+    let count = |(response, sign)| {
+        let voters = set.iter().filter(|&voter| ballot.response(voter) == response).count();
+        (MarkKind::Count(response), format!("{voters}{sign}"))
+    };
+    [(Response::Granted, '✓'), (Response::Rejected, '✗'), (Response::NotHeard, '?')].map(count).into()
+}
+
+fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
+    let label = |id: ReplicaId| {
+        scene.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
+    };
+    let marks = |set: ReplicaSet, most: usize| {
+        let voters: Row = set.iter().map(|id| (MarkKind::Voter(ballot.response(id)), label(id))).collect();
+        if voters.len() <= most { voters } else { counts(ballot, set) }
+    };
+    if let Some(sets) = ballot.voters.both() {
+        let names = [label!("ballot-old"), label!("ballot-new")];
+        let named = names
+            .into_iter()
+            .zip(sets)
+            .map(|(name, set)| [vec![(MarkKind::SetName, name)], marks(set, ROW_MAX)].concat());
+        return named.collect();
+    }
+    let all = marks(ballot.voters.all(), rows_max * ROW_MAX);
+    all.chunks(all.len().div_ceil(all.len().div_ceil(ROW_MAX).max(1)).max(1)).map(<[_]>::to_vec).collect()
+}
+
+/// The marks in left-aligned rows, and half the size of them all.
+fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<Mark>, Point) {
+    let text_rem = |text: &str| text_width(text) * TEXT_REM + 0.45;
+    let name_rem = rows
+        .iter()
+        .flatten()
+        .filter(|(kind, _)| *kind == MarkKind::SetName)
+        .map(|(_, name)| text_rem(name))
+        .fold(0.0, f64::max);
+    let (mut marks, mut width) = (Vec::new(), 0.0_f64);
+    let height = (float(rows.len()) * (MARK_REM + GAP_REM) - GAP_REM) * rem;
+    for (index, row) in rows.into_iter().enumerate() {
+        let (mut left, y) = (0.0, (float(index) * (MARK_REM + GAP_REM) + MARK_REM / 2.0) * rem);
+        for (kind, text) in row {
+            let mark_width = if kind == MarkKind::SetName { name_rem } else { text_rem(&text).max(MARK_REM) } * rem;
+            let rect = Rect { centre: (left + mark_width / 2.0, y), half: (mark_width / 2.0, MARK_REM * rem / 2.0) };
+            marks.push(Mark { kind, text, rect });
+            width = width.max(left + mark_width);
+            left += mark_width + GAP_REM * rem;
+        }
+    }
+    let half = (width / 2.0, height / 2.0);
+    for Mark { rect: Rect { centre: (x, y), .. }, .. } in &mut marks {
+        (*x, *y) = (*x - half.0, *y - half.1);
+    }
+    (marks, half)
+}
+
+/// The places around a node, the preferred one first. A place at the edge is moved into the picture.
+fn places(floor: &Floor, place: usize, badges: &Badges, half: Point) -> [Rect; 8] {
+    let (Spot { at: (x, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
+    let outward = if x < ground.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
+    let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * ground.rem;
+    let (above, below) = ((x, top), (x, y + measures.foot + half.1 + 1.0));
+    let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half.0 + 2.0), y));
+    let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half.0, y));
+    let [corner_outside, corner_inside] = [outside, inside].map(|(x, _)| (x, y - 0.7 * measures.ring));
+    let centres = if y < 0.5 * ground.height {
+        [above, above_outside, outside, corner_outside, below_outside, corner_inside, below, inside]
+    } else {
+        [outside, below, below_outside, corner_outside, above_outside, above, corner_inside, inside]
+    };
+    let within = |at: f64, half: f64, size: f64| at.min(size - half - 1.0).max(half + 1.0);
+    centres.map(|(x, y)| Rect { centre: (within(x, half.0, ground.width), within(y, half.1, ground.height)), half })
+}
+
+fn crossed_links(floor: &Floor, rect: Rect) -> usize {
+    let spots = if floor.spots.len() <= CLEAR_LINKS_MAX { &floor.spots[..] } else { &[] };
+    let links = spots.iter().enumerate().flat_map(|(index, from)| spots[..index].iter().map(move |to| (from, to)));
+    let crosses = |(from, to): &(&Spot, &Spot)| {
+        let points = (1..LINK_SAMPLES).map(|step| along(from.at, to.at, f64::from(step) / f64::from(LINK_SAMPLES)));
+        points.into_iter().any(|point| rect.distance(point) < 0.25 * floor.radius)
+    };
+    links.filter(crosses).count()
+}
+
+/// The ballot of each node of the scene. Its place does not depend on the responses, so it holds still during an election.
+pub fn place_ballots(scene: &Scene, floor: &Floor, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
+    if badges.iter().all(|node| node.ballot.is_none()) {
+        return Vec::new();
+    }
+    let rem = floor.ground().rem;
+    let scale = (floor.radius / (USUAL_RADIUS_REM * rem)).clamp(1.0, SCALE_MAX);
+    let rows_max = if floor.radius >= TWO_ROWS_FROM_REM * rem { 2 } else { 1 };
+    let mut texts: Vec<Rect> = floor.seated_areas().collect();
+    for (place, node) in scene.nodes.iter().enumerate() {
+        let Some(own) = badges.get(node.id.index()) else { continue };
+        // Any node without a ballot may get a vote to show.
+        let may_vote = Badges { vote: own.ballot.is_none().then_some(node.id), ..own.clone() };
+        texts.extend(may_vote.text_areas(floor, place));
+    }
+    let mut place_one = |place: usize, id: ReplicaId| {
+        let own = badges.get(id.index())?;
+        let (marks, half) = arrange(rows(own.ballot?, scene, rows_max), scale * rem);
+        let cost = |(rank, rect): (usize, Rect)| {
+            let nodes = floor.spots.iter().filter(|spot| rect.distance(spot.at) < spot.radius).count();
+            let covered = texts.iter().filter(|text| text.overlaps(&rect)).count();
+            let cost = float(nodes) * cost::NODE
+                + float(covered) * cost::TEXT
+                + float(crossed_links(floor, rect)) * cost::LINK;
+            (cost + float(rank), rect)
+        };
+        let costs = places(floor, place, own, half).into_iter().enumerate().map(cost);
+        let (_, rect) = costs.min_by(|(one, _), (other, _)| one.total_cmp(other))?;
+        texts.push(rect);
+        Some(PlacedBallot { rect, marks })
+    };
+    scene.nodes.iter().enumerate().map(|(place, node)| place_one(place, node.id)).collect()
+}

@@ -1,0 +1,92 @@
+//! The headline of an election in which a node has lost, or several can still win.
+
+use crate::app::common::view::wording::{self, language};
+use crate::outcome::standing::{Hindrance, Standing, standing};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::session::Session;
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+
+/// More voters than this are counted instead of named.
+const NAMED_VOTERS_MAX: u32 = 4;
+
+fn about(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
+    tr!(message, nodes = phrases.each_node(nodes), count = nodes.len()).capital()
+}
+
+fn reason(session: &Session, hindrance: Hindrance, voters: ReplicaSet) -> Sentence {
+    let (phrases, count) = (wording::phrases(session), voters.len());
+    let nodes =
+        if count <= NAMED_VOTERS_MAX { phrases.each_node(voters) } else { tr!("headline-voter-count", count = count) };
+    let rivals: ReplicaSet = voters.iter().filter_map(|voter| session.sim().status(voter)?.voted).collect();
+    let message = match hindrance {
+        Hindrance::VotedForRival if rivals.len() == 1 => {
+            return tr!("election-voted-for", nodes = nodes, rival = phrases.nodes(rivals));
+        }
+        Hindrance::VotedForRival => "election-voted-for-others",
+        Hindrance::LogAhead => "election-logs-ahead",
+        Hindrance::LaterTerm => "election-later-term",
+        Hindrance::HasLeader => "election-has-leader",
+        Hindrance::Rejected => "election-rejected",
+        Hindrance::Down => "election-down",
+        Hindrance::Unreachable => "election-unreachable",
+        Hindrance::Silent => "election-silent",
+    };
+    tr!(message, nodes = nodes, count = count, term_word = phrases.1.epoch)
+}
+
+fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &Standing) -> Sentence {
+    let reasons = match standing {
+        Standing::TooFewVotes(reasons) => {
+            let clauses = reasons.iter().map(|&(hindrance, voters)| reason(session, hindrance, voters));
+            clauses.reduce(|first, second| tr!("election-and", first = first, second = second)).unwrap_or_default()
+        }
+        _ => tr!("election-log-behind"),
+    };
+    let term = wording::phrases(session).term(session.sim().status(id).map_or(0, |status| status.epoch));
+    let message = if role == RoleKind::Candidate { "election-cannot-win" } else { "election-cannot-win-pre-vote" };
+    tr!(message, node = language().who(id), term = term, reasons = reasons).capital()
+}
+
+fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Standing)]) -> Sentence {
+    if let [(id, standing)] = losers {
+        return one_defeat(session, role, *id, standing);
+    }
+    let are_behind = losers.iter().all(|(_, standing)| *standing == Standing::LogBehind);
+    let message = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
+    about(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
+}
+
+/// How many votes each of the candidates needs, if that is one number.
+fn requirement(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
+    let mut sets = candidates.iter().filter_map(|id| session.sim().votes(id)).map(|tally| tally.voters);
+    let voters = sets.next().filter(|first| first.both().is_none() && sets.all(|other| other == *first))?;
+    Some(tr!("election-each-needs", need = voters.majority()))
+}
+
+fn prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_win: bool) -> Sentence {
+    match role {
+        _ if nodes.is_empty() => Sentence::default(),
+        RoleKind::Candidate if can_all_win => about(phrases, "election-can-win", nodes),
+        RoleKind::Candidate => about(phrases, "election-requests-votes", nodes),
+        _ => about(phrases, "election-requests-pre-votes", nodes),
+    }
+}
+
+/// Says which of the nodes in `role` can still win, and which cannot. `None` if their tally says all that is known.
+pub(super) fn standings(session: &Session, role: RoleKind) -> Option<Sentence> {
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
+    let contenders =
+        sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.role == role));
+    let (open, losers): (Vec<_>, Vec<_>) = contenders
+        .map(|id| (id, standing(session, id)))
+        .partition(|(_, standing)| matches!(standing, Standing::CanWin | Standing::Unknown));
+    let can_all_win = open.iter().all(|(_, standing)| *standing == Standing::CanWin);
+    let remaining: ReplicaSet = open.iter().map(|&(id, _)| id).collect();
+    let second = match losers.as_slice() {
+        [] if remaining.len() < 2 || !can_all_win => return None,
+        [] => requirement(session, remaining).unwrap_or_default(),
+        losers => defeats(session, role, losers),
+    };
+    Some(phrases.join([prospects(phrases, role, remaining, can_all_win), second]))
+}

@@ -1,0 +1,34 @@
+//! How wide the table of the simple view has to be. The cluster view gets the rest.
+//!
+//! There are only a few widths, so that the ring seldom moves.
+
+use super::run::{Request, longest_log, node_table};
+use crate::app::stage::cluster::view::arrows::CROWDED;
+use crate::session::Session;
+
+/// The widths for which the styles have a rule, including the table's margins, in rem.
+const WIDTHS_REM: [u8; 5] = [15, 18, 21, 24, 27];
+const MARGINS_REM: f64 = 2.0;
+/// Longer logs need the widest table in any case.
+const ENTRIES_MAX: u64 = 8;
+
+/// One of a few widths, or as wide as the page allows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TableWidth {
+    Rem(u8),
+    #[default]
+    Full,
+}
+
+impl TableWidth {
+    /// The narrowest width that shows all of a table with these columns.
+    pub fn of(session: &Session, request: Request<'_>) -> Self {
+        // A large cluster has too many events to measure its table at each.
+        if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > CROWDED {
+            return Self::Full;
+        }
+        let needed_rem = node_table(session, &Request { width_rem: 100.0, is_large: true, ..request }).content_rem;
+        let fits = |&width: &u8| f64::from(width) >= needed_rem + MARGINS_REM;
+        WIDTHS_REM.into_iter().find(fits).map_or(Self::Full, Self::Rem)
+    }
+}

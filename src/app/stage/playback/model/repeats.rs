@@ -1,0 +1,71 @@
+//! Recognises runs of identical outcomes in an election, which one step of the simple view covers.
+//!
+//! A granted vote is never part of a run, because each one binds its voter and so changes the picture.
+
+use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::explain::Change;
+use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
+use crate::session::Session;
+use crate::sim::{TraceEvent, What};
+
+/// What the events of a run have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repeat {
+    PreVoteGranted,
+    /// A voter rejects a request, for this reason.
+    Rejected {
+        is_pre_vote: bool,
+        reason: Ballot,
+    },
+    /// A candidate counts a response that does not decide its election.
+    Counted {
+        is_pre_vote: bool,
+        is_granted: bool,
+    },
+    /// A node that was not a candidate starts to follow the winner.
+    Follows,
+}
+
+fn is_rejection(event: &TraceEvent) -> bool {
+    matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused)
+}
+
+impl Repeat {
+    fn of(change: Change, trace: &[TraceEvent]) -> Option<Self> {
+        let mut notes =
+            trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
+        let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
+        // A command is the user's own move, and a node that gives up a role has more to say.
+        let is_plain = !trace.iter().any(|event| matches!(event.what, What::Command(_)))
+            && notes
+                .clone()
+                .filter_map(|note| note.role_change())
+                .all(|change| change.from != Some(RoleKind::Candidate));
+        match change {
+            _ if !is_plain => None,
+            Change::Role(_) if trace.iter().any(is_rejection) => None,
+            Change::Vote { is_yes: true, .. } => is_pre_vote.then_some(Self::PreVoteGranted),
+            Change::Vote { .. } => Some(Self::Rejected { is_pre_vote, reason: notes.find_map(|note| note.ballot())? }),
+            Change::Counted { is_yes, .. } => Some(Self::Counted { is_pre_vote, is_granted: is_yes }),
+            Change::Role(_) => (notes.filter_map(|note| note.role_change()).next_back()?.to == RoleKind::Follower)
+                .then_some(Self::Follows),
+            _ => None,
+        }
+    }
+
+    /// The kind of the last event, if it is one that can repeat.
+    pub fn last(session: &Session) -> Option<Self> {
+        let trace = session.last_step();
+        Self::of(change_at(session, session.begun(), trace)?, trace)
+    }
+
+    /// The node of each change in the run that ends with the last event, latest first.
+    pub fn nodes(session: &Session) -> Vec<ReplicaId> {
+        let (kind, here) = (Self::last(session), session.begun());
+        let past = session.recent().rev().skip_while(|&(step, _)| step > here);
+        let near = past.take_while(|&(step, _)| step + STEPS_BACK > here);
+        let changes = near.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
+        let run = changes.take_while(|&(change, trace)| kind.is_some() && Self::of(change, trace) == kind);
+        run.filter_map(|(_, trace)| Some(trace.first()?.replica)).collect()
+    }
+}

@@ -29,7 +29,7 @@ async function drag(page, from, to, target = to) {
 
 test("node 4 is elected by dragging, and its deciding vote is dropped from the timeline", async (t) => {
   const page = await withCandidates(t, [4], LAPTOP);
-  const firstColumn = () => page.locator(".position").first().boundingBox();
+  const firstColumn = () => page.locator("[data-variable=votedFor]").boundingBox();
   const place = await firstColumn();
   await drag(page, 4, 1, 3);
   assert.equal(await position(page), 1, "only the receiver takes a message");
@@ -39,7 +39,7 @@ test("node 4 is elected by dragging, and its deciding vote is dropped from the t
   assert.deepEqual(await variable(page, "votedFor"), ["4", "none", "4", "4", "none"]);
   await drag(page, 3, 4);
   assert.match(await headline(page), /^Node 4 is the leader/);
-  assert.ok(Math.abs((await firstColumn()).x - place.x) < 1, "the logs hold still");
+  assert.ok(Math.abs((await firstColumn()).x - place.x) < 1, "the columns hold still");
 
   await button(page, "4 wins").click();
   await action(page, "Rewind").click();

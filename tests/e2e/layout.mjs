@@ -115,7 +115,7 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
     .some(({ x, y }) => x > bubble.left + 2 && x < bubble.right - 2 && y > bubble.top + 2 && y < bubble.bottom - 2);
   const obstacles = ".node .body, :is(.tag, .vote, .nameplate, .message-label) rect, .message .trail, .heads .arrowhead";
   const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isCovered) : [];
-  faults.push(...covered.map((path) => `covered: ${path.closest("[aria-label]").ariaLabel}`));
+  faults.push(...covered.map((path) => `covered: ${path.parentElement.textContent || path.closest("[aria-label]").ariaLabel}`));
   const block = document.querySelector(".callout.block");
   const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : document.querySelectorAll(".callout text").length;
   if (lines > 3 && wholeText) faults.push(`callout: ${lines} lines`);

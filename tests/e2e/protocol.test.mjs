@@ -51,7 +51,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 RequestVote ×3", "3 RequestVote ×3"]);
+  assert.match((await visibleArrows(page)).join(), /^1 .*for 1\? ×3,3 .*for 3\? ×3$/);
   await nextEvent(page, /node 1 to node 2/).click();
   assert.deepEqual(await texts(page, ".inspector tbody td:nth-child(2)"), ["1", "for 1", "none"]);
   await page.keyboard.press("Escape");
@@ -69,7 +69,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await action(page, /^Deliver/).click();
   await deliver(page, 1, 2);
   await pass(page, 600);
-  assert.ok((await visibleArrows(page)).includes("2→1 ✗ rejected"));
+  assert.ok((await visibleArrows(page)).some((text) => /^2→1 ✗ (no vote|not) for 1$/.test(text)));
   assert.match(await page.locator(".inspector .rule-list li").last().textContent(), /voted for another node.*§5\.2.*votedFor 3, candidateId 1/);
 
   await label(page, "2→1").click();
@@ -149,7 +149,7 @@ test("a KRaft election is stepped task by task, in both executor modes", async (
   await button(page, "Drop all").click();
   await fire(page, 1);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 PreVote ×4"]);
+  assert.deepEqual(await visibleArrows(page), ["1 PreVote for 1? ×4"]);
   await button(page, "Executor").click();
   const [run, advance] = [button(page, "Run one task"), button(page, "Advance the clock")];
   if (await advance.isEnabled()) await advance.click();

@@ -99,7 +99,7 @@ fn favourable_event(sim: &Sim, candidate: u8) -> Option<EventName> {
     };
     let message = sim.flights().find_map(|(key, flight)| {
         let summary = flight.message.summary();
-        let is_open = flight.held.is_none() && !sim.is_paused(key.to);
+        let is_open = !sim.is_paused(key.to);
         (is_open && helps(key.from, key.to, summary.traffic(), summary.verdict))
             .then(|| (key.from, key.to, key.number, key.is_copy).into())
     });

@@ -2,7 +2,7 @@
 
 use super::ballots::{candidates, open_term};
 use super::script::{BUDGET, messages};
-use crate::explain::{is_loyal_until_timer, is_running};
+use crate::explain::{change, is_loyal_until_timer, is_running};
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, Sim};
@@ -92,17 +92,22 @@ fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()
     Some(())
 }
 
-/// The term of the next leader, if the candidates of `term` get the same number of votes and neither wins.
-fn term_after_tie(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<u32> {
+/// How many changes it takes to elect a leader, if the candidates of `term` get equally many votes and neither wins.
+fn changes_to_resolve(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
     let votes = |sim: &Sim, id| {
         sim.ids().filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id)))).count()
     };
     let half = running_voters(run.sim()).len() / 2;
-    let is_tied = |run: &DryRun| pair.iter().all(|&id| votes(run.sim(), id) == half);
-    let next_term = |run: &DryRun| run.sim().leader().map(|(_, led)| led).filter(|&led| led >= term);
-    run.drive_until(BUDGET, is_tied, |_, _| None).then_some(())?;
-    run.drive_until(BUDGET, |run| next_term(run).is_some(), |_, _| None);
-    next_term(&run).filter(|&next| next > term)
+    let (mut changes, mut has_tied) = (0, false);
+    for _ in 0..BUDGET.0 {
+        has_tied |= pair.iter().all(|&id| votes(run.sim(), id) == half);
+        if let Some((_, led)) = run.sim().leader().filter(|&(_, led)| led >= term) {
+            return (has_tied && led > term).then_some(changes);
+        }
+        run.step().then_some(())?;
+        changes += usize::from(change(run.sim().last_step(), false).is_some());
+    }
+    None
 }
 
 fn commands(run: &DryRun) -> Vec<Command> {
@@ -118,18 +123,20 @@ pub fn two_candidates(session: &Session) -> Option<Vec<Command>> {
     })
 }
 
-/// The commands after which two candidates each get half of the votes. Prefers a tie that the next term resolves.
+/// The commands after which two candidates each get half of the votes. Chooses the tie that resolves soonest.
 #[must_use]
 pub fn tie(session: &Session) -> Option<Vec<Command>> {
     let mut start = DryRun::new(session);
     if let Some(replica) = tie_crash(session.sim()) {
         start.apply(Command::Crash { replica, keep_unflushed: false }).then_some(())?;
     }
-    let ties = pairs(start.sim()).into_iter().filter_map(|pair| {
+    // The order within a pair decides which candidate gets which voters.
+    let orders = pairs(start.sim()).into_iter().flat_map(|[one, other]| [[one, other], [other, one]]);
+    let ties = orders.filter_map(|pair| {
         let mut run = start.clone();
         let term = nominate(&mut run, pair)?;
         divide_voters(&mut run, pair, term)?;
-        Some((term_after_tie(run.clone(), pair, term)? - term, run))
+        Some((changes_to_resolve(run.clone(), pair, term)?, run))
     });
-    ties.min_by_key(|&(terms_to_resolve, _)| terms_to_resolve).map(|(_, run)| commands(&run))
+    ties.min_by_key(|&(changes, _)| changes).map(|(_, run)| commands(&run))
 }

@@ -1,10 +1,10 @@
 //! Chooses the width of the table in the simple view.
 //!
 //! A chapter's run is known to its end, so its table has its final width from the start, and the ring stays in place.
-//! In the sandbox, the table widens with the first entry, and once more when the logs outgrow that.
+//! In the sandbox, the table widens with the first write, and once more when the logs outgrow that.
 
 use crate::app::panels::protocol_view::model::panels::shows_votes;
-use crate::app::stage::node_table::view::run::{Request, longest_log};
+use crate::app::stage::node_table::view::run::{Request, expects_entries};
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::run::model::context::RunContext;
 use crate::session::Session;
@@ -43,7 +43,7 @@ impl TablePlan {
         let Some(course) = run.school.course() else {
             let width = TableWidth::of(session, request);
             return Self {
-                width: if longest_log(session) == 0 { width } else { width.max(FIRST_ENTRIES) },
+                width: if expects_entries(session) { width.max(FIRST_ENTRIES) } else { width },
                 chapter: None,
             };
         };

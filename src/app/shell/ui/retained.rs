@@ -30,6 +30,7 @@ impl Component for Retained {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        ctx.props().content.clone().unwrap_or_default()
+        // Yew locates an empty component by its next sibling, which the parent's render may already have removed.
+        html! { <>{ ctx.props().content.clone().unwrap_or_default() }{ "" }</> }
     }
 }

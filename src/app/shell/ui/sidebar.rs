@@ -158,8 +158,8 @@ pub fn sidebar(
     };
     let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
     let quotation = page.callout.as_ref().map(Callout::quotation);
-    // The protocol view and the inspector give the same reason in their own text.
-    let block = page.callout.as_ref().filter(|_| !has_bubble && !page.look.is_close && inspection.is_none());
+    // The inspector gives the same reason in its own text.
+    let block = page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|card| !card.is_selected));
     html! {
         <>
             <>{ drawer }</>

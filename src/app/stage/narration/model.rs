@@ -66,7 +66,8 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.time.is_going());
     let mut narration = if run.look.is_close && is_paused && session.begun() > 0 {
-        Narration { full: last_event(session), ..narration(session, true) }
+        let departure = run.callout.and_then(|callout| callout.departure.clone()).unwrap_or_default();
+        Narration { full: phrases(session).join([last_event(session), departure.into()]), ..narration(session, true) }
     } else {
         narration(session, is_paused && (run.time.is_single() || run.is_sandbox() && has_changed_no_node(session)))
     };

@@ -95,6 +95,8 @@ impl Source for NodeSource<'_> {
             reveal_switch: self.cluster.run.look.viewpoint,
             has_first_difference: self.compared.is_none(),
             has_timeline_bar: true,
+            // Switching between the two views must move nothing.
+            has_fitted_table: self.cluster.controls().has_fitted_table,
             ..Controls::default()
         }
     }

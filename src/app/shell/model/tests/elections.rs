@@ -7,7 +7,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::app::stage::toolbar::model::contests;
 use crate::lesson::challenge::Tool as Kind;
-use crate::raft::{Family, ReplicaId, RoleKind};
+use crate::raft::{Family, Log, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::seeds;
 use crate::session::Session;
@@ -15,11 +15,18 @@ use crate::session::Session;
 const REJECTED: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFBQcBARgBBf3YawAAnsJDAAUABAAZ3Av6AQUAGmUAAQEEAAMEAAADAAAABZ1FZs6-CC4Aree8AQGh4Oe9BQWy55lQ";
 const TIE_STEPS_MAX: usize = 25;
 
+/// Whether there is a leader, and all nodes have had time to copy its log.
+fn is_settled(session: &Session) -> bool {
+    let sim = session.sim();
+    let has_log_of = |leader| sim.ids().all(|id| sim.log(id).map(Log::last) == sim.log(leader).map(Log::last));
+    session.position() >= 120 && session.leader().is_some_and(|(leader, _)| has_log_of(leader))
+}
+
 fn sandbox(family: Family, replicas: u8, seed: u64, has_leader: bool) -> Visit {
     let mut run = Run::of(family).resized(replicas);
     run.seed = seed;
     let mut session = Session::from_run(run).unwrap();
-    while has_leader && (session.leader().is_none() || session.position() < 120) {
+    while has_leader && !is_settled(&session) {
         assert!(session.step());
     }
     Visit::new(&format!("#{}", session.run().to_link()))

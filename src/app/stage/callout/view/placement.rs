@@ -17,7 +17,7 @@ pub const LINES_MAX: usize = 3;
 /// The font size, and the smaller one for a picture that is narrower than `NARROW_REM`.
 const FONT_REM: f64 = 0.9375;
 const NARROW_FONT_REM: f64 = 0.875;
-const NARROW_REM: f64 = 26.0;
+const NARROW_REM: f64 = 28.0;
 /// The padding beside and above the text.
 const PADDING_REM: Point = (0.6, 0.4);
 /// In units of the font size.

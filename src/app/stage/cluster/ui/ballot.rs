@@ -1,8 +1,11 @@
-//! Draws a ballot. The three responses differ in fill and outline, so they do not depend on colour.
+//! Draws the ballots. The three responses differ in fill and outline, so they do not depend on colour.
 
 use super::svg::px;
-use crate::app::stage::cluster::view::ballot::{Mark, MarkKind, Response};
-use crate::app::stage::cluster::view::placement::{Point, Rect};
+use super::term_colours::hue;
+use crate::app::stage::cluster::view::ballot::{Mark, MarkKind, PlacedBallot, Response};
+use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::placement::Rect;
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{moved, point};
 use yew::prelude::*;
 
@@ -30,7 +33,13 @@ fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) 
     }
 }
 
-/// `offset` is the ballot's centre, relative to that of its candidate.
-pub fn ballot(marks: &[Mark], offset: Point) -> Html {
-    html! { <g class="tally" transform={moved(offset)}>{ for marks.iter().map(mark) }</g> }
+/// A screen reader gets each ballot from the description of its node.
+pub fn ballots(scene: &Scene, floor: &Floor) -> Html {
+    let drawn = scene.nodes.iter().zip(&floor.ballots).filter_map(|(node, ballot)| {
+        let PlacedBallot { rect, marks } = ballot.as_ref()?;
+        Some(html! {
+            <g key={node.id.0} class={classes!("tally", hue(node.term))} transform={moved(rect.centre)}>{ for marks.iter().map(mark) }</g>
+        })
+    });
+    html! { <g class="ballots" aria-hidden="true">{ for drawn }</g> }
 }

@@ -1,6 +1,7 @@
 //! The SVG of the cluster view: partitions, links, messages, the client and the nodes.
 
 use super::animation::Motion;
+use super::ballot::ballots;
 use super::bands::bands;
 use super::client::{Client, named_client};
 use super::drag::MessageDrag;
@@ -103,7 +104,7 @@ pub fn Stage(props: &StageProps) -> Html {
         html! {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
                 is_upper={floor.is_upper(place)} has_room_below={scene.nodes.len() <= 2} has_margin={floor.has_margin(place)} side={floor.letter(place)}
-                {badges} ballot={floor.ballots.get(place).cloned().flatten()} {vote} is_referenced={referenced.contains(node.id)}
+                {badges} {vote} is_referenced={referenced.contains(node.id)}
                 is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };
@@ -149,6 +150,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
+            { ballots(scene, floor) }
             <g aria-hidden="true">{ for layout.labelled(scene, floor, &is_selected).iter().map(label) }</g>
             <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {

@@ -6,10 +6,9 @@ use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::cluster::ui::svg::{Press, look, px};
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
-use crate::app::stage::cluster::view::ballot::PlacedBallot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::Spot;
-use crate::app::stage::cluster::view::placement::{Rect, WORDS_FROM_REM};
+use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node as Data};
 use crate::app::stage::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
 use crate::label;
@@ -25,7 +24,6 @@ pub struct NodeProps {
     /// Empty if the node has only a number.
     pub name: String,
     pub badges: Badges,
-    pub ballot: Option<PlacedBallot>,
     /// The label of the node in `badges.vote`.
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
@@ -53,7 +51,6 @@ pub fn Node(props: &NodeProps) -> Html {
         node,
         name,
         badges,
-        ballot,
         vote,
         has_margin,
         spot,
@@ -116,7 +113,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let level = |level: usize| {
         moved((0.0, -radius - 0.25 * rem - PLATE_REM * rem * f64::from(u8::try_from(level).unwrap_or(0))))
     };
-    let has_tally = node.votes.is_some() || ballot.is_some();
+    let has_tally = node.votes.is_some() || badges.ballot.is_some();
     let word_width = text_width(node.word) * TEXT_REM * rem;
     let word_fits = has_word && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
@@ -184,9 +181,7 @@ pub fn Node(props: &NodeProps) -> Html {
             if let Some(work) = &badges.work {
                 <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
             }
-            if let Some(PlacedBallot { rect: Rect { centre: (x, y), .. }, marks }) = ballot {
-                { super::ballot::ballot(marks, (x - spot.at.0, y - spot.at.1)) }
-            } else if let Some((has, needs)) = node.votes {
+            if let Some((has, needs)) = node.votes.filter(|_| badges.ballot.is_none()) {
                 // An imported log does not say who has rejected a candidate.
                 <g class="tally vote" transform={level(plates.len())}>{ plate(&format!("{has}/{needs}"), rem, true) }</g>
             }

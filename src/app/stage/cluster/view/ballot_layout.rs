@@ -25,8 +25,11 @@ const LINK_SAMPLES: u8 = 16;
 
 /// What covering something costs, in units of the step from one preferred place to the next.
 mod cost {
+    pub const BALLOT: f64 = 200.0;
     pub const NODE: f64 = 100.0;
     pub const TEXT: f64 = 40.0;
+    /// It is so near another ballot that their candidates could be confused.
+    pub const NEIGHBOURING_BALLOT: f64 = 15.0;
     pub const LINK: f64 = 6.0;
 }
 
@@ -131,20 +134,27 @@ pub fn place_ballots(scene: &Scene, floor: &Floor, badges: &[Badges]) -> Vec<Opt
         let may_vote = Badges { vote: own.ballot.is_none().then_some(node.id), ..own.clone() };
         texts.extend(may_vote.text_areas(floor, place));
     }
+    let mut placed: Vec<Rect> = Vec::new();
     let mut place_one = |place: usize, id: ReplicaId| {
         let own = badges.get(id.index())?;
         let (marks, half) = arrange(rows(own.ballot?, scene, rows_max), scale * rem);
         let cost = |(rank, rect): (usize, Rect)| {
             let nodes = floor.spots.iter().filter(|spot| rect.distance(spot.at) < spot.radius).count();
             let covered = texts.iter().filter(|text| text.overlaps(&rect)).count();
-            let cost = float(nodes) * cost::NODE
+            let ballots_within = |margin: f64| {
+                let wider = Rect { half: (rect.half.0 + margin, rect.half.1 + margin), ..rect };
+                float(placed.iter().filter(|other| other.overlaps(&wider)).count())
+            };
+            let cost = ballots_within(0.0) * cost::BALLOT
+                + float(nodes) * cost::NODE
                 + float(covered) * cost::TEXT
+                + ballots_within(rem) * cost::NEIGHBOURING_BALLOT
                 + float(crossed_links(floor, rect)) * cost::LINK;
             (cost + float(rank), rect)
         };
         let costs = places(floor, place, own, half).into_iter().enumerate().map(cost);
         let (_, rect) = costs.min_by(|(one, _), (other, _)| one.total_cmp(other))?;
-        texts.push(rect);
+        placed.push(rect);
         Some(PlacedBallot { rect, marks })
     };
     scene.nodes.iter().enumerate().map(|(place, node)| place_one(place, node.id)).collect()

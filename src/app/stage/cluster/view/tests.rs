@@ -1,10 +1,13 @@
 //! Checks the geometry of the cluster view on the areas that the page gives it.
 
 use super::arrows::Arrows;
+use super::badges::{Badges, badges};
+use super::ballot::Ballot;
+use super::ballot_layout::place_ballots;
 use super::layout::Floor;
 use super::placement::{Ground, Point, distance};
 use super::scene::{Scene, scene};
-use crate::raft::{Family, ReplicaId};
+use crate::raft::{Family, ReplicaId, ReplicaSet, Voters};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Command, Groups, client_id};
@@ -106,6 +109,44 @@ fn every_partition_leaves_the_nodes_in_place_and_cuts_exactly_its_links() {
             }
         }
     }
+}
+
+#[test]
+fn the_ballots_of_any_two_candidates_cover_neither_each_other_nor_a_node() {
+    for (replicas, area) in
+        [3, 5, 7, 9].into_iter().flat_map(|replicas| [AREAS[0], AREAS[1], (390.0, 281.0)].map(|area| (replicas, area)))
+    {
+        for pair in (0..replicas).flat_map(|one| (0..one).map(move |other| [one, other])) {
+            let mut session = Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap();
+            for id in pair.map(ReplicaId) {
+                session.act(Command::RunNow { event: session.sim().campaign(id).unwrap() }).unwrap();
+            }
+            let (scene, context) = (scene(&session), format!("{pair:?} of {replicas} in {area:?}"));
+            let floor = Floor::new(&scene, &ground(area));
+            let ballots: Vec<_> =
+                place_ballots(&scene, &floor, &badges(&session, false)).into_iter().flatten().collect();
+            let [one, other] = &ballots[..] else { panic!("{context}") };
+            assert!(!one.rect.overlaps(&other.rect), "{context}");
+            assert!(
+                floor.spots.iter().all(|spot| ballots.iter().all(|it| it.rect.distance(spot.at) >= spot.radius)),
+                "{context}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
+    let texts = |replicas, voters: Voters| {
+        let scene = scene(&Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap());
+        let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
+        let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
+        let placed = place_ballots(&scene, &Floor::new(&scene, &ground(AREAS[0])), &badges).remove(0).unwrap();
+        placed.marks.into_iter().map(|mark| mark.text).collect::<Vec<_>>().join(" ")
+    };
+    let new_voters = ReplicaSet::first(5).without(ReplicaSet::first(2));
+    assert_eq!(texts(5, Voters::joint(ReplicaSet::first(3), new_voters)), "old 1 2 3 new 3 4 5");
+    assert_eq!(texts(25, Voters::new(ReplicaSet::first(25))), "2✓ 1✗ 22?");
 }
 
 #[test]

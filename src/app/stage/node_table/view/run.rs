@@ -53,6 +53,11 @@ pub fn longest_log(session: &Session) -> u64 {
     sim.ids().filter_map(|id| Some(stored_log(sim, id)?.end_offset())).max().unwrap_or(0)
 }
 
+/// Whether a log has an entry, or a client has asked for one.
+pub fn expects_entries(session: &Session) -> bool {
+    longest_log(session) > 0 || !session.sim().clients().is_empty()
+}
+
 /// The entries that the last event appended, replaced or removed.
 pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)> {
     // Numbering the initial entries is not a change to the logs.
@@ -165,7 +170,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.retain(|(key, _)| outline.leading.iter().all(|(other, _)| key != other));
     }
     // On a phone, the variables that a lesson is about take the place of the state machine.
-    let has_logs = !request.omits_empty_logs || longest_log(session) > 0;
+    let has_logs = !request.omits_empty_logs || expects_entries(session);
     if wanted("machine") || has_logs && (outline.trailing.len() < 2 || request.width_rem >= NARROW_REM) {
         outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
     }

@@ -76,11 +76,11 @@ election-unreachable = { $nodes } { $count ->
        *[other] are
     } unreachable
 election-silent = no vote is coming from { $nodes }
-repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
-repeats-rejections-sent = { $nodes } sent { $count } rejections in a row.
-repeats-rejections-received = { $nodes } received { $count } rejections in a row.
-repeats-pre-votes-received = { $nodes } received { $count } pre-votes in a row.
-repeats-votes-received = { $nodes } received { $count } votes in a row.
+repeats-pre-votes-granted = The last { $count } outcomes were pre-votes from { $nodes }.
+repeats-rejections-sent = The last { $count } outcomes were rejections by { $nodes }.
+repeats-rejections-received = The last { $count } outcomes were rejections that reached { $nodes }.
+repeats-pre-votes-received = The last { $count } outcomes were pre-votes that reached { $nodes }.
+repeats-votes-received = The last { $count } outcomes were votes that reached { $nodes }.
 headline-no-leader = There is no leader.
 headline-controller-count = { $count ->
         [one] { $count } controller

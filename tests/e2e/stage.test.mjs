@@ -131,10 +131,11 @@ test("among 25 nodes, arrows share their paths and can still be selected", async
   assert.equal(await page.locator(".message.chosen").count(), 1);
 });
 
-// Chromium shares the dependants of all :has() rules. One that ends in `*` restyles the whole page for each new arrow.
+// Chromium shares the dependants of all :has() rules. One whose subject has no class or tag, such as `*` or
+// `:not(…)`, restyles the whole page for each new arrow.
 test("no :has() rule has a universal subject", () => {
   const folder = new URL("../../www/styles/", import.meta.url);
   const selectors = readdirSync(folder).flatMap((name) => readFileSync(new URL(name, folder), "utf8").match(/^.*:has\(.*[{,]$/gm) ?? []);
   assert.ok(selectors.length > 10);
-  assert.deepEqual(selectors.filter((it) => /[\s>+~]\*\s*[{,]$/.test(it)), []);
+  assert.deepEqual(selectors.filter((it) => /[\s>+~](\*|:(not|first|last|nth)\S*)\s*[{,]$/.test(it)), []);
 });

@@ -70,13 +70,10 @@ test("an election is stepped, explained and shared", async (t) => {
   assert.deepEqual(await leaders(reader), []);
 
   await page.keyboard.press("Escape");
-  while (await position(page) > 2) await button(page, "Step back").click();
-  await deliverWithResponse(page, 1, 3);
-  await deliverWithResponse(page, 2, 4);
-  await page.locator("[data-action=crash]").click();
-  await page.keyboard.press("5");
+  await page.locator("[data-action=timeout]").click();
+  await page.getByRole("button", { name: /^Split vote/ }).click();
   await elect(page);
-  assert.match(await headline(page), /leader in term 2/);
+  assert.match(await headline(page), /leader in term [2-9]/);
 });
 
 test("the lecture fits a laptop's window that is not in full screen", async (t) => {

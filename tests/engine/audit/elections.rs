@@ -303,7 +303,7 @@ fn audit_run(run: Run, report: &mut Report) {
                 || sim.settings().protocol.changes().contains(&"count_stale_votes");
             match (summary.traffic(), summary.verdict) {
                 (Traffic::Votes, Verdict::Granted) if is_current || counts_any_term => {
-                    _ = round.granted.insert(from.0 + 1)
+                    round.granted.insert(from.0 + 1);
                 }
                 (Traffic::Votes, Verdict::Refused) => _ = round.refused.insert(from.0 + 1),
                 _ => {}

@@ -22,7 +22,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// While a large cluster plays, or in fast forward, the text and the panels are refreshed at most once in this many milliseconds for each node.
+/// While a large cluster plays, or in fast forward, the text and the panels are refreshed at most once in this many
+/// milliseconds for each node.
 const PANEL_MS_PER_NODE: f64 = 20.0;
 /// During playback, sizes are read only this often, because reading them makes the browser recompute its styles.
 const MEASURE_MS: f64 = 200.0;
@@ -33,7 +34,8 @@ impl Root {
         Draws::All
     }
 
-    /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent. Returns true if it did.
+    /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent.
+    /// Returns true if it did.
     fn refresh_panels(&mut self) -> bool {
         let nodes = self.app.page().session().map_or(0, |session| session.sim().replicas());
         let is_busy = nodes > 9 || self.app.page().time.pace() == Pace::Fast;

@@ -40,7 +40,7 @@ mod cost {
     /// For each rem by which the tail is too short to be seen.
     pub const SHORT_TAIL: f64 = 4.0;
     /// Another node is nearer, and could be taken for the speaker.
-    pub const NEARER_NODE: f64 = 3.0;
+    pub const NEARER_NODE: f64 = 6.0;
     pub const TAIL_BEHIND_NODE: f64 = 8.0;
     /// For each point of an arrow or each text that the tail passes.
     pub const TAIL_CROSSING: f64 = 1.0;

@@ -15,11 +15,13 @@ const MARK_REM: f64 = 1.125;
 const GAP_REM: f64 = 0.1;
 /// The most marks in a row.
 const ROW_MAX: usize = 5;
-/// Below this radius, in rem, nodes stand too close for a second row of marks.
-const TWO_ROWS_FROM_REM: f64 = 1.5;
+/// In a lower picture, nodes stand too close for a second row of marks.
+const TWO_ROWS_FROM_REM: f64 = 24.0;
 /// Beside nodes that are larger than this radius, the marks grow too.
 const USUAL_RADIUS_REM: f64 = 2.1;
 const SCALE_MAX: f64 = 1.25;
+/// The least distance from the edge of the picture, in pixels.
+const EDGE: f64 = 3.0;
 /// How many points of each link are compared with a ballot.
 const LINK_SAMPLES: u8 = 16;
 
@@ -105,7 +107,7 @@ fn places(floor: &Floor, place: usize, badges: &Badges, half: Point) -> [Rect; 8
     } else {
         [outside, below, below_outside, corner_outside, above_outside, above, corner_inside, inside]
     };
-    let within = |at: f64, half: f64, size: f64| at.min(size - half - 1.0).max(half + 1.0);
+    let within = |at: f64, half: f64, size: f64| at.min(size - half - EDGE).max(half + EDGE);
     centres.map(|(x, y)| Rect { centre: (within(x, half.0, ground.width), within(y, half.1, ground.height)), half })
 }
 
@@ -126,7 +128,7 @@ pub fn place_ballots(scene: &Scene, floor: &Floor, badges: &[Badges]) -> Vec<Opt
     }
     let rem = floor.ground().rem;
     let scale = (floor.radius / (USUAL_RADIUS_REM * rem)).clamp(1.0, SCALE_MAX);
-    let rows_max = if floor.radius >= TWO_ROWS_FROM_REM * rem { 2 } else { 1 };
+    let rows_max = if floor.ground().height >= TWO_ROWS_FROM_REM * rem { 2 } else { 1 };
     let mut texts: Vec<Rect> = floor.seated_areas().collect();
     for (place, node) in scene.nodes.iter().enumerate() {
         let Some(own) = badges.get(node.id.index()) else { continue };

@@ -86,6 +86,9 @@ pub(super) fn standings(session: &Session, role: RoleKind) -> Option<Sentence> {
     let second = match losers.as_slice() {
         [] if remaining.len() < 2 || !can_all_win => return None,
         [] => requirement(session, remaining).unwrap_or_default(),
+        [(one, first), (other, second)] if remaining.is_empty() => {
+            phrases.join([one_defeat(session, role, *one, first), one_defeat(session, role, *other, second)])
+        }
         losers => defeats(session, role, losers),
     };
     Some(phrases.join([prospects(phrases, role, remaining, can_all_win), second]))

@@ -132,7 +132,7 @@ impl NodeTable {
         let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
         // The roles give way if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
-        let log_rem = LOG_ROOMY_REM.min(ENTRY_REM * float(end));
+        let log_rem = if outline.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
         let has_room = !outline.is_browsing && free - variables - ROLES_REM >= log_rem;
         let has_room = has_room && (spare >= 0.0 || outline.leading.is_empty());
         let mut roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));

@@ -65,15 +65,15 @@ pub fn toolbar(
     let switches = [(label!("switch-protocol"), protocols(run, on_protocol)), (label!("switch-view"), views(run, on))];
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
     let select = Callback::from(|option: Callback<()>| option.emit(()));
-    let tool = run.toolbar.tool();
+    let (tool, contests) = (run.toolbar.tool(), contests(run));
     html! {
-        <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"))}>
+        <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"), (!contests.is_empty()).then_some("with-contests"))}>
             if session.is_some() {
                 { actions(run, buttons, on) }
                 if run.attempt().is_none() {
                     { setup(run, &switches, on) }
                 }
-                <Hint text={hint} {tool} can_split={run.can_split()} contests={contests(run)} on={on.reform(Effect::Toolbar)} />
+                <Hint text={hint} {tool} can_split={run.can_split()} {contests} on={on.reform(Effect::Toolbar)} />
             }
             <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }</div>
         </div>

@@ -121,7 +121,7 @@ fn crossed_links(floor: &Floor, rect: Rect) -> usize {
     links.filter(crosses).count()
 }
 
-/// The ballot of each node of the scene. Its place does not depend on the responses, so it holds still during an election.
+/// The ballot of each node of the scene. Its place does not depend on who has responded, so it holds still.
 pub fn place_ballots(scene: &Scene, floor: &Floor, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
     if badges.iter().all(|node| node.ballot.is_none()) {
         return Vec::new();

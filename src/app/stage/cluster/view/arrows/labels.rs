@@ -16,6 +16,8 @@ use std::rc::Rc;
 const LABELS_MAX: usize = 16;
 /// With more arrows than this, none is labelled: no label would be clearly nearer its own arrow than the others.
 const ARROWS_MAX: usize = 40;
+/// Below this width, the label of a vote has its short form.
+const NARROW_REM: f64 = 26.0;
 /// The width of a check mark or cross, and of the padding on both sides, in units of the font size.
 const MARK_WIDTH: f64 = 0.9;
 const PADDING: f64 = 0.8;
@@ -162,6 +164,7 @@ pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor:
 /// A label then stays in place until its message arrives, unless it would hide a new arrow.
 pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
+    let is_narrow = floor.ground().width < NARROW_REM * floor.ground().rem;
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
     // While a node asks for votes, the label of a routine Fetch or of its rejection would be mistaken for a vote's.
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
@@ -216,6 +219,10 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
             *copies = count_copies(flight);
             // A vote is rather labelled in a tight place than without its candidate.
             wording.texts.retain(|text| !(text.is_empty() && wording.names_candidate && fit == Fit::Clear));
+            // In a narrow picture, long labels would leave some votes without any.
+            if wording.names_candidate && is_narrow && !wording.mark.is_empty() {
+                wording.texts.remove(0);
+            }
             if has_count {
                 wording.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
             }

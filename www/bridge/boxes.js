@@ -5,6 +5,7 @@ import { create } from "./svg.js";
 /** @typedef {{ x: number, y: number, width: number, height: number }} Box */
 
 const TRANSPARENT = "rgba(0, 0, 0, 0)";
+const UNDERLINE_PX = 3;
 /** @type {Record<string, string>} */
 const DASHES = { dashed: "3 2", dotted: "1 2" };
 
@@ -25,6 +26,9 @@ function background(element, style, box) {
     const stroke = { stroke: style.borderTopColor, "stroke-width": border, "stroke-dasharray": DASHES[style.borderTopStyle] ?? "none" };
     shapes.push(create("rect", { ...inner, rx, fill: "none", ...stroke }));
   }
+  if (element.matches(".entry.stored")) {
+    shapes.push(create("rect", { ...box, y: y + height - UNDERLINE_PX, height: UNDERLINE_PX, fill: style.textDecorationColor }));
+  }
   if (style.outlineStyle !== "none") {
     const thickness = parseFloat(style.outlineWidth);
     const gap = parseFloat(style.outlineOffset) + thickness / 2;
@@ -32,6 +36,20 @@ function background(element, style, box) {
     shapes.push(create("rect", { ...outer, rx, fill: "none", stroke: style.outlineColor, "stroke-width": thickness }));
   }
   return shapes;
+}
+
+/**
+ * The name of the log, which the styles put above the number of its first column.
+ * @param {Element} element
+ * @param {Box} box
+ */
+function caption(element, { x, y, height }) {
+  const text = element.getAttribute("data-caption");
+  if (!text) return [];
+  const style = getComputedStyle(element, "::before");
+  const font = { "font-family": style.fontFamily, "font-size": style.fontSize, "font-weight": style.fontWeight, fill: style.color };
+  const middle = y + height - parseFloat(style.bottom) - parseFloat(style.fontSize) / 2;
+  return [create("text", { x: x + parseFloat(style.left), y: middle, "dominant-baseline": "central", ...font }, text)];
 }
 
 /**
@@ -74,7 +92,7 @@ export function traceBoxes(root) {
     });
     // The cells that stay in place while the table scrolls have a background only for that.
     const own = style.position === "sticky" ? [] : background(element, style, relative(element.getBoundingClientRect()));
-    return [...own, ...children];
+    return [...own, ...caption(element, relative(element.getBoundingClientRect())), ...children];
   };
   return { shapes: trace(root), width: origin.width, height: origin.height };
 }

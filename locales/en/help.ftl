@@ -143,7 +143,7 @@ legend-later-events-meaning = shown faded after you rewind
 legend-safety-violation = safety violation
 legend-safety-violation-meaning = always shown in red
 legend-terms = terms
-legend-terms-meaning = cycle through five colours
+legend-terms-meaning = up to eight on screen have different colours
 
 key-space = Space
 key-play = play or pause

@@ -143,7 +143,7 @@ legend-later-events-meaning = 回退后以浅色显示
 legend-safety-violation = 违反安全性
 legend-safety-violation-meaning = 始终以红色显示
 legend-terms = 任期
-legend-terms-meaning = 五种颜色循环使用
+legend-terms-meaning = 屏幕上最多八个任期的颜色各不相同
 
 key-space = 空格
 key-play = 播放或暂停

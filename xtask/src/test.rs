@@ -2,6 +2,7 @@
 
 use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_engines};
 use crate::build::{package, quick_site, release_site, site_dir};
+use crate::check::format_rust;
 use crate::go::{self, GO};
 use crate::process::{all, cargo, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
@@ -272,7 +273,7 @@ fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
 
 /// Formats the code and rewrites the generated files.
 pub(crate) fn regenerate() -> Result<()> {
-    run(cargo().args(["fmt", "--all"]))?;
+    format_rust(&[])?;
     go::format()?;
     let generators =
         ["figures::", "partial_connectivity::", "links::", "classic::", "scenarios::", "trace::", "generated::"];
@@ -285,6 +286,7 @@ pub(crate) fn regenerate() -> Result<()> {
 
 /// Rewrites the lessons and the rule demos from their scripts, then checks them against their text.
 pub(crate) fn regenerate_lessons() -> Result<()> {
+    format_rust(&[])?;
     // `cargo run` would resolve features without the dev-dependencies, and compile the library a second time.
     run(cargo_for_product("build").args(["--bin", "generate-course", "--test", "app"]))?;
     run(&mut Command::new(target_dir().join("debug/generate-course")))?;

@@ -4,6 +4,7 @@ use crate::script::{Script, claim, id};
 use raftwerk::decision::{Decision, Outcome};
 use raftwerk::explain::{Change, change};
 use raftwerk::lesson::beat::Beat;
+use raftwerk::raft::checks::RuleName;
 
 /// In place of a node: the one that decides first.
 pub const ANY: u8 = 0;
@@ -13,7 +14,7 @@ impl Script {
     pub fn changed(&mut self, expected: Change) -> Result<Beat, String> {
         let found = change(self.session.last_step(), false);
         claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
-        Ok(Beat { position: self.here(), ..Beat::default() })
+        Ok(Beat { position: self.linger(), ..Beat::default() })
     }
 
     /// A beat at the last event, for a sentence about the state that it has left.
@@ -22,13 +23,13 @@ impl Script {
     }
 
     /// A beat at a node's first decision with this outcome after a position. `rule` must have decided it.
-    pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: &str) -> Result<Beat, String> {
+    pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
         let mut decisions = Decision::since(&self.session, after).into_iter();
         let (position, decision) = decisions
             .find(|(_, decision)| decision.outcome == outcome && (node == ANY || decision.node == id(node)))
             .ok_or(format!("node {node} never decides {outcome:?}"))?;
-        let found = decision.check.name.as_str();
-        claim(found == rule, &format!("node {node} decides {outcome:?} by {found}, not by {rule}"))?;
+        let found = decision.check.name;
+        claim(found == rule, &format!("node {node} decides {outcome:?} by {found:?}, not by {rule:?}"))?;
         Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
     }
 }

@@ -1,6 +1,8 @@
-//! Actions at fixed times, which mean the same with every seed. Nodes count from 1.
+//! Actions as data, which a challenge schedules at fixed times. The methods of `Script` have the same names.
+//!
+//! Nodes count from 1.
 
-use crate::script::{Script, id};
+use crate::script::id;
 use raftwerk::raft::{MemberChange, ReplicaId, ReplicaSet};
 use raftwerk::sim::{Action, ClientOptions, Command, Durations, Groups, LinkConditions, Sim, SyncMode, Writes};
 
@@ -11,41 +13,42 @@ pub const CLIENT: u8 = 33;
 pub enum Step {
     /// In milliseconds, like all times here.
     Wait(u64),
-    Timeout(u8),
+    ForceTimeout(u8),
     Crash(u8),
     Restart(u8),
-    Wipe(u8),
-    Shutdown(u8),
+    RestartWiped(u8),
+    ShutDown(u8),
     Pause(u8),
     Resume(u8),
     /// Appends a value for x at a node.
     Write(u8, u64),
-    Split(&'static [&'static [u8]]),
+    Partition(&'static [&'static [u8]]),
     Heal,
     /// Blocks the link between two nodes in both directions.
     Block(u8, u8),
     /// Sets the latency from one node to another.
-    Latency(u8, u8, u32),
-    /// These three act on the oldest message from one node to another.
-    Lose(u8, u8),
-    Hold(u8, u8, bool),
+    SetLatency(u8, u8, u32),
+    /// These four act on the oldest message from one node to another.
+    DropMessage(u8, u8),
+    Hold(u8, u8),
+    Release(u8, u8),
     Duplicate(u8, u8),
     Transfer(u8, u8),
     /// Asks a leader to change the membership.
-    Change(u8, MemberChange, &'static [u8]),
-    Snapshot(u8),
+    ChangeMembers(u8, MemberChange, &'static [u8]),
+    TakeSnapshot(u8),
     /// Sets a node's clock rate, in percent.
-    Clock(u8, u32),
+    SetClockRate(u8, u32),
     /// Adds a client with this request timeout.
-    Client(Writes, u32),
+    AddClient(Writes, u32),
     ClientWrite(u64),
     ClientRead,
     /// The client writes at this interval.
-    Load(u32),
-    SyncTime(u8, u32, SyncMode),
-    SyncInterval(u8, u32),
-    Backup(u8),
-    Restore(u8),
+    WriteEvery(u32),
+    SetSyncTime(u8, u32, SyncMode),
+    SetSyncInterval(u8, u32),
+    TakeBackup(u8),
+    RestoreBackup(u8),
 }
 
 impl Step {
@@ -56,15 +59,15 @@ impl Step {
         };
         let command = match self {
             Self::Wait(_) => return Vec::new(),
-            Self::Timeout(node) => Command::SetTimeout { replica: id(node), after_us: 0 },
+            Self::ForceTimeout(node) => Command::SetTimeout { replica: id(node), after_us: 0 },
             Self::Crash(node) => Command::Crash { replica: id(node), keep_unflushed: false },
             Self::Restart(node) => Command::Restart { replica: id(node), is_wiped: false },
-            Self::Wipe(node) => Command::Restart { replica: id(node), is_wiped: true },
-            Self::Shutdown(node) => Command::Shutdown { replica: id(node), timeout_ms: 5_000 },
+            Self::RestartWiped(node) => Command::Restart { replica: id(node), is_wiped: true },
+            Self::ShutDown(node) => Command::Shutdown { replica: id(node), timeout_ms: 5_000 },
             Self::Pause(node) => Command::Pause { replica: id(node) },
             Self::Resume(node) => Command::Resume { replica: id(node) },
             Self::Write(node, value) => Command::Append { replica: id(node), key: 0, value, count: 1 },
-            Self::Split(sides) => {
+            Self::Partition(sides) => {
                 let mut groups = Groups::default();
                 (0..).zip(sides).for_each(|(number, side)| ids(side).for_each(|node| groups.put(node, number)));
                 Command::Partition { groups }
@@ -74,14 +77,15 @@ impl Step {
                 let block = |(from, to)| Command::SetCut { from: id(from), to: id(to), is_cut: true }.into();
                 return [(one, other), (other, one)].map(block).into();
             }
-            Self::Latency(from, to, ms) => {
+            Self::SetLatency(from, to, ms) => {
                 Command::SetLink { link: Some((id(from), id(to))), conditions: latency(ms, ms) }
             }
-            Self::Lose(from, to) => {
+            Self::DropMessage(from, to) => {
                 let (from, to, number) = message(from, to);
                 Command::Drop { from, to, number, is_copy: false }
             }
-            Self::Hold(from, to, is_held) => {
+            Self::Hold(from, to) | Self::Release(from, to) => {
+                let is_held = matches!(self, Self::Hold(..));
                 let (from, to, number) = message(from, to);
                 Command::SetHeld { from, to, number, is_copy: false, is_held }
             }
@@ -90,28 +94,28 @@ impl Step {
                 Command::Duplicate { from, to, number, after_us: 20_000 }
             }
             Self::Transfer(from, to) => Command::Transfer { replica: id(from), to: Some(id(to)) },
-            Self::Change(node, how, who) => {
+            Self::ChangeMembers(node, how, who) => {
                 Command::ChangeMembers { replica: id(node), how, who: ids(who).collect::<ReplicaSet>() }
             }
-            Self::Snapshot(node) => Command::TakeSnapshot { replica: id(node) },
-            Self::Clock(node, percent) => Command::SetClock { replica: id(node), rate_ppm: percent * 10_000 },
-            Self::Client(writes, timeout_ms) => {
+            Self::TakeSnapshot(node) => Command::TakeSnapshot { replica: id(node) },
+            Self::SetClockRate(node, percent) => Command::SetClock { replica: id(node), rate_ppm: percent * 10_000 },
+            Self::AddClient(writes, timeout_ms) => {
                 Command::AddClient { options: ClientOptions { writes, timeout_ms, ..ClientOptions::default() } }
             }
             Self::ClientWrite(value) => Command::ClientRequest { client: 0, key: 0, value },
             Self::ClientRead => Command::ClientRead { client: 0, key: 0 },
-            Self::Load(ms) => Command::SetRate { client: 0, every_us: ms * 1_000 },
-            Self::SyncTime(node, ms, mode) => {
+            Self::WriteEvery(ms) => Command::SetRate { client: 0, every_us: ms * 1_000 },
+            Self::SetSyncTime(node, ms, mode) => {
                 return vec![Action::SetDurations {
                     replica: id(node),
                     durations: Durations::new(ms * 1_000, 0, 0, mode),
                 }];
             }
-            Self::SyncInterval(node, ms) => {
+            Self::SetSyncInterval(node, ms) => {
                 return vec![Action::SetSyncInterval { replica: id(node), interval_us: ms * 1_000 }];
             }
-            Self::Backup(node) => return vec![Action::TakeBackup { replica: id(node) }],
-            Self::Restore(node) => return vec![Action::RestartFromBackup { replica: id(node) }],
+            Self::TakeBackup(node) => return vec![Action::TakeBackup { replica: id(node) }],
+            Self::RestoreBackup(node) => return vec![Action::RestartFromBackup { replica: id(node) }],
         };
         vec![command.into()]
     }
@@ -123,19 +127,4 @@ pub fn ids(nodes: &[u8]) -> impl Iterator<Item = ReplicaId> {
 
 pub fn latency(min_ms: u32, max_ms: u32) -> LinkConditions {
     LinkConditions { latency_min_us: min_ms * 1_000, latency_max_us: max_ms * 1_000, ..LinkConditions::default() }
-}
-
-impl Script {
-    /// Takes the steps in order. An impossible one rejects the seed.
-    pub fn take(&mut self, steps: &[Step]) -> Result<(), String> {
-        for &step in steps {
-            if let Step::Wait(ms) = step {
-                self.on(ms);
-            }
-            self.session
-                .perform_all(&step.actions(self.session.sim()))
-                .map_err(|error| format!("{step:?}: {error}"))?;
-        }
-        Ok(())
-    }
 }

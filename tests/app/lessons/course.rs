@@ -5,7 +5,6 @@ use super::glossary::{reading_order, used_too_early};
 use raftwerk::lesson::path;
 use raftwerk::lesson::unit::Unit;
 use raftwerk::text::TONGUES;
-use raftwerk_course::lessons::COURSE;
 
 pub fn course(code: &str) -> Vec<Unit> {
     units(code).into_iter().filter(|unit| unit.lesson.path == 0).collect()
@@ -13,7 +12,6 @@ pub fn course(code: &str) -> Vec<Unit> {
 
 #[test]
 fn the_next_lesson_follows_the_course_and_then_the_electives() {
-    assert!(course("en").iter().map(|unit| &unit.lesson.name).eq(COURSE));
     let all = units("en");
     assert!(all.windows(2).all(|pair| pair[0].lesson.next == pair[1].lesson.name));
     assert!(

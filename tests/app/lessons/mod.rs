@@ -15,8 +15,7 @@ use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
 use raftwerk::view::draw::long;
-use raftwerk_course::lessons::{self, words};
-use raftwerk_course::{demos, files};
+use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 
 /// The most words of a chapter; what follows an answer is counted apart.
@@ -100,13 +99,17 @@ fn check_course(lesson: &Lesson, words: &Words) {
     assert_eq!(course.place().0 + 1, lesson.chapters.len());
 }
 
+fn words(code: &str) -> BTreeMap<String, Words> {
+    serde_json::from_str(&files::read(format!("lessons/{code}.json"))).unwrap()
+}
+
 fn all_lessons() -> Vec<(Lesson, Words)> {
     lesson::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("every lesson has text")
 }
 
 #[test]
 fn every_claim_holds_and_the_generated_files_are_current() {
-    for (name, content) in lessons::generate().into_iter().chain(demos::generate()) {
+    for (name, content) in generate::lessons().unwrap().into_iter().chain(demos::generate()) {
         files::check(name, &content);
     }
 }

@@ -1,7 +1,7 @@
 //! Gives the roles of a design to other nodes, and puts committed entries before its logs.
 
 use super::design::Design;
-use crate::script::{id, start};
+use crate::script::{id, initial_state};
 use crate::steps::Step;
 use raftwerk::lesson::challenge::Check;
 use raftwerk::raft::ProtocolSettings;
@@ -51,7 +51,7 @@ impl Cast {
                 let own = run.starts.get(index).cloned().unwrap_or_default();
                 let log = [vec![1; self.prefix.into()], own.log].concat();
                 let committed = own.high_watermark.unwrap_or(0) + u64::from(self.prefix);
-                starts[usize::from(node - 1)] = start(&log, own.epoch.max(1), committed);
+                starts[usize::from(node - 1)] = initial_state(&log, own.epoch.max(1), committed);
             }
             run.starts = starts;
         }
@@ -60,14 +60,16 @@ impl Cast {
 
     fn step(&self, mut step: Step) -> Step {
         match &mut step {
-            Step::Wait(_) | Step::Client(..) | Step::ClientWrite(_) => {}
-            Step::Timeout(node) | Step::Crash(node) | Step::Restart(node) | Step::Snapshot(node) => {
+            Step::Wait(_) | Step::AddClient(..) | Step::ClientWrite(_) => {}
+            Step::ForceTimeout(node) | Step::Crash(node) | Step::Restart(node) | Step::TakeSnapshot(node) => {
                 *node = self.node(*node);
             }
             Step::Write(node, value) => (*node, *value) = (self.node(*node), *value + u64::from(self.prefix)),
-            Step::Lose(from, to) | Step::Duplicate(from, to) => (*from, *to) = (self.node(*from), self.node(*to)),
-            Step::Split(sides) => *sides = Vec::leak(sides.iter().map(|side| self.nodes(side)).collect()),
-            Step::Change(node, _, who) => (*node, *who) = (self.node(*node), self.nodes(who)),
+            Step::DropMessage(from, to) | Step::Duplicate(from, to) => {
+                (*from, *to) = (self.node(*from), self.node(*to))
+            }
+            Step::Partition(sides) => *sides = Vec::leak(sides.iter().map(|side| self.nodes(side)).collect()),
+            Step::ChangeMembers(node, _, who) => (*node, *who) = (self.node(*node), self.nodes(who)),
             other => panic!("add a rule for {other:?}"),
         }
         step

@@ -1,12 +1,10 @@
 //! Turns the description of a challenge into its run, and finds the seeds with which it is fair.
 
+use crate::chapter::leads;
 use crate::plain::plain;
-use crate::plan::leads;
-use crate::script::{Patience, Script, claim};
+use crate::script::{Script, claim};
 use crate::steps::Step;
 use raftwerk::lesson::challenge::{Challenge, Check, Outcome, Tool};
-use raftwerk::raft::classic::ClassicSettings;
-use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Plan;
@@ -34,6 +32,12 @@ pub struct Design {
     pub setting: usize,
     /// One turn passes after each step.
     pub solution: &'static [Step],
+    /// What the text refers to, as for a chapter. An exercise has its chapter's references by default.
+    pub refers_to: &'static str,
+    /// Changes the design for the case with this index.
+    pub vary: Option<fn(&mut Self, usize)>,
+    /// Whether the cases put committed entries before the logs.
+    pub has_prefixes: bool,
 }
 
 pub fn on(cluster: Run) -> Design {
@@ -57,32 +61,10 @@ pub fn among(clusters: Vec<Run>, setting: usize) -> Design {
         settles: false,
         setting,
         solution: &[],
+        refers_to: "",
+        vary: None,
+        has_prefixes: true,
     }
-}
-
-/// A Raft cluster in which no election timeout expires during a challenge.
-pub fn manual(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    live(nodes, |raft| {
-        (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (60_000, 120_000, 2_000);
-        change(raft);
-    })
-}
-
-/// A Raft cluster with election timeouts of 1.5 to 3 s.
-pub fn live(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    Script::new(nodes, 1, Patience::Live).configure(change).session.base().clone()
-}
-
-/// Three KRaft controllers and some brokers. Node 1 usually leads after 3 s.
-pub fn kafka(brokers: u8, change: impl FnOnce(&mut KRaftSettings)) -> Run {
-    let mut settings = KRaftSettings::default();
-    change(&mut settings);
-    Script::of_kafka(1, brokers, settings).session.base().clone()
-}
-
-pub fn without(mut cluster: Run, rule: &str) -> Run {
-    cluster.protocol.switch(rule, false);
-    cluster
 }
 
 pub const fn leader(node: u8) -> Check {
@@ -122,7 +104,7 @@ impl Design {
             // Some steps name a message, so they need the run up to their time.
             let run = scheduled(&self.clusters[self.setting], &plans);
             let mut script = Script { session: Session::from_run(run).map_err(|error| error.to_string())? };
-            script.on(at_ms);
+            script.wait(at_ms);
             for command in step.actions(script.session.sim()) {
                 solution.extend(is_solution.then_some(plans.len()));
                 plans.push(Plan { at_us: at_ms * 1_000, command });

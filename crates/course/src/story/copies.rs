@@ -4,7 +4,10 @@ use super::cues::Event::{Crashed, Fails, Leads, Partitioned, Receives, Restarted
 use super::cues::{at, still};
 use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, chapter, repair, watch};
 use crate::challenges::design::{Design, not};
-use crate::steps::Step::{self, Backup, Clock, Crash, Heal, Restart, Restore, Split, Timeout, Wait, Wipe, Write};
+use crate::steps::Step::{
+    self, Crash, ForceTimeout, Heal, Partition, Restart, RestartWiped, RestoreBackup, SetClockRate, TakeBackup, Wait,
+    Write,
+};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::Flaw::{Disagreement, Erased, Stuck, Unavailable};
@@ -12,10 +15,10 @@ use raftwerk::lesson::story::{Activity, Chapter, Vocabulary};
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Write, Tool::Crash, Tool::Partition];
-const SEPARATE: Step = Split(&[&[2], &[1]]);
-pub const ISOLATE_FIRST: Step = Split(&[&[2, 3], &[1]]);
+const SEPARATE: Step = Partition(&[&[2], &[1]]);
+pub const ISOLATE_FIRST: Step = Partition(&[&[2, 3], &[1]]);
 /// Node 1 is elected, and nobody has bid yet.
-const NO_BID: &[Step] = &[Timeout(1), Wait(300)];
+const NO_BID: &[Step] = &[ForceTimeout(1), Wait(300)];
 /// Long enough for a timeout of two seconds.
 const TAKEOVER_MS: u64 = 2_100;
 
@@ -54,12 +57,12 @@ pub fn one_server() -> Vec<Chapter> {
     );
     let spare = design.clip(
         FIRST_BID,
-        &[Crash(1), PAUSE, Wipe(1), Timeout(1)],
+        &[Crash(1), PAUSE, RestartWiped(1), ForceTimeout(1)],
         &[still(), at(Crashed(1)), at(Leads(1)).about(Bob)],
     );
     let archive = design.clip(
-        &[FIRST_BID, &[Backup(1)]].concat(),
-        &[PAUSE, Write(1, 2), PAUSE, Crash(1), PAUSE, Restore(1), Timeout(1)],
+        &[FIRST_BID, &[TakeBackup(1)]].concat(),
+        &[PAUSE, Write(1, 2), PAUSE, Crash(1), PAUSE, RestoreBackup(1), ForceTimeout(1)],
         &[still(), at(Saved(2)).about(Alice), at(Crashed(1)), at(Leads(1)).about(Alice)],
     );
     let copy = copied_later(2).clip(
@@ -212,7 +215,7 @@ pub fn going_on_alone() -> Vec<Chapter> {
         &[at(Partitioned), at(Fails(Stuck))],
     );
     // Node 3 has the slower timer. Parts 5 and 6 show what happens otherwise.
-    let setup: &[Step] = [&[Clock(3, 70)], FIRST_BID].concat().leak();
+    let setup: &[Step] = [&[SetClockRate(3, 70)], FIRST_BID].concat().leak();
     let voting = Protocol::naive(3, Vocabulary::Votes).timeout(2_000);
     let majority = voting.clip(
         setup,

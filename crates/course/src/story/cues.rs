@@ -4,6 +4,7 @@ use crate::script::id;
 use raftwerk::decision::{Decision, Outcome};
 use raftwerk::lesson::beat::Beat;
 use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values};
+use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::{RoleKind, Traffic};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, What};
@@ -29,7 +30,7 @@ pub enum Event {
     TimesOut(u8),
     Leads(u8),
     /// A node's next decision with this outcome, which the named rule must have made.
-    Decides(u8, Outcome, &'static str),
+    Decides(u8, Outcome, RuleName),
     Fails(Flaw),
 }
 
@@ -106,7 +107,7 @@ impl Event {
             Self::Leads(node) => becomes(node, RoleKind::Leader),
             Self::Decides(node, outcome, rule) => decision
                 .filter(|decision| (decision.node, decision.outcome) == (id(node), outcome))
-                .inspect(|decision| assert_eq!(decision.check.name.as_str(), rule, "the deciding rule of {self:?}"))
+                .inspect(|decision| assert_eq!(decision.check.name, rule, "the deciding rule of {self:?}"))
                 .is_some(),
             Self::Fails(flaw) => flaw.holds(session),
         }

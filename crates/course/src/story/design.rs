@@ -1,7 +1,8 @@
 //! A design of the story as the settings of a cluster, and the chapters that can be made from it.
 
 use super::cues::{Cue, beats};
-use crate::challenges::design::{Design, live, on};
+use crate::challenges::clusters::live;
+use crate::challenges::design::{Design, on};
 use crate::plain::plain;
 use crate::script::Script;
 use crate::steps::{Step, latency};
@@ -18,7 +19,7 @@ const NEVER_MS: u32 = 3_600_000;
 /// Separates two actions, and is long enough for a request and its response.
 pub const PAUSE: Step = Step::Wait(170);
 /// Node 1 is elected, and all nodes know that the first bid is saved.
-pub const FIRST_BID: &[Step] = &[Step::Timeout(1), Step::Wait(300), Step::Write(1, 1), Step::Wait(1_000)];
+pub const FIRST_BID: &[Step] = &[Step::ForceTimeout(1), Step::Wait(300), Step::Write(1, 1), Step::Wait(1_000)];
 
 #[derive(Clone)]
 pub struct Protocol {
@@ -68,7 +69,7 @@ impl Protocol {
         loop {
             let mut run = design.start(FIRST_BID);
             run.crash(1);
-            run.on(1_700);
+            run.wait(1_700);
             if run.leaders() == [2] {
                 return design;
             }
@@ -95,7 +96,7 @@ impl Protocol {
     /// A clip of `steps` that ends well. It continues by itself until its last cue.
     pub fn clip(&self, setup: &[Step], steps: &[Step], cues: &[Cue]) -> Clip {
         let mut run = self.start(setup);
-        let start = run.here();
+        let start = run.linger();
         run.take(steps).expect("possible steps");
         run.session.seek(start);
         self.told(&run.session, cues)

@@ -5,16 +5,17 @@ use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Restarted, Save
 use super::cues::{at, still};
 use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, repair, watch};
 use crate::challenges::design::Design;
-use crate::steps::Step::{self, Crash, Heal, Restart, Split, Timeout, Wait, Write};
+use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, Wait, Write};
 use raftwerk::decision::Outcome::{GrantVote, RejectVote, StepDown};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::Flaw::{NoWinner, TwoLeaders};
 use raftwerk::lesson::story::{Chapter, Vocabulary};
+use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
-pub const TWO_CANDIDATES: &[Step] = &[Timeout(1), Wait(10), Timeout(2), Wait(250)];
+pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), Wait(10), ForceTimeout(2), Wait(250)];
 const SECOND_TERM: Check = Check::Is(Condition::Term { node: 0, from: 2 });
 
 pub fn with_terms(nodes: u8) -> Protocol {
@@ -28,7 +29,7 @@ fn racing(design: &Protocol) -> Design {
         tools: &[Tool::Timeout],
         turn_ms: 10,
         failures: vec![Check::Steady(1), SECOND_TERM],
-        solution: &[Timeout(1), Timeout(2)],
+        solution: &[ForceTimeout(1), ForceTimeout(2)],
         ..design.target()
     }
 }
@@ -37,7 +38,7 @@ pub fn free_voting() -> Vec<Chapter> {
     let design = Protocol::naive(3, Vocabulary::Roles);
     let election = design.clip(
         &[],
-        &[Timeout(1)],
+        &[ForceTimeout(1)],
         &[still(), still(), at(TimesOut(1)).marking(&[1]), at(Leads(1)).with_callout()],
     );
     let attack = design.attack(
@@ -47,8 +48,8 @@ pub fn free_voting() -> Vec<Chapter> {
         &[still()],
         &[
             at(TimesOut(2)).marking(&[1, 2]),
-            at(Decides(3, GrantVote, "up-to-date")),
-            at(Decides(3, GrantVote, "one-vote")),
+            at(Decides(3, GrantVote, RuleName::UpToDate)),
+            at(Decides(3, GrantVote, RuleName::OneVote)),
             at(Fails(TwoLeaders)),
         ],
     );
@@ -60,41 +61,41 @@ pub fn free_voting() -> Vec<Chapter> {
         TWO_CANDIDATES,
         &[at(TimesOut(2)).marking(&[1, 2]), at(Fails(TwoLeaders)).with_callout()],
     );
-    let winner_crashes = [TWO_CANDIDATES, &[Write(1, 1), Wait(250), Crash(1), PAUSE, Timeout(2), PAUSE]].concat();
+    let winner_crashes = [TWO_CANDIDATES, &[Write(1, 1), Wait(250), Crash(1), PAUSE, ForceTimeout(2), PAUSE]].concat();
     let numbered = with_terms(3).clip(
         &[],
         &winner_crashes,
         &[
             still(),
             at(TimesOut(2)).marking(&[1, 2]),
-            at(Decides(3, RejectVote, "one-vote")).deciding(),
+            at(Decides(3, RejectVote, RuleName::OneVote)).deciding(),
             at(Saved(1)).about(Bob),
             at(Leads(2)).with_callout(),
         ],
     );
     let loyal = design.with(Rule::OneVote).variant(Variant::KeepVoteAcrossTerms).clip(
         &[],
-        &[TWO_CANDIDATES, &[Crash(1), PAUSE, Timeout(2), PAUSE, Timeout(2)]].concat(),
-        &[at(Leads(1)), at(Crashed(1)), at(Decides(3, RejectVote, "one-vote")), at(Fails(NoWinner))],
+        &[TWO_CANDIDATES, &[Crash(1), PAUSE, ForceTimeout(2), PAUSE, ForceTimeout(2)]].concat(),
+        &[at(Leads(1)), at(Crashed(1)), at(Decides(3, RejectVote, RuleName::OneVote)), at(Fails(NoWinner))],
     );
     let retest = Design { goal: vec![Check::Refusal("one-vote".into())], settles: false, ..racing(&with_terms(3)) };
     let trials = [unanimous.failing(TwoLeaders), numbered, loyal.failing(NoWinner)];
     let repair = repair("one-vote", split_brain.failing(TwoLeaders), trials, retest);
     let forgotten = with_terms(3).variant(Variant::VolatileVote).clip(
-        &[Split(&[&[1, 3], &[2]])],
-        &[Timeout(1), Wait(250), Crash(3), PAUSE, ISOLATE_FIRST, Restart(3), PAUSE, Timeout(2)],
+        &[Partition(&[&[1, 3], &[2]])],
+        &[ForceTimeout(1), Wait(250), Crash(3), PAUSE, ISOLATE_FIRST, Restart(3), PAUSE, ForceTimeout(2)],
         &[
             still(),
-            at(Decides(3, GrantVote, "up-to-date")),
+            at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Restarted(3)).marking(&[3]),
-            at(Decides(3, GrantVote, "up-to-date")),
+            at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Fails(TwoLeaders)),
         ],
     );
     let deposed = with_terms(3).clip(
-        &[Timeout(1), Wait(400), ISOLATE_FIRST, Timeout(2), Wait(300)],
+        &[ForceTimeout(1), Wait(400), ISOLATE_FIRST, ForceTimeout(2), Wait(300)],
         &[Heal],
-        &[still().marking(&[1]), at(Healed), at(Decides(1, StepDown, "higher-term"))],
+        &[still().marking(&[1]), at(Healed), at(Decides(1, StepDown, RuleName::HigherTerm))],
     );
     let forgotten = watch("stored-vote", forgotten.failing(TwoLeaders));
     vec![watch("election", election), attack, repair, forgotten, watch("old-leader", deposed)]
@@ -115,7 +116,7 @@ pub fn equal_timeouts() -> Vec<Chapter> {
         &[
             at(Crashed(1)),
             at(TimesOut(3)).marking(&[2, 3]),
-            at(Decides(3, RejectVote, "one-vote")),
+            at(Decides(3, RejectVote, RuleName::OneVote)),
             at(Fails(NoWinner)).with_callout(),
         ],
     );
@@ -127,7 +128,7 @@ pub fn equal_timeouts() -> Vec<Chapter> {
             still(),
             at(Crashed(1)).marking(&[2, 3]),
             at(TimesOut(2)).with_callout().deciding(),
-            at(Decides(3, GrantVote, "up-to-date")),
+            at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Saved(2)).about(Alice),
         ],
     );

@@ -6,7 +6,7 @@ use super::cues::{Cue, at, still};
 use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, repair, watch};
 use super::elections::with_terms;
 use crate::challenges::design::{Design, leader, not};
-use crate::steps::Step::{self, Crash, Duplicate, Heal, Lose, Restart, Timeout, Wait, Write};
+use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal, Restart, Wait, Write};
 use raftwerk::decision::Outcome::{
     Append, Backtrack, Commit, GrantVote, LearnCommit, RefuseCommit, RejectRequest, RejectVote,
 };
@@ -14,13 +14,14 @@ use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::Flaw::{Disagreement, Erased, Stuck};
 use raftwerk::lesson::story::{Chapter, Vocabulary};
+use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];
 /// It includes a heartbeat, and the repair of a log that may follow.
 const TURN_MS: u64 = 1_200;
-pub const STALE_CANDIDATE: &[Step] = &[Crash(1), PAUSE, Restart(3), PAUSE, Timeout(3), PAUSE];
+pub const STALE_CANDIDATE: &[Step] = &[Crash(1), PAUSE, Restart(3), PAUSE, ForceTimeout(3), PAUSE];
 pub const MISSED_ENTRY: &[Step] = &[Restart(3), PAUSE, Write(2, 3), Wait(250)];
 
 /// A challenge keeps its steps for the life of the program.
@@ -34,23 +35,23 @@ pub fn one_behind() -> &'static [Step] {
 }
 
 pub fn new_leader() -> &'static [Step] {
-    join(one_behind(), &[Timeout(2), Wait(250)])
+    join(one_behind(), &[ForceTimeout(2), Wait(250)])
 }
 
 /// Figure 8 (b) on three nodes. Node 1 has restarted and learned of term 2.
 fn leftovers() -> &'static [Step] {
-    let first = join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), PAUSE, Crash(1), Timeout(3), Wait(250)]);
+    let first = join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), PAUSE, Crash(1), ForceTimeout(3), Wait(250)]);
     join(
         first,
         &[
             Heal,
             Write(3, 3),
             Wait(1),
-            Lose(3, 2),
+            DropMessage(3, 2),
             Wait(169),
             Crash(3),
             Restart(1),
-            Timeout(1),
+            ForceTimeout(1),
             PAUSE,
             Crash(1),
             Restart(1),
@@ -59,7 +60,7 @@ fn leftovers() -> &'static [Step] {
     )
 }
 
-const REELECTION: &[Step] = &[Timeout(1), Wait(350)];
+const REELECTION: &[Step] = &[ForceTimeout(1), Wait(350)];
 
 /// Figure 8 (c).
 pub fn old_entry() -> &'static [Step] {
@@ -67,7 +68,7 @@ pub fn old_entry() -> &'static [Step] {
 }
 
 pub fn second_try() -> &'static [Step] {
-    join(STALE_CANDIDATE, &[Timeout(3)])
+    join(STALE_CANDIDATE, &[ForceTimeout(3)])
 }
 
 pub fn with_logs(rules: &[Rule]) -> Protocol {
@@ -84,10 +85,10 @@ fn electing_the_third(design: &Protocol, setup: &'static [Step], solution: &'sta
 
 /// Node 1 is isolated with the longest log, and the others have committed a later bid.
 fn long_log() -> &'static [Step] {
-    join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), Write(1, 3), Timeout(2), Wait(250), Write(2, 4), PAUSE])
+    join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), Write(1, 3), ForceTimeout(2), Wait(250), Write(2, 4), PAUSE])
 }
 
-const LONG_LOG_RETURNS: &[Step] = &[Crash(2), PAUSE, Heal, Wait(400), Timeout(1)];
+const LONG_LOG_RETURNS: &[Step] = &[Crash(2), PAUSE, Heal, Wait(400), ForceTimeout(1)];
 
 pub fn anyone_may_win() -> Vec<Chapter> {
     let (design, compared) = (with_logs(&[]), with_logs(&[Rule::CompareLogs]));
@@ -99,17 +100,17 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             still().framing(&[1, 2, 3], 1),
             still().framing(&[1, 2, 3], 1),
             at(Stored(1, 2)).framing(&[1], 2),
-            at(Decides(1, Commit, "own-term")).deciding(),
-            at(Decides(2, LearnCommit, "follower-commit")),
+            at(Decides(1, Commit, RuleName::OwnTerm)).deciding(),
+            at(Decides(2, LearnCommit, RuleName::FollowerCommit)),
         ],
     );
-    let solution = &[Crash(1), Restart(3), Timeout(3)];
+    let solution = &[Crash(1), Restart(3), ForceTimeout(3)];
     let attack = design.attack(
         "anyone-wins",
         Erased,
         electing_the_third(&design, one_behind(), solution),
         &[still(), still().framing(&[3], 2)],
-        &[at(Restarted(3)), at(Decides(2, GrantVote, "up-to-date")), at(Fails(Erased)).framing(&[3], 2)],
+        &[at(Restarted(3)), at(Decides(2, GrantVote, RuleName::UpToDate)), at(Fails(Erased)).framing(&[3], 2)],
     );
     let by_length = compared.variant(Variant::LongestLogWins).clip(
         long_log(),
@@ -117,24 +118,24 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         &[
             still(),
             still().marking(&[1]),
-            at(Decides(3, GrantVote, "up-to-date")),
+            at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Fails(Erased)).framing(&[1, 3], 2),
         ],
     );
     let by_both = compared.clip(
         one_behind(),
-        join(STALE_CANDIDATE, &[Timeout(2)]),
+        join(STALE_CANDIDATE, &[ForceTimeout(2)]),
         &[
             still(),
             at(TimesOut(3)).marking(&[3]),
-            at(Decides(2, RejectVote, "up-to-date")).deciding(),
+            at(Decides(2, RejectVote, RuleName::UpToDate)).deciding(),
             at(Leads(2)).framing(&[2], 2).about(Alice),
         ],
     );
     let by_term = compared.variant(Variant::LastTermOnly).clip(
         one_behind(),
         STALE_CANDIDATE,
-        &[still(), at(Decides(2, GrantVote, "up-to-date")), at(Fails(Erased)).framing(&[3], 2)],
+        &[still(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(Fails(Erased)).framing(&[3], 2)],
     );
     let goal = vec![Check::Refusal("up-to-date".into())];
     let retest = Design { goal, settles: false, ..electing_the_third(&compared, one_behind(), solution) };
@@ -147,14 +148,14 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             still().marking(&[1]),
             still().framing(&[2, 3], 2).about(Bob),
             at(Healed),
-            at(Decides(3, RejectVote, "up-to-date")),
+            at(Decides(3, RejectVote, RuleName::UpToDate)),
         ],
     );
     vec![watch("log", log), attack, repair, watch("long-log", term_first)]
 }
 
 fn misplaced_entry() -> Cue {
-    at(Decides(3, Append, "consistency"))
+    at(Decides(3, Append, RuleName::Consistency))
 }
 
 pub fn blind_appends() -> Vec<Chapter> {
@@ -188,8 +189,8 @@ pub fn blind_appends() -> Vec<Chapter> {
         MISSED_ENTRY,
         &[
             at(Stored(2, 3)).framing(&[2], 2),
-            at(Decides(3, RejectRequest, "consistency")).deciding(),
-            at(Decides(2, Backtrack, "next-index")),
+            at(Decides(3, RejectRequest, RuleName::Consistency)).deciding(),
+            at(Decides(2, Backtrack, RuleName::NextIndex)),
             at(Stored(3, 2)).framing(&[1, 2, 3], 2).about(Alice),
             still(),
         ],
@@ -210,10 +211,10 @@ pub fn counting_copies() -> Vec<Chapter> {
             still().framing(&[1], 2).about(Alice),
             still().framing(&[3], 2).about(Bob),
             at(Stored(2, 2)).framing(&[1, 2], 2),
-            at(Decides(1, Commit, "own-term")),
+            at(Decides(1, Commit, RuleName::OwnTerm)),
         ],
     );
-    let solution = &[Crash(1), Restart(3), Timeout(3), Timeout(3)];
+    let solution = &[Crash(1), Restart(3), ForceTimeout(3), ForceTimeout(3)];
     let attack = design.attack(
         "counting",
         Erased,
@@ -221,8 +222,8 @@ pub fn counting_copies() -> Vec<Chapter> {
         &[still().framing(&[1, 2, 3], 2), still()],
         &[
             at(Restarted(3)),
-            at(Decides(2, RejectVote, "one-vote")),
-            at(Decides(2, GrantVote, "up-to-date")),
+            at(Decides(2, RejectVote, RuleName::OneVote)),
+            at(Decides(2, GrantVote, RuleName::UpToDate)),
             at(Fails(Erased)).framing(&[2, 3], 2),
         ],
     );
@@ -232,17 +233,17 @@ pub fn counting_copies() -> Vec<Chapter> {
         &[REELECTION, bid, second_try()].concat(),
         &[
             still(),
-            at(Decides(1, RefuseCommit, "own-term")).about(Alice).deciding(),
-            at(Decides(1, Commit, "own-term")),
+            at(Decides(1, RefuseCommit, RuleName::OwnTerm)).about(Alice).deciding(),
+            at(Decides(1, Commit, RuleName::OwnTerm)),
             at(Crashed(1)),
-            at(Decides(2, RejectVote, "one-vote")),
-            at(Decides(2, RejectVote, "up-to-date")),
+            at(Decides(2, RejectVote, RuleName::OneVote)),
+            at(Decides(2, RejectVote, RuleName::UpToDate)),
         ],
     );
     let by_length = design.variant(Variant::LongestLogWins).clip(
         old_entry(),
         second_try(),
-        &[still(), at(Decides(2, GrantVote, "up-to-date")), at(Fails(Erased)).framing(&[2, 3], 2)],
+        &[still(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(Fails(Erased)).framing(&[2, 3], 2)],
     );
     let unanimous = design.quorums(2, 3).clip(
         old_entry(),

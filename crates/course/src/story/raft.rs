@@ -12,6 +12,7 @@ use raftwerk::decision::Outcome::{RejectRequest, RejectVote};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::{Activity, Chapter, Flaw, Vocabulary};
+use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::Rule;
 
 pub fn raft() -> Vec<Chapter> {
@@ -31,12 +32,16 @@ pub fn raft() -> Vec<Chapter> {
             &[ISOLATE_FIRST, Wait(1_900), Write(1, 2), PAUSE, Write(2, 3), PAUSE, Heal],
             &[waiting(), at(Saved(3)).about(Bob).with_callout(), at(Stored(1, 3)).with_callout()],
         ),
-        raft.clip(&[], TWO_CANDIDATES, &[at(TimesOut(2)), at(Decides(3, RejectVote, "one-vote"))]),
-        forced.clip(one_behind(), STALE_CANDIDATE, &[at(TimesOut(3)), at(Decides(2, RejectVote, "up-to-date"))]),
+        raft.clip(&[], TWO_CANDIDATES, &[at(TimesOut(2)), at(Decides(3, RejectVote, RuleName::OneVote))]),
+        forced.clip(one_behind(), STALE_CANDIDATE, &[at(TimesOut(3)), at(Decides(2, RejectVote, RuleName::UpToDate))]),
         forced.clip(
             new_leader(),
             MISSED_ENTRY,
-            &[at(Restarted(3)), at(Decides(3, RejectRequest, "consistency")), at(Stored(3, 2)).framing(&[3], 2)],
+            &[
+                at(Restarted(3)),
+                at(Decides(3, RejectRequest, RuleName::Consistency)),
+                at(Stored(3, 2)).framing(&[3], 2),
+            ],
         ),
         forced.clip(old_entry(), second_try(), &[still().framing(&[1, 2], 2), at(Leads(3)).about(Alice)]),
     ];

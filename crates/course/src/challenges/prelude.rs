@@ -1,0 +1,20 @@
+//! The names that the challenge of a lesson uses.
+
+pub use super::cases::{CASES, joined};
+pub use super::clusters::*;
+pub use super::design::{Design, among, leader, not, on};
+pub use crate::chapter::committed;
+pub use crate::script::initial_state;
+pub use crate::steps::Step::{self, *};
+pub use crate::steps::{CLIENT, ids, latency};
+pub use raftwerk::lesson::challenge::Check::{self, *};
+pub use raftwerk::lesson::challenge::Tool;
+pub use raftwerk::raft::MemberChange::{Add, Learn, Remove, Replace};
+pub use raftwerk::raft::RoleKind::{self, Follower, Resigned};
+pub use raftwerk::raft::checks::RuleName;
+pub use raftwerk::raft::classic::{Backtracking, Reads};
+pub use raftwerk::raft::kraft::VoterSource;
+pub use raftwerk::scenario::Run;
+pub use raftwerk::session::Condition::*;
+pub use raftwerk::sim::SyncMode::{Background, Blocking};
+pub use raftwerk::sim::Writes;

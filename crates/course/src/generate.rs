@@ -1,0 +1,190 @@
+//! Turns the folders of the lessons into the files that the page loads.
+//!
+//! Each script runs with many seeds. A seed becomes a variant only if all of the script's claims hold.
+
+use crate::challenges::cases::{self, CASES};
+use crate::chapter::Chapter;
+use crate::plain::plain;
+use crate::plan::{Plan, Played, Topic};
+use crate::text::{self, LessonText};
+use crate::{lessons, scenarios};
+use raftwerk::lesson::beat::Beats;
+use raftwerk::lesson::challenge::Challenge;
+use raftwerk::lesson::majorities::Group;
+use raftwerk::lesson::{Lesson, Variant};
+use raftwerk::text::TONGUES;
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The lesson that is part of the page.
+const EMBEDDED: &str = "who-leads";
+const VARIANTS: usize = 12;
+const VARIANTS_MIN: usize = 10;
+const SEEDS_TRIED: u64 = 1_000;
+
+/// An entry of `lessons/all.json`.
+#[derive(Serialize)]
+struct Entry {
+    #[serde(flatten)]
+    lesson: Lesson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    challenge: Option<Challenge>,
+    /// For each variant, the beats of each chapter.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    beats: Vec<Vec<Beats>>,
+    /// By the number of the chapter that they follow.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    exercises: BTreeMap<usize, Challenge>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    groups: Vec<Group>,
+    /// For each chapter and the challenge. The page embeds them, so they have a file of their own.
+    #[serde(skip)]
+    references: Vec<String>,
+}
+
+fn scenario(name: &str) -> Entry {
+    Entry {
+        lesson: scenarios::card(name),
+        challenge: None,
+        beats: Vec::new(),
+        exercises: BTreeMap::new(),
+        groups: Vec::new(),
+        references: scenarios::references(name).iter().map(|&words| words.to_owned()).collect(),
+    }
+}
+
+fn lesson_id(folder: &str) -> String {
+    folder.replace('_', "-")
+}
+
+/// The first seeds whose claims hold, each with its result.
+fn play(plan: &Plan) -> Result<Vec<(u64, Played)>, String> {
+    let (mut accepted, mut first_error) = (Vec::new(), None);
+    for seed in std::iter::once(plan.first_seed).chain((1..=SEEDS_TRIED).filter(|&seed| seed != plan.first_seed)) {
+        match (plan.play)(seed) {
+            Ok(played) => accepted.push((seed, played)),
+            Err(error) => first_error = first_error.or(Some(format!("with seed {seed}, this claim fails: {error}"))),
+        }
+        if accepted.len() == VARIANTS {
+            break;
+        }
+    }
+    if accepted.len() < VARIANTS_MIN {
+        return Err(format!("only {} seeds pass; {}", accepted.len(), first_error.unwrap_or_default()));
+    }
+    Ok(accepted)
+}
+
+/// The challenge, with its cases if the lesson follows the paper.
+fn challenge(plan: &Plan) -> Result<Challenge, String> {
+    let mut challenge = (plan.challenge)().build()?;
+    for case in (0..CASES).filter(|_| plan.topic == Topic::Paper) {
+        challenge.cases.push(cases::build((plan.challenge)(), case).map_err(|error| format!("case {case}: {error}"))?);
+    }
+    Ok(challenge)
+}
+
+fn exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, String> {
+    let designs = (1..).zip(chapters).filter_map(|(number, chapter)| Some((number, chapter.exercise?())));
+    designs
+        .map(|(number, design)| Ok((number, design.build().map_err(|error| format!("exercise {number}: {error}"))?)))
+        .collect()
+}
+
+fn references(chapter: &Chapter) -> String {
+    match chapter.exercise.map(|design| design().refers_to) {
+        Some(exercise) if !exercise.is_empty() => format!("{} | {exercise}", chapter.references),
+        _ => chapter.references.to_owned(),
+    }
+}
+
+fn entry(name: String, plan: &Plan, next: String) -> Result<Entry, String> {
+    let played = play(plan)?;
+    let variant = |(seed, played): &(u64, Played)| Variant {
+        seed: *seed,
+        runs: played.runs.clone(),
+        places: played.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
+    };
+    let variants: Vec<Variant> = played.iter().map(variant).collect();
+    let (_, Played { chapters, .. }) = &played[0];
+    let thumbnail = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
+    let still = variants[0].at(&thumbnail.shared, thumbnail.position).ok_or("a chapter names a run that is missing")?;
+    let has_beats = chapters.iter().any(|chapter| !chapter.beats.opening.is_empty());
+    let beats = |(_, played): &(u64, Played)| played.chapters.iter().map(|chapter| chapter.beats.clone()).collect();
+    Ok(Entry {
+        lesson: Lesson {
+            name,
+            path: plan.topic as usize,
+            minutes: plan.minutes,
+            still: plain(&still.run().to_link()),
+            next,
+            chapters: chapters.iter().map(|chapter| chapter.shared.clone()).collect(),
+            variants,
+        },
+        challenge: Some(challenge(plan).map_err(|error| format!("challenge: {error}"))?),
+        beats: played.iter().filter(|_| has_beats).map(beats).collect(),
+        exercises: exercises(chapters)?,
+        groups: chapters.iter().filter_map(|chapter| chapter.group).collect(),
+        references: chapters.iter().map(references).chain([(plan.challenge)().refers_to.to_owned()]).collect(),
+    })
+}
+
+/// Collects all errors, so that an author sees them at once.
+fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, String> {
+    let (mut values, mut errors) = (Vec::new(), Vec::new());
+    for result in results {
+        match result {
+            Ok(value) => values.push(value),
+            Err(error) => errors.push(error),
+        }
+    }
+    if errors.is_empty() { Ok(values) } else { Err(errors.join("\n")) }
+}
+
+fn entries() -> Result<Vec<Entry>, String> {
+    let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
+        let next = lessons::ALL.get(index + 1).map(|(folder, _)| lesson_id(folder)).unwrap_or_default();
+        entry(lesson_id(folder), plan, next).map_err(|error| format!("{folder}: {error}"))
+    });
+    all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario(name)))))
+}
+
+fn texts(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
+    let lessons = lessons::ALL.iter().map(|(folder, _)| Ok((lesson_id(folder), text::lesson(folder, language)?)));
+    Ok(all_or_errors(lessons)?.into_iter().chain(text::scenarios(language)?).collect())
+}
+
+fn compact(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("plain data")
+}
+
+fn pretty(value: &impl Serialize) -> String {
+    serde_json::to_string_pretty(value).expect("plain data") + "\n"
+}
+
+/// The path and content of each generated lesson file.
+///
+/// # Errors
+/// A line for each lesson whose script, challenge or text is faulty.
+pub fn lessons() -> Result<Vec<(String, String)>, String> {
+    let mut files = Vec::new();
+    for language in TONGUES.iter().map(|tongue| tongue.code) {
+        let mut texts = texts(language)?;
+        files.push((format!("lessons/{language}.json"), pretty(&texts)));
+        // A first visit does not need the answers, which load with the other lessons.
+        let first = texts.remove(EMBEDDED).map(|text| LessonText { answers: Vec::new(), ..text });
+        files.push((format!("locales/{language}/first-lesson.json"), pretty(&serde_json::json!(first))));
+    }
+    let entries = entries()?;
+    let with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
+    let references: BTreeMap<_, _> = with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
+    let embedded = entries.iter().find(|entry| entry.lesson.name == EMBEDDED);
+    // One line for each lesson keeps the differences between versions readable.
+    let lines: Vec<String> = entries.iter().map(compact).collect();
+    files.extend([
+        ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
+        ("crates/core/src/lesson/first.json".to_owned(), compact(&embedded) + "\n"),
+        ("src/app/stage/run/model/references.json".to_owned(), pretty(&references)),
+    ]);
+    Ok(files)
+}

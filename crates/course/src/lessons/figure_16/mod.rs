@@ -1,0 +1,50 @@
+//! How much randomness the election timeouts need (§9.3, Figure 16).
+
+mod challenge;
+
+use crate::prelude::*;
+use raftwerk::sim::LinkConditions;
+
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(3);
+
+/// Five nodes with election timeouts from 150 ms to `max_ms`, just after their leader has crashed.
+fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
+    let run = Script::new(5, seed, Timeouts::Natural).configure(|raft| {
+        (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (150, max_ms, 75);
+    });
+    let links = LinkConditions { latency_min_us: 7_000, latency_max_us: 8_000, ..LinkConditions::default() };
+    let mut base = run.session.base().clone();
+    base.links = links;
+    let mut run = Script::of(base);
+    run.force_timeout(1);
+    run.await_all_messages();
+    claim(run.leaders() == [1], "node 1 leads")?;
+    run.crash(1);
+    Ok(run)
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let mut fixed = after_crash(seed, 150)?;
+    let first_crash = fixed.linger();
+    fixed.wait(2_000);
+    claim(fixed.leaders().is_empty() && fixed.term(2) > 10, "more than ten elections fail")?;
+    let stuck = fixed.linger();
+
+    let mut random = after_crash(seed, 200)?;
+    let second_crash = random.linger();
+    random.until("an election", |run| !run.leaders().is_empty())?;
+    claim(!random.session.holds(Condition::Gap { from_ms: 500 }, 0), "the outage is shorter than 500 ms")?;
+    let elected = random.linger();
+
+    let chapters = vec![
+        Chapter::choices(&[Condition::Leaders(0)]).refers_to("sequence").at(first_crash).answered_at(stuck),
+        Chapter::choices(&[Condition::Gap { from_ms: 500 }])
+            .in_run(1)
+            .refers_to("sequence")
+            .at(second_crash)
+            .answered_at(elected)
+            .thumbnail(),
+        Chapter::text().in_run(1).refers_to("sequence").at(elected),
+    ];
+    Played::safe(&[&fixed, &random], chapters)
+}

@@ -1,0 +1,27 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[
+            ForceTimeout(1),
+            Wait(1_000),
+            ChangeMembers(1, Learn, &[4, 5, 6]),
+            Wait(1_500),
+            Crash(2),
+            Crash(3),
+            Crash(5),
+            Crash(6),
+            ChangeMembers(1, Replace, &[4, 5, 6]),
+            Wait(1_000),
+        ],
+        given: vec![Is(Copies { offset: 2, count: 2 })],
+        tools: &[Tool::Restart],
+        actions: 2,
+        goal: vec![Is(committed(1, 2))],
+        solution: &[Restart(2), Restart(5)],
+        refers_to: "entry-3 membership",
+        ..on(growing(6, &[4, 5, 6]))
+    }
+}

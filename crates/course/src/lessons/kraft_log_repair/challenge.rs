@@ -1,0 +1,17 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[Wait(3_000), Partition(&[&[2, 3], &[1]]), Write(1, 1), Wait(500)],
+        given: vec![leader(1), Is(Copies { offset: 1, count: 1 })],
+        tools: &[Tool::Timeout, Tool::Partition],
+        limit_ms: 20_000,
+        goal: vec![not(Is(EntryTerm { node: 1, offset: 1, term: 1 }))],
+        failures: vec![Is(committed(1, 1))],
+        solution: &[ForceTimeout(3), ForceTimeout(2), Heal],
+        refers_to: "log <partition",
+        ..on(with_long_timeouts())
+    }
+}

@@ -1,0 +1,22 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Wait(20)],
+        tools: &[Tool::Messages, Tool::Write],
+        turn_ms: 1_000,
+        goal: vec![Is(Broken)],
+        is_unsafe: true,
+        solution: &[Hold(1, 2), Write(1, 2), Release(1, 2)],
+        refers_to: "log <AppendEntries",
+        ..on(without(
+            manual(3, |raft| {
+                raft.heartbeat_ms = 30_000;
+                raft.off.set_pipelining(true);
+            }),
+            "cut_at_conflict",
+        ))
+    }
+}

@@ -1,0 +1,81 @@
+//! What is lost when the leader crashes?
+
+mod challenge;
+
+use crate::prelude::*;
+
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
+
+/// The leader commits x = 1 and crashes before any follower learns of the commit.
+fn crash_after_commit(seed: u64) -> Result<(Script, (u64, u64)), String> {
+    let mut run = Script::new(5, seed, Timeouts::Forced).with_no_op();
+    run.force_timeout(1);
+    run.await_all_messages();
+    run.write(1, 1);
+    run.await_all_messages();
+    claim(
+        run.value(1) == Some(1) && (2..=5).all(|node| run.value(node).is_none()),
+        "only the leader has applied x = 1",
+    )?;
+    run.crash(1);
+    let crashed = run.linger();
+    run.force_timeout(2);
+    run.until("node 2 applies x = 1", |run| run.value(2) == Some(1))?;
+    claim(run.leaders() == [2] && run.log(2) == [1, 1, 2] && run.commit_index(2) == 3, "its own entry commits x = 1")?;
+    let applied = run.linger();
+    Ok((run, (crashed, applied)))
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let mut run = Script::new(5, seed, Timeouts::Forced);
+    run.force_timeout(1);
+    run.await_all_messages();
+    run.write(1, 1);
+    run.await_all_messages();
+    run.partition(&[&[1, 2, 3], &[4], &[5]]);
+    run.write(1, 2);
+    run.await_all_messages();
+    run.partition(&[&[1], &[2], &[3], &[4], &[5]]);
+    run.write(1, 3);
+    run.await_all_messages();
+    run.heal();
+    let before = run.linger();
+    let holders = |run: &Script, count: usize| run.nodes().filter(|&node| run.log(node).len() >= count).count();
+    claim([1, 2, 3].map(|count| holders(&run, count)) == [5, 3, 1], "one everywhere, one on three, one alone")?;
+    claim(run.commit_index(1) == 2, "two are done")?;
+    run.crash(1);
+    run.await_timeout(4)?;
+    let asks = run.linger();
+    run.await_all_messages();
+    let refused = run.linger();
+    claim(run.leaders().is_empty() && run.votes(4) == [4, 5], "nodes 2 and 3 refuse")?;
+    run.await_timeout(2)?;
+    run.await_all_messages();
+    claim(run.leaders() == [2], "node 2 wins")?;
+    run.write(2, 4);
+    run.await_all_messages();
+    run.restart(1);
+    let back = run.linger();
+    claim(run.log(1).len() == 3 && run.log(2).len() == 3, "both have a third write")?;
+    run.await_heartbeat_round();
+    run.await_heartbeat_round();
+    let cut = run.linger();
+    claim(run.nodes().all(|node| run.log(node) == run.log(2)), "all logs are the same")?;
+    let (unannounced, places) = crash_after_commit(seed)?;
+    let chapters = vec![
+        Chapter::text().highlighting(&[1]).refers_to("entry-1 entry-2 entry-3").at(before),
+        Chapter::choices(&[leads(4)]).highlighting(&[4]).refers_to("entry-2 <votes").at(asks).answered_at(refused),
+        Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 2, term: 1 }])
+            .highlighting(&[1])
+            .refers_to("entry-3")
+            .at(back)
+            .answered_at(cut),
+        Chapter::choices(&[Condition::Value { node: 2, x: 1 }])
+            .in_run(1)
+            .highlighting(&[2])
+            .refers_to("entry-2 >entry-3 machine")
+            .at(places.0)
+            .answered_at(places.1),
+    ];
+    Played::safe(&[&run, &unannounced], chapters)
+}

@@ -1,0 +1,15 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Wait(2_500)],
+        tools: &[Tool::Crash, Tool::Restart, Tool::Wipe, Tool::Timeout],
+        goal: vec![Is(Broken)],
+        is_unsafe: true,
+        solution: &[Crash(1), Crash(2), RestartWiped(2), Restart(3), ForceTimeout(3)],
+        refers_to: "log",
+        ..on(manual(3, |_| ()))
+    }
+}

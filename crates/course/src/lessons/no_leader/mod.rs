@@ -1,0 +1,36 @@
+//! All controllers are up. Why is there no leader?
+
+mod challenge;
+
+use crate::prelude::*;
+use raftwerk::raft::kraft::KRaftSettings;
+
+pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
+
+fn play(seed: u64) -> Result<Played, String> {
+    let parted = |pre_vote: bool| {
+        let mut settings = KRaftSettings::default();
+        settings.rules.pre_vote = pre_vote;
+        let mut run = Script::kraft(seed, 0, settings);
+        claim(run.leaders() == [1], "node 1 leads")?;
+        run.partition(&[&[1], &[2], &[3]]);
+        let cut = run.linger();
+        run.wait(20_000);
+        let later = run.linger();
+        claim(run.leaders().is_empty(), "nobody leads")?;
+        run.heal();
+        run.until("a leader", |run| !run.leaders().is_empty())?;
+        let mended = run.linger();
+        run.wait(300);
+        Ok::<_, String>((run, cut, later, mended))
+    };
+    let (run, cut, later, _) = parted(true)?;
+    let (again, cut_again, later_again, mended) = parted(false)?;
+
+    let chapters = vec![
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(cut).answered_at(later),
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).in_run(1).at(cut_again).answered_at(later_again),
+        Chapter::text().in_run(1).at(mended),
+    ];
+    Played::safe(&[&run, &again], chapters)
+}

@@ -1,0 +1,28 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[
+            ForceTimeout(1),
+            Wait(1_000),
+            AddClient(Writes::Set, 1_500),
+            ClientWrite(1),
+            Wait(1_700),
+            Partition(&[&[1, CLIENT], &[2, 3]]),
+        ],
+        given: vec![leader(1)],
+        tools: &[Tool::Clock, Tool::Write, Tool::Read],
+        limit_ms: 60_000,
+        goal: vec![Is(Broken)],
+        failures: vec![not(leader(1))],
+        is_unsafe: true,
+        solution: &[SetClockRate(1, 25), Wait(24_000), Write(2, 2), ClientRead],
+        refers_to: "lease machine client",
+        ..on(manual(3, |raft| {
+            (raft.election_min_ms, raft.election_max_ms) = (20_000, 25_000);
+            (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true);
+        }))
+    }
+}

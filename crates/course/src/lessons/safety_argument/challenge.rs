@@ -1,0 +1,117 @@
+//! The attacks, each of which is an exercise whose goal is the decision that stops it.
+//!
+//! Node 1 leads term 2, and replicates x = 7 to nodes 2 and 3. Node 5
+//! lacks that entry, and needs the vote of node 3.
+
+use crate::challenges::prelude::*;
+use crate::script::Script;
+use raftwerk::lesson::majorities::VALUE;
+
+pub struct Attack {
+    log_of_5: &'static [u32],
+    phases: &'static [&'static [Step]],
+}
+
+const ELECTION: &[Step] = &[Wait(10), ForceTimeout(1), Wait(1_000)];
+const WRITE: &[Step] = &[Write(1, VALUE), Wait(1), DropMessage(1, 4), DropMessage(1, 5)];
+const SETTLE: &[Step] = &[Wait(1_000)];
+
+pub const EARLY_VOTE: Attack = Attack {
+    log_of_5: &[1],
+    phases: &[
+        ELECTION,
+        WRITE,
+        &[Hold(1, 3)],
+        SETTLE,
+        &[Partition(&[&[3, 4, 5], &[1, 2]]), ForceTimeout(5)],
+        SETTLE,
+        &[Heal],
+    ],
+};
+pub const CRASH: Attack =
+    Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2), Crash(3)]] };
+pub const LONGER_LOG: Attack =
+    Attack { log_of_5: &[1, 1, 1, 1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2)]] };
+pub const SAME_TERM: Attack = Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE] };
+pub const LATER_TERM: Attack = Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1)]] };
+
+impl Attack {
+    /// Nothing happens by itself, not even a heartbeat, and the leader does not wait for responses.
+    fn cluster(&self) -> Run {
+        let mut run = manual(5, |raft| {
+            raft.heartbeat_ms = 55_000;
+            raft.off.set_pipelining(true);
+        });
+        run.starts = [&[1], &[1], &[1], &[1], self.log_of_5].map(|log| initial_state(log, 1, 1)).into();
+        let mut numbered = Script::of(run.clone());
+        numbered.number_entries();
+        run.commands = numbered.session.run().commands;
+        run
+    }
+
+    /// The cluster with numbered entries, before the setup.
+    pub fn script(&self, seed: u64) -> Script {
+        let mut run = self.cluster();
+        (run.seed, run.commands) = (seed, Vec::new());
+        let mut script = Script::of(run);
+        script.number_entries();
+        script
+    }
+
+    pub fn setup(&self) -> &'static [Step] {
+        self.phases.concat().leak()
+    }
+
+    fn design(&self, tools: &'static [Tool], goal: Vec<Check>, solution: &'static [Step]) -> Design {
+        Design { setup: self.setup(), tools, goal, solution, ..on(self.cluster()) }
+    }
+}
+
+fn refusal(rule: RuleName) -> Check {
+    Refusal(rule.as_str().to_owned())
+}
+
+const CANDIDATE: Check = Is(Role { node: 5, role: RoleKind::Candidate });
+
+pub fn early_vote() -> Design {
+    Design { actions: 1, ..EARLY_VOTE.design(&[Tool::Messages], vec![refusal(RuleName::LeaderTerm)], &[Release(1, 3)]) }
+}
+
+pub fn crash() -> Design {
+    let goal = vec![not(Down(3)), CANDIDATE, refusal(RuleName::UpToDate)];
+    Design {
+        failures: vec![leader(0)],
+        ..CRASH.design(&[Tool::Restart, Tool::Timeout], goal, &[Restart(3), ForceTimeout(5)])
+    }
+}
+
+pub fn longer_log() -> Design {
+    let goal = vec![CANDIDATE, refusal(RuleName::UpToDate)];
+    Design { failures: vec![leader(0)], ..LONGER_LOG.design(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
+}
+
+pub fn same_term() -> Design {
+    SAME_TERM.design(&[Tool::Write], vec![refusal(RuleName::Consistency)], &[Write(1, 8)])
+}
+
+pub fn later_term() -> Design {
+    LATER_TERM.design(
+        &[Tool::Timeout, Tool::Write],
+        vec![leader(0), Is(Entries { node: 5, count: 3 }), Is(EntryTerm { node: 5, offset: 1, term: 2 })],
+        &[ForceTimeout(3), Write(3, 8)],
+    )
+}
+
+/// The lesson's challenge, in which a restart does erase the entry.
+pub fn design() -> Design {
+    let goal = vec![Is(Broken)];
+    let tools = &[Tool::Crash, Tool::Restart, Tool::Timeout];
+    let design = SAME_TERM.design(tools, goal, &[Crash(3), Restart(3), ForceTimeout(5)]);
+    Design {
+        clusters: vec![without(SAME_TERM.cluster(), "entries_on_disk")],
+        is_unsafe: true,
+        actions: 5,
+        refers_to: "entry-2",
+        ..design
+    }
+}

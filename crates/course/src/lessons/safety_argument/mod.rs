@@ -1,0 +1,131 @@
+//! The argument for Leader Completeness as a series of attacks (§5.4.3). Each chapter prepares the attack that its
+//! exercise makes.
+
+mod challenge;
+
+use crate::prelude::*;
+use crate::steps::Step::{DropMessage, Wait, Write};
+use challenge::Attack;
+use raftwerk::lesson::majorities::{self, Group};
+use raftwerk::sim::FlightName;
+
+pub const PLAN: Plan = Plan::new(Topic::Rules, play, challenge::design).minutes(12);
+
+/// The run at the start of an attack's exercise.
+fn prepared(attack: &Attack, seed: u64) -> Result<Script, String> {
+    let mut run = attack.script(seed);
+    run.take(attack.setup())?;
+    Ok(run)
+}
+
+/// The leader's first heartbeat to node 3 is still in flight when x = 7 is committed.
+fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
+    let mut run = challenge::SAME_TERM.script(seed).configure(|raft| raft.off.set_pipelining(false));
+    run.number_entries();
+    run.force_timeout(1);
+    run.until("node 1's election", |run| run.leaders() == [1])?;
+    let heartbeat = run.hold(1, 3)?;
+    run.await_all_messages();
+    run.take(&[Write(1, majorities::VALUE), Wait(1), DropMessage(1, 4), DropMessage(1, 5), Wait(1_000)])?;
+    Ok((run, heartbeat))
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    // The page replaces this run with that of the student's choice.
+    let choosing = Script { session: majorities::cluster(seed).ok_or("the cluster is invalid")? };
+    let start = choosing.session.position();
+    let mut chapters = vec![
+        Chapter::majority(Group::Holders).refers_to("log").at(start),
+        Chapter::majority(Group::Voters).refers_to("log").at(start),
+    ];
+
+    let early = prepared(&challenge::EARLY_VOTE, seed)?;
+    let written = early.decided(0, 2, Append, RuleName::Consistency)?;
+    let vote = early.decided(written.position, 3, GrantVote, RuleName::UpToDate)?;
+    let ready = early.moment();
+    claim(early.leaders() == [1, 5] && early.log(3) == [1], "node 5 has won without the entry")?;
+    chapters.push(
+        Chapter::text()
+            .in_run(1)
+            .highlighting(&[3])
+            .refers_to("entry-2 held without-refuse_old_term")
+            .opening(&[written.marking(&[3]), vote.stopping(), ready.framing(&[1, 2], 2)])
+            .exercise(challenge::early_vote),
+    );
+
+    let crashed = prepared(&challenge::CRASH, seed)?;
+    let commit = crashed.decided(0, 1, Commit, RuleName::OwnTerm)?;
+    chapters.push(
+        Chapter::text()
+            .in_run(2)
+            .highlighting(&[3])
+            .refers_to("entry-2 without-entries_on_disk")
+            .opening(&[commit.clone(), commit.framing(&[3], 2), crashed.moment().marking(&[3])])
+            .exercise(challenge::crash),
+    );
+
+    let (mut delayed, heartbeat) = with_delayed_heartbeat(seed)?;
+    let waiting = delayed.moment();
+    claim(delayed.commit_index(1) == 2 && delayed.log(3) == [1, 2], "x = 7 is committed with node 3")?;
+    delayed.release(heartbeat);
+    delayed.await_delivery(1, 3)?;
+    claim(delayed.session.sim().flights().any(|(key, _)| key.from == id(3)), "node 3 responds to the old request")?;
+    let opening = [waiting.framing(&[3], 2), waiting.marking(&[1, 3])];
+    chapters.push(
+        Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
+            .in_run(3)
+            .highlighting(&[3])
+            .refers_to("entry-2 <held without-cut_at_conflict")
+            .opening(&opening)
+            .answer(&[delayed.moment().framing(&[3], 2)]),
+    );
+
+    let longer = prepared(&challenge::LONGER_LOG, seed)?;
+    let ready = longer.moment();
+    claim(longer.log(5) == [1, 1, 1, 1] && longer.commit_index(1) == 2, "node 5 has a longer log of an earlier term")?;
+    chapters.push(
+        Chapter::text()
+            .in_run(4)
+            .highlighting(&[5])
+            .refers_to("entry-2 entry-4 without-compare_logs")
+            .opening(&[ready.framing(&[3], 2), ready.marking(&[5]), ready.framing(&[5], 4)])
+            .exercise(challenge::longer_log)
+            .thumbnail(),
+    );
+
+    let same_term = prepared(&challenge::SAME_TERM, seed)?;
+    let ready = same_term.moment();
+    claim(same_term.log(5) == [1] && same_term.indexes(1, 5) == Some((3, 1)), "the leader would skip index 2")?;
+    chapters.push(
+        Chapter::text()
+            .in_run(5)
+            .highlighting(&[5])
+            .refers_to("entry-2 without-check_prev")
+            .opening(&[ready.framing(&[3], 2), ready.marking(&[1]), ready.framing(&[5], 2)])
+            .exercise(challenge::same_term),
+    );
+
+    let mut later = prepared(&challenge::LATER_TERM, seed)?;
+    let ready = later.moment();
+    chapters.push(
+        Chapter::text()
+            .in_run(6)
+            .highlighting(&[5])
+            .refers_to("entry-2 without-check_prev")
+            .opening(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
+            .exercise(challenge::later_term),
+    );
+    later.force_timeout(3);
+    later.await_all_messages();
+    later.write(3, 8);
+    later.await_all_messages();
+    let end = later.moment();
+    claim((2..=5).all(|node| later.log(node) == [1, 2, 3]), "every running node has x = 7")?;
+    chapters.push(Chapter::text().in_run(6).refers_to("entry-2 without-count_own_term").opening(&[
+        end.framing(&[2, 3, 4, 5], 2),
+        end.marking(&[]),
+        end.marking(&[]),
+    ]));
+
+    Played::safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)
+}

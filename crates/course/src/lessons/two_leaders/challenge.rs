@@ -1,0 +1,20 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[ForceTimeout(1), Wait(1_000)],
+        tools: &[Tool::Partition, Tool::Timeout],
+        actions: 6,
+        goal: vec![Is(Leaders(3))],
+        solution: &[
+            Partition(&[&[2, 3, 4, 5], &[1]]),
+            ForceTimeout(2),
+            Partition(&[&[3, 4, 5], &[1], &[2]]),
+            ForceTimeout(3),
+        ],
+        refers_to: "log",
+        ..on(manual(5, |_| ()))
+    }
+}

@@ -1,0 +1,26 @@
+//! The challenge.
+
+use crate::challenges::prelude::*;
+
+pub fn design() -> Design {
+    Design {
+        setup: &[
+            ForceTimeout(1),
+            Wait(1_000),
+            Partition(&[&[1, 2], &[3], &[4, 5]]),
+            Write(1, 1),
+            Wait(500),
+            Partition(&[&[2, 4, 5], &[1], &[3]]),
+            ForceTimeout(2),
+            Wait(1_000),
+        ],
+        given: vec![leader(1), leader(2)],
+        tools: &[Tool::Partition],
+        actions: 2,
+        goal: vec![Is(committed(1, 0)), leader(1), Is(Leaders(2))],
+        failures: vec![not(leader(1))],
+        solution: &[Partition(&[&[2, 4, 5], &[1, 3]])],
+        refers_to: "entry-1 partition",
+        ..on(manual(5, |_| ()))
+    }
+}

@@ -1,0 +1,84 @@
+//! An election with the variables of the paper, heartbeats, and the need for a majority (§5.2).
+
+mod challenge;
+
+use crate::prelude::*;
+
+pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(5).first_seed(7);
+
+/// Runs until a node times out, and returns it.
+fn next_candidate(run: &mut Script) -> Result<u8, String> {
+    let candidate = |run: &Script| run.nodes().find(|&node| run.role(node) == Some(RoleKind::Candidate));
+    run.until("a timeout", |run| candidate(run).is_some())?;
+    candidate(run).ok_or_else(|| "no node is a candidate".to_owned())
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let mut run = Script::new(5, seed, Timeouts::Natural);
+    let start = run.moment();
+    let leader = next_candidate(&mut run)?;
+    let asked = run.moment();
+    run.linger();
+    claim(run.votes(leader) == [leader], "it begins with its own vote")?;
+    let mut chapters = vec![
+        Chapter::node(Condition::Role { node: 0, role: RoleKind::Candidate })
+            .refers_to("timers currentTerm votedFor >votes >RequestVote")
+            .opening(&[start.clone(), start.clone(), start])
+            .answer(&[asked.marking(&[leader])]),
+    ];
+
+    run.until("a leader", |run| !run.leaders().is_empty())?;
+    run.linger();
+    claim(run.leaders() == [leader] && run.term(leader) == 1, "the first candidate leads term 1")?;
+    let (vote, won) =
+        (run.decided(0, ANY, GrantVote, RuleName::UpToDate)?, run.decided(0, leader, Win, RuleName::MajorityVotes)?);
+    chapters.push(
+        Chapter::text()
+            .refers_to("votes currentTerm votedFor")
+            .opening(&[vote.stopping(), won.clone(), won.marking(&[])])
+            .exercise(challenge::two_candidates)
+            .thumbnail(),
+    );
+
+    let followers: Vec<u8> = run.nodes().filter(|&node| node != leader).collect();
+    run.await_heartbeat_response();
+    let heartbeat = run.moment();
+    run.linger();
+    chapters.push(Chapter::text().refers_to("heartbeat response currentTerm votedFor").opening(&[
+        won.marking(&followers),
+        heartbeat.marking(&[leader]),
+        heartbeat.marking(&followers),
+    ]));
+    run.await_leader_messages();
+    run.linger();
+    claim(run.leaders() == [leader], "it still leads")?;
+
+    run.crash(leader);
+    let crashed = run.moment();
+    run.await_all_messages();
+    let alone = run.moment();
+    run.linger();
+    claim(run.leaders().is_empty(), "there is no leader after the crash")?;
+    let successor = next_candidate(&mut run)?;
+    let asked = run.moment();
+    run.until("the next leader", |run| !run.leaders().is_empty())?;
+    let next = run.linger();
+    claim(run.leaders() == [successor] && run.term(successor) == 2, "the first candidate leads term 2")?;
+    let answer = [asked.marking(&[successor]), run.decided(asked.position, successor, Win, RuleName::MajorityVotes)?];
+    chapters.push(
+        Chapter::node(leads(0))
+            .refers_to("<timers currentTerm votedFor")
+            .opening(&[crashed.marking(&[leader]), alone.marking(&followers)])
+            .answer(&answer),
+    );
+
+    run.wait(500);
+    run.crash(successor);
+    let third = run.nodes().find(|&node| run.role(node).is_some()).expect("three are left");
+    run.crash(third);
+    run.wait(3_000);
+    chapters.push(
+        Chapter::task(&[Condition::NoMajority]).refers_to("currentTerm votedFor").at(next).answered_at(run.linger()),
+    );
+    Played::safe(&[&run], chapters)
+}

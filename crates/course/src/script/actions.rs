@@ -1,0 +1,168 @@
+//! What a script does to its cluster.
+
+use super::{Claim, Script, claim, id};
+use crate::steps::{Step, ids};
+use raftwerk::raft::{MemberChange, RoleKind, Timer, TimerKind};
+use raftwerk::sim::{ClientOptions, Command, EventName, FlightName, Writes};
+
+impl Script {
+    pub fn act(&mut self, command: Command) {
+        self.session.act(command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+    }
+
+    /// Takes steps that the script shares with a challenge. An impossible one rejects the seed.
+    pub fn take(&mut self, steps: &[Step]) -> Claim {
+        for &step in steps {
+            if let Step::Wait(ms) = step {
+                self.wait(ms);
+            }
+            let actions = step.actions(self.session.sim());
+            self.session.perform_all(&actions).map_err(|error| format!("{step:?}: {error}"))?;
+        }
+        Ok(())
+    }
+
+    fn perform(&mut self, step: Step) {
+        self.take(&[step]).expect("a possible action");
+    }
+
+    /// Runs a Raft node's election timer now, which makes it a candidate.
+    pub fn force_timeout(&mut self, node: u8) {
+        let (replica, timer) = (id(node), Timer::new(TimerKind::Election));
+        let (timers, _) = self.session.sim().timers(replica).expect("the node is running");
+        let number = timers.get(timer).number;
+        self.act(Command::RunNow { event: EventName::Timer { replica, timer, number } });
+        self.until("an election", |run| run.role(node) == Some(RoleKind::Candidate)).expect("it starts at once");
+    }
+
+    /// Appends a value for x at a leader.
+    pub fn write(&mut self, leader: u8, value: u64) {
+        self.write_batch(leader, value, 1);
+    }
+
+    /// Appends consecutive values, which one request carries together.
+    pub fn write_batch(&mut self, leader: u8, first_value: u64, count: u8) {
+        let length = self.log(leader).len();
+        self.act(Command::Append { replica: id(leader), key: 0, value: first_value, count });
+        self.until("the write", |run| run.log(leader).len() > length).expect("the node accepts it at once");
+    }
+
+    pub fn client_write(&mut self, client: u8, value: u64) {
+        self.act(Command::ClientRequest { client: client - 1, key: 0, value });
+    }
+
+    pub fn change_members(&mut self, leader: u8, how: MemberChange, nodes: &[u8]) {
+        self.act(Command::ChangeMembers { replica: id(leader), how, who: ids(nodes).collect() });
+    }
+
+    /// Gives the initial entries distinct values.
+    pub fn number_entries(&mut self) {
+        self.act(Command::NumberEntries);
+    }
+
+    pub fn set_blocked(&mut self, from: u8, to: u8, is_blocked: bool) {
+        self.act(Command::SetCut { from: id(from), to: id(to), is_cut: is_blocked });
+    }
+
+    fn only_message(&self, from: u8, to: u8) -> Result<FlightName, String> {
+        let &[name] = self.flights(from, to).as_slice() else {
+            return Err(format!("one message is in flight from {from} to {to}"));
+        };
+        Ok(name)
+    }
+
+    /// Delivers the only message from one node to another.
+    pub fn deliver(&mut self, from: u8, to: u8) -> Claim {
+        let (from, to, number, is_copy) = self.only_message(from, to)?;
+        self.act(Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } });
+        claim(self.session.step(), "the message arrives")
+    }
+
+    /// Holds the only message from one node to another.
+    pub fn hold(&mut self, from: u8, to: u8) -> Result<FlightName, String> {
+        let name @ (from, to, number, is_copy) = self.only_message(from, to)?;
+        self.act(Command::SetHeld { from, to, number, is_copy, is_held: true });
+        Ok(name)
+    }
+
+    pub fn release(&mut self, (from, to, number, is_copy): FlightName) {
+        self.act(Command::SetHeld { from, to, number, is_copy, is_held: false });
+    }
+
+    pub fn drop_messages(&mut self, sender: u8, receivers: &[u8]) {
+        for &receiver in receivers {
+            for (from, to, number, is_copy) in self.flights(sender, receiver) {
+                self.act(Command::Drop { from, to, number, is_copy });
+            }
+        }
+    }
+
+    pub fn partition(&mut self, sides: &'static [&'static [u8]]) {
+        self.perform(Step::Partition(sides));
+    }
+
+    pub fn heal(&mut self) {
+        self.perform(Step::Heal);
+    }
+
+    /// Blocks a link in both directions.
+    pub fn block(&mut self, one: u8, other: u8) {
+        self.perform(Step::Block(one, other));
+    }
+
+    pub fn crash(&mut self, node: u8) {
+        self.perform(Step::Crash(node));
+    }
+
+    pub fn restart(&mut self, node: u8) {
+        self.perform(Step::Restart(node));
+    }
+
+    /// Restarts a node with an empty disk.
+    pub fn restart_wiped(&mut self, node: u8) {
+        self.perform(Step::RestartWiped(node));
+    }
+
+    /// Starts a graceful shutdown with a timeout of 5 s.
+    pub fn shut_down(&mut self, node: u8) {
+        self.perform(Step::ShutDown(node));
+    }
+
+    pub fn pause(&mut self, node: u8) {
+        self.perform(Step::Pause(node));
+    }
+
+    pub fn resume(&mut self, node: u8) {
+        self.perform(Step::Resume(node));
+    }
+
+    pub fn take_snapshot(&mut self, node: u8) {
+        self.perform(Step::TakeSnapshot(node));
+    }
+
+    pub fn transfer(&mut self, leader: u8, target: u8) {
+        self.perform(Step::Transfer(leader, target));
+    }
+
+    pub fn set_latency(&mut self, from: u8, to: u8, ms: u32) {
+        self.perform(Step::SetLatency(from, to, ms));
+    }
+
+    pub fn set_clock_rate(&mut self, node: u8, percent: u32) {
+        self.perform(Step::SetClockRate(node, percent));
+    }
+
+    pub fn add_client(&mut self, writes: Writes) {
+        self.perform(Step::AddClient(writes, ClientOptions::default().timeout_ms));
+    }
+
+    /// The first client reads x.
+    pub fn client_read(&mut self) {
+        self.perform(Step::ClientRead);
+    }
+
+    /// The first client writes at this interval.
+    pub fn write_every(&mut self, ms: u32) {
+        self.perform(Step::WriteEvery(ms));
+    }
+}

@@ -1,0 +1,118 @@
+//! A cluster that a lesson's script drives. Nodes and clients count from 1, and times are in milliseconds.
+
+mod actions;
+mod state;
+mod time;
+
+use crate::plain::plain;
+use crate::steps::Step;
+use raftwerk::raft::classic::ClassicSettings;
+use raftwerk::raft::kraft::KRaftSettings;
+use raftwerk::raft::{ProtocolSettings, ReplicaId};
+use raftwerk::scenario::{Run, Start};
+use raftwerk::session::Session;
+
+/// An error names the claim that fails with this seed.
+pub type Claim = Result<(), String>;
+
+/// States something that the lesson's text relies on. A seed with which it is false is skipped.
+pub fn claim(holds: bool, statement: &str) -> Claim {
+    if holds { Ok(()) } else { Err(statement.to_owned()) }
+}
+
+pub const fn id(node: u8) -> ReplicaId {
+    ReplicaId(node - 1)
+}
+
+/// The state with which a node starts. `log` has the term of each entry.
+pub fn initial_state(log: &[u32], term: u32, commit_index: u64) -> Start {
+    Start { log: log.to_vec(), epoch: term, high_watermark: Some(commit_index), ..Start::default() }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Timeouts {
+    /// Election timeouts of 20 to 40 s, so that only the script starts elections.
+    Forced,
+    /// Election timeouts of 1.5 to 3 s.
+    Natural,
+}
+
+pub struct Script {
+    pub session: Session,
+}
+
+impl Script {
+    /// A Raft cluster.
+    pub fn new(nodes: u8, seed: u64, timeouts: Timeouts) -> Self {
+        let (election_min_ms, election_max_ms, heartbeat_ms) =
+            if timeouts == Timeouts::Forced { (20_000, 40_000, 5_000) } else { (1_500, 3_000, 1_000) };
+        let settings = ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, ..ClassicSettings::default() };
+        Self::of(Run::new(ProtocolSettings::Classic(settings), nodes, seed))
+    }
+
+    /// A run with the rules that new runs on the page have.
+    pub fn of(run: Run) -> Self {
+        Self { session: Session::from_run(run.into_new_run()).expect("a valid run") }
+    }
+
+    /// A cluster after the steps with which its challenge also starts.
+    pub fn prepared(mut cluster: Run, seed: u64, setup: &[Step]) -> Result<Self, String> {
+        cluster.seed = seed;
+        let mut run = Self::of(cluster);
+        run.take(setup)?;
+        Ok(run)
+    }
+
+    /// Three KRaft controllers and some brokers with the default settings, after 3 s.
+    pub fn controllers(seed: u64, brokers: u8) -> Self {
+        Self::kraft(seed, brokers, KRaftSettings::default())
+    }
+
+    /// Like [`Self::controllers`], with any settings. Node 1 starts as a candidate, so it is usually the leader.
+    pub fn kraft(seed: u64, brokers: u8, mut settings: KRaftSettings) -> Self {
+        let nodes = 3 + brokers;
+        (3..nodes).for_each(|broker| settings.observers.insert(ReplicaId(broker)));
+        let start = |node: u8| Start { epoch: 1, voted: (node == 0).then_some(ReplicaId(0)), ..Start::default() };
+        let mut run = Run::new(ProtocolSettings::KRaft(settings), nodes, seed);
+        run.starts = (0..nodes).map(start).collect();
+        let mut script = Self { session: Session::from_run(run).expect("a valid run") };
+        script.wait(3_000);
+        script
+    }
+
+    /// Starts again with a changed setup.
+    pub fn rebuild(self, change: impl FnOnce(&mut Run)) -> Self {
+        let mut run = self.session.base().clone();
+        change(&mut run);
+        Self::of(run)
+    }
+
+    /// Changes the settings of a Raft cluster.
+    pub fn configure(self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
+        self.rebuild(|run| {
+            let ProtocolSettings::Classic(settings) = &mut run.protocol else { panic!("expected a Raft cluster") };
+            change(settings);
+        })
+    }
+
+    /// A new leader appends a no-op entry.
+    pub fn with_no_op(self) -> Self {
+        self.configure(|raft| raft.rules.no_op = true)
+    }
+
+    pub fn starting_from(self, states: Vec<Start>) -> Self {
+        self.rebuild(|run| run.starts = states)
+    }
+
+    /// Disables the rule with this key.
+    pub fn without(self, rule: &str) -> Self {
+        self.rebuild(|run| {
+            run.protocol.switch(rule, false);
+        })
+    }
+
+    /// The run as the fragment of a link, from its start.
+    pub fn link(&self) -> String {
+        plain(&self.session.run().rewound().to_link())
+    }
+}

@@ -1,0 +1,113 @@
+//! What a script can observe.
+
+use super::{Script, id};
+use raftwerk::raft::classic::{ClassicMessage, ClassicReplica, Note, Role};
+use raftwerk::raft::{Either, Replica, RoleKind, TaskKind};
+use raftwerk::sim::{FlightName, Mail, Outcome, Property, What};
+
+impl Script {
+    /// The messages in flight from one node to another, without those that are held.
+    pub fn flights(&self, from: u8, to: u8) -> Vec<FlightName> {
+        let all = self
+            .session
+            .sim()
+            .flights()
+            .filter(|(key, flight)| flight.held.is_none() && (key.from, key.to) == (id(from), id(to)));
+        all.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
+    }
+
+    pub fn role(&self, node: u8) -> Option<RoleKind> {
+        self.session.sim().replica(id(node)).map(|replica| replica.status().role)
+    }
+
+    pub fn term(&self, node: u8) -> u32 {
+        self.session.sim().status(id(node)).map_or(0, |status| status.epoch)
+    }
+
+    pub fn leaders(&self) -> Vec<u8> {
+        self.nodes().filter(|&node| self.role(node) == Some(RoleKind::Leader)).collect()
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = u8> + use<> {
+        1..=self.session.sim().replicas()
+    }
+
+    /// The terms of a node's entries.
+    pub fn log(&self, node: u8) -> Vec<u32> {
+        let sim = self.session.sim();
+        let log = sim.log(id(node)).or_else(|| sim.disk_log(id(node)));
+        log.map_or_else(Vec::new, |log| {
+            (0..log.end_offset()).filter_map(|at| log.get(at)).map(|entry| entry.epoch).collect()
+        })
+    }
+
+    /// The number of entries that a node knows to be committed.
+    pub fn commit_index(&self, node: u8) -> u64 {
+        let status = self.session.sim().status(id(node));
+        status.and_then(|status| status.committed).unwrap_or(0)
+    }
+
+    /// The nodes whose votes a candidate or leader has.
+    pub fn votes(&self, node: u8) -> Vec<u8> {
+        let summary = self.session.sim().replica(id(node)).map(Replica::votes);
+        summary.map_or_else(Vec::new, |summary| summary.granted.iter().map(|id| id.0 + 1).collect())
+    }
+
+    /// The value of x in a node's state machine.
+    pub fn value(&self, node: u8) -> Option<u64> {
+        let map = self.session.sim().replica(id(node))?.listener().map();
+        map.first().map(|&(_, value)| value)
+    }
+
+    pub fn raft(&self, node: u8) -> Option<&ClassicReplica> {
+        self.session.sim().replica(id(node))?.classic()
+    }
+
+    pub fn last_applied(&self, node: u8) -> u64 {
+        self.session.sim().replica(id(node)).map_or(0, |replica| replica.listener().next_offset())
+    }
+
+    /// A leader's nextIndex and matchIndex for a follower.
+    pub fn indexes(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
+        let Role::Leader { progress, .. } = self.raft(leader)?.role() else { return None };
+        progress.get(id(follower)).map(|progress| (progress.next, progress.matched))
+    }
+
+    /// The last Raft message in flight on a link.
+    pub fn message(&self, from: u8, to: u8) -> Option<&ClassicMessage> {
+        let (_, flight) =
+            self.session.sim().flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to))).last()?;
+        let Mail::Peer(Either::Classic(message)) = &flight.message else { return None };
+        Some(message)
+    }
+
+    /// Whether a node gave this reason in the last event.
+    pub fn has_noted(&self, note: Note) -> bool {
+        self.session.last_step().iter().any(|event| event.what == What::Note(Either::Classic(note)))
+    }
+
+    /// The tasks in a node's executor queue, with their deadlines in microseconds.
+    pub fn tasks(&self, node: u8) -> Vec<(u64, TaskKind)> {
+        let queue = self.session.sim().raft_client(id(node)).map(|client| client.queue()).unwrap_or_default();
+        queue.into_iter().map(|(due_us, _, kind)| (due_us, kind)).collect()
+    }
+
+    pub fn deadline_us(&self, node: u8, task: TaskKind) -> Result<u64, String> {
+        let found = self.tasks(node).into_iter().find(|&(_, kind)| kind == task);
+        found.map(|(due_us, _)| due_us).ok_or(format!("node {node} has no task {task:?}"))
+    }
+
+    /// Whether a client, counted from 1, has been told that its last request succeeded.
+    pub fn is_answered(&self, client: usize) -> bool {
+        let last = self.session.sim().clients()[client - 1].requests().next_back();
+        last.is_some_and(|request| matches!(request.outcome, Outcome::Acknowledged { .. }))
+    }
+
+    pub fn violates(&self, property: Property) -> bool {
+        self.session.sim().violations().iter().any(|violation| violation.property == property)
+    }
+
+    pub fn is_safe(&self) -> bool {
+        self.session.sim().violations().is_empty()
+    }
+}

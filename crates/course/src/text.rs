@@ -1,0 +1,218 @@
+//! Reads the text of a lesson from its `<language>.toml`, and converts it into the form that the page loads.
+
+use crate::files;
+use raftwerk::lesson::beat::sentences;
+use raftwerk::text::fluent::constant;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// A lesson as its author writes it.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WrittenLesson {
+    title: String,
+    section: Option<String>,
+    #[serde(default)]
+    found_by: String,
+    source: Option<Source>,
+    #[serde(default)]
+    chapter: BTreeMap<usize, WrittenChapter>,
+    challenge: Option<ChallengeText>,
+    #[serde(default)]
+    answers: Vec<Answer>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Source {
+    name: String,
+    url: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WrittenChapter {
+    says: Prose,
+    asks: Option<String>,
+    #[serde(default)]
+    choices: Vec<Choice>,
+    /// For a question whose answer is a node.
+    wrong: Option<String>,
+    shows: Option<Prose>,
+    then: Option<String>,
+    rule: Option<String>,
+    button: Option<String>,
+    why: Option<Box<Self>>,
+    exercise: Option<ChallengeText>,
+}
+
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Prose {
+    Whole(String),
+    /// One sentence for each beat. Asterisks enclose the phrase that names what the beat marks.
+    Beats(Vec<String>),
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Choice {
+    text: String,
+    /// Absent for the correct choice.
+    #[serde(default)]
+    wrong: String,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChallengeText {
+    says: String,
+    asks: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    settings: Vec<String>,
+    hints: Vec<String>,
+    lacks: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    failures: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    verdict: Option<String>,
+    then: String,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Answer {
+    chapter: usize,
+    questions: Vec<String>,
+    #[serde(rename = "answer")]
+    text: String,
+}
+
+/// An entry of `lessons/<language>.json`.
+#[derive(Serialize)]
+pub struct LessonText {
+    pub title: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub section: Option<String>,
+    pub found_by: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub source: Option<[String; 2]>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub chapters: Vec<ChapterText>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub challenge: Option<ChallengeText>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub answers: Vec<Answer>,
+}
+
+#[derive(Serialize)]
+pub struct ChapterText {
+    says: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    asks: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    choices: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    wrong: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shows: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    marked: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    then: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    button: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why: Option<Box<Self>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    exercise: Option<ChallengeText>,
+}
+
+/// Chinese has no space between sentences.
+fn separator(language: &str) -> &'static str {
+    if language == "zh" { "" } else { " " }
+}
+
+/// A beat's sentence without its markup, and its marked phrase.
+fn beat(written: &str) -> Result<(String, String), String> {
+    let sentence = written.replace('*', "");
+    if sentences(&sentence).len() != 1 {
+        return Err(format!("a beat must be one sentence: {written}"));
+    }
+    match written.split('*').collect::<Vec<_>>()[..] {
+        [_] => Ok((sentence, String::new())),
+        // The page highlights the first occurrence of the phrase.
+        [before, phrase, _] if sentence.find(phrase) == Some(before.len()) => Ok((sentence, phrase.to_owned())),
+        _ => Err(format!("mark one phrase, at its first occurrence: {written}")),
+    }
+}
+
+impl Prose {
+    /// The plain text. Adds the marked phrase of each beat to `marked`.
+    fn flatten(self, language: &str, marked: &mut Vec<String>) -> Result<String, String> {
+        match self {
+            Self::Whole(text) => Ok(text),
+            Self::Beats(written) => {
+                let (sentences, phrases): (Vec<_>, Vec<_>) =
+                    written.iter().map(|sentence| beat(sentence)).collect::<Result<_, _>>()?;
+                marked.extend(phrases);
+                Ok(sentences.join(separator(language)))
+            }
+        }
+    }
+}
+
+impl WrittenChapter {
+    fn convert(self, language: &str) -> Result<ChapterText, String> {
+        let Self { says, asks, choices, wrong, shows, mut then, rule, button, why, exercise } = self;
+        let mut marked = Vec::new();
+        let mut says = says.flatten(language, &mut marked)?;
+        let shows = shows.map(|shows| shows.flatten(language, &mut marked)).transpose()?;
+        if let Some(rule) = rule {
+            let last = then.as_mut().unwrap_or(&mut says);
+            *last = [last.as_str(), &constant(language, "lessons-rule"), &rule].join(separator(language));
+        }
+        let (choices, corrections): (Vec<_>, Vec<_>) =
+            choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();
+        let wrong = corrections.into_iter().chain(wrong).collect();
+        let why = why.map(|why| why.convert(language).map(Box::new)).transpose()?;
+        Ok(ChapterText { says, asks, choices, wrong, shows, marked, then, button, why, exercise })
+    }
+}
+
+impl WrittenLesson {
+    fn convert(self, language: &str) -> Result<LessonText, String> {
+        let Self { title, section, found_by, source, chapter, challenge, answers } = self;
+        if !chapter.keys().copied().eq(1..=chapter.len()) {
+            return Err("number the chapters from 1, without a gap".to_owned());
+        }
+        let convert = |(number, chapter): (usize, WrittenChapter)| {
+            chapter.convert(language).map_err(|error| format!("chapter {number}: {error}"))
+        };
+        let chapters = chapter.into_iter().map(convert).collect::<Result<_, _>>()?;
+        let source = source.map(|Source { name, url }| [name, url]);
+        Ok(LessonText { title, section, found_by, source, chapters, challenge, answers })
+    }
+}
+
+/// Reads the text file in a folder of this crate, and converts it. An error names the file.
+fn read<W: DeserializeOwned, T>(
+    folder: &str,
+    language: &str,
+    convert: impl FnOnce(W) -> Result<T, String>,
+) -> Result<T, String> {
+    let path = format!("crates/course/src/{folder}/{language}.toml");
+    let written = toml::from_str(&files::read(&path)).map_err(|error| error.to_string());
+    written.and_then(convert).map_err(|error| format!("{path}: {error}"))
+}
+
+pub fn lesson(folder: &str, language: &str) -> Result<LessonText, String> {
+    read(&format!("lessons/{folder}"), language, |written: WrittenLesson| written.convert(language))
+}
+
+pub fn scenarios(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
+    read("scenarios", language, |all: BTreeMap<String, WrittenLesson>| {
+        all.into_iter().map(|(name, written)| Ok((name, written.convert(language)?))).collect()
+    })
+}

@@ -71,7 +71,7 @@ command-append = A client sends { $count } { $count ->
        *[other] commands
     } to { $node }.
 command-shutdown = { $node } is asked to shut down gracefully.
-command-cancel = Task #{ $number } is removed from { $node }’s executor. The node is not notified.
+command-cancel = A waiting task is removed from { $node }’s executor. The node is not notified.
 command-time-out = { $node } is forced to time out.
 command-deliver = { $message } is delivered immediately.
 command-run-now = The event “{ $event }” runs immediately.

@@ -149,6 +149,7 @@ value-no-nodes = none
 value-in-term = { $subject }, { $term }
 value-shut-down = shut down
 value-crashed = crashed
+value-failed = failed
 value-none = none
 value-yes = yes
 value-no = no

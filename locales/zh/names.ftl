@@ -143,6 +143,7 @@ value-no-nodes = 无
 value-in-term = { $subject }，{ $term }
 value-shut-down = 已关闭
 value-crashed = 已崩溃
+value-failed = 已故障
 value-none = 无
 value-yes = 是
 value-no = 否

@@ -30,6 +30,7 @@ impl Phrases<'_> {
             Action::RestartTruncated { offset, .. } => {
                 tr!(for self, "action-restart-truncated", node = node, entry = self.entry(offset.into())).capital()
             }
+            Action::FailTask { .. } => tr!(for self, "action-fail-task", node = node).capital(),
             Action::Reseed { seed } => tr!(for self, "action-reseed", seed = seed.to_string()),
             _ => unreachable!("{action:?} has no sentence"),
         }

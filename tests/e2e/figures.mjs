@@ -10,17 +10,21 @@ import { pass } from "./browser.mjs";
  * @property {string} lesson
  * @property {number} chapter From 1.
  * @property {string} source A digest of the runs that it shows.
- * @property {string} [result] The text that the page shows with it, unless it is the start of the chapter.
- * @property {string} [play] In the story, the value of the URL parameter that plays its run.
+ * @property {string} [result] The text that the page shows with it, unless it is the question of the chapter.
+ * @property {string} [play] The value of the URL parameter that plays its run.
+ * @property {boolean} [isWide] Whether it shows executor lanes, which are a list on a narrow screen.
  */
 
 export const FOLDER = new URL("../../www/figures/", import.meta.url);
 export const LANGUAGES = ["en", "zh"];
 /** Narrow enough for the text of a figure to be legible on a phone. */
 export const SCREEN = { viewport: { width: 460, height: 1000 }, reducedMotion: "reduce" };
+const WIDE = { width: 800, height: 760 };
 
 /** @param {string} name */
 const read = (name) => JSON.parse(readFileSync(new URL(`../../lessons/${name}.json`, import.meta.url), "utf8"));
+
+const REFERENCES = read("../src/app/stage/run/model/references");
 
 /** @type {(lesson: string, index: number, suffix: string, runs: unknown, result?: string) => Figure} */
 const figure = (lesson, index, suffix, runs, result) => ({
@@ -45,6 +49,32 @@ function storyFigures({ clip, activity }, index, text) {
 }
 
 /**
+ * The sentence of the first decision at which the run waits, or else of the last beat.
+ * @param {string} text
+ * @param {{ stops?: boolean, is_decision?: boolean }[]} beats
+ */
+const decidingSentence = (text, beats) => text.split(/Rule:|规则：/)[0].trim().split(/(?<=[。？?]|\. )/).at(beats.findIndex((beat) => beat.stops && beat.is_decision))?.trim();
+
+/**
+ * A chapter has a figure of its question and one of its answer, or one of its deciding beat.
+ * @param {{ name: string, variants: any[], beats?: any[][] }} lesson
+ * @param {{ says: string, shows?: string, then?: string }[]} chapters
+ * @returns {Figure[]}
+ */
+function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, chapters) {
+  return chapters.flatMap(({ says, shows, then }, index) => {
+    const { opening = [], answer = [] } = allBeats[index] ?? {};
+    const [asked, answered] = runs.places[index];
+    const isWide = /executor|threads|modes/.test(REFERENCES[name][index]);
+    /** @type {(suffix: string, play: string, result?: string) => Figure} */
+    const at = (suffix, play, result) => ({ ...figure(name, index, suffix, [runs, opening, answer, result], result), play, isWide });
+    const first = at("", "opening", then || opening.length === 0 ? undefined : decidingSentence(says, opening));
+    const hasResult = answered > asked || answer.length > 0;
+    return hasResult ? [first, at("-result", "answer", shows ? decidingSentence(shows, answer) : then)] : [first];
+  });
+}
+
+/**
  * @param {string} language
  * @returns {Figure[]}
  */
@@ -52,26 +82,26 @@ export function figures(language) {
   const [story, lessons] = [read(`${language}-story`).chapters, read(language)];
   return [
     ...read("story").flatMap((chapter, index) => storyFigures(chapter, index, story[chapter.id])),
-    ...read("all").filter(({ name, path }) => path === 0 || /^(who-asks-whom|kraft-)/.test(name)).flatMap(({ name, variants: [runs] }) => lessons[name].chapters.flatMap(({ then }, index) => [
-      figure(name, index, "", runs),
-      then && runs.places[index][1] > runs.places[index][0] && figure(name, index, "-result", runs, then),
-    ])),
-  ].filter(Boolean);
+    ...read("all").filter(({ chapters }) => chapters).flatMap((lesson) => lessonFigures(lesson, lessons[lesson.name].chapters)),
+  ];
 }
 
 /**
  * @param {string} language
  * @param {Figure} target
  */
-export async function showFigure(page, language, { name, lesson, chapter, play, result = "" }) {
+export async function showFigure(page, language, { name, lesson, chapter, play, isWide, result = "" }) {
+  await page.setViewportSize(isWide ? WIDE : SCREEN.viewport);
   await page.evaluate(() => localStorage.clear());
   await page.goto(new URL(`?lesson=${lesson}&chapter=${chapter}&lang=${language}${play ? `&play=${play}` : ""}`, page.url()).href);
   await page.locator(".lesson .says").first().waitFor();
   // A lesson ignores keys just after a change.
   await pass(page, 400);
   const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|直接看(问题|结果))$/ });
-  if (await skip.isVisible()) await skip.click();
-  await pass(page, 400);
+  if (!result && await skip.isVisible()) {
+    await skip.click();
+    await pass(page, 400);
+  }
   for (let presses = 0; !(await page.locator(".lesson").textContent()).includes(result.slice(-25)); presses += 1) {
     if (presses === 10) throw new Error(`${name} never shows: ${result}`);
     await page.keyboard.press("PageDown");
@@ -79,12 +109,13 @@ export async function showFigure(page, language, { name, lesson, chapter, play, 
   }
 }
 
-/** The nodes, the rows of the table and the answers to the clients, in words. */
+/** The nodes, the rows of the table, the states, the executor lanes and the answers to the clients, in words. */
 export const describe = (page) => page.evaluate(() => {
-  const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility());
+  const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
   const words = (node) => (node.children ? [...node.childNodes].map(words).join(" ") : node.textContent).replace(/\s+/g, " ").trim();
   const node = (it) => [it.ariaLabel, it.querySelector(".stored-value")?.textContent, it.querySelector(".fuse[d]") && it.ariaDescription].filter(Boolean).join(", ");
   const cell = (it) => it.matches(".value") ? `${it.closest("table").rows[0].cells[it.cellIndex].textContent} ${words(it)}` : words(it);
   const row = (it) => [...it.cells].map(cell).filter(Boolean).join(", ");
-  return [...all(".stage .node").map(node), ...all(".node-table tbody tr").map(row), ...all(".named-client").map((it) => it.ariaLabel), ...all(".quotation:not(:empty)").map(words)].join("; ");
+  const panels = [...all(".state-diagram .occupied").map((it) => it.ariaLabel), ...all(".executors .lane").map(words)];
+  return [...all(".stage .node").map(node), ...all(".node-table tbody tr").map(row), ...panels, ...all(".named-client").map((it) => it.ariaLabel), ...all(".quotation:not(:empty)").map(words)].join("; ");
 });

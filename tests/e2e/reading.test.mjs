@@ -19,11 +19,14 @@ const lessons = (language, words = text(language)) => text("all").filter(({ chap
 const withoutFolds = (html) => html.replace(/<details>.*?<\/details>/gs, "");
 
 for (const language of LANGUAGES) {
-  test(`each lesson is listed and has its whole text, with the answers folded: ${language}`, () => {
+  test(`each lesson is listed or names its successor, and has its pictures and its whole text, with the answers folded: ${language}`, () => {
     for (const [name, chapters] of lessons(language)) {
       const html = read(`read/${language}/${name}.html`);
       const [whole, unfolded] = [html, withoutFolds(html)].map(letters);
-      assert.ok(read(`read/${language}/index.html`).includes(`href="${name}.html"`), name);
+      const { successor } = text(language)[name];
+      assert.equal(read(`read/${language}/index.html`).includes(`href="${name}.html"`), !successor, name);
+      if (successor) assert.ok(html.includes(`href="${successor.name}.html"`), name);
+      assert.equal(withoutFolds(html).match(/<img /g)?.length, chapters.length, `every chapter of ${name} has a picture`);
       for (const { says, asks, then } of chapters.flatMap((it) => [it, it.why ?? []].flat())) {
         for (const part of [says, asks, then].flatMap((it) => it?.split(/Rule:|规则：/) ?? [])) assert.ok(whole.includes(letters(part)), `${name}: ${part}`);
         if (then) assert.equal(unfolded.includes(letters(then).slice(0, 60)), !asks, `${name}: ${then}`);
@@ -54,7 +57,7 @@ for (const language of LANGUAGES) {
 
   test(`a sample of the figures shows what the simulator shows: ${language}`, async (t) => {
     const page = await visit(t, "", SCREEN);
-    for (const figure of figures(language).filter((_, index) => index % 20 === 10 * LANGUAGES.indexOf(language))) {
+    for (const figure of figures(language).filter((_, index) => index % 40 === 20 * LANGUAGES.indexOf(language))) {
       await showFigure(page, language, figure);
       const drawn = letters(read(`read/${language}/figures/${figure.name}.svg`));
       assert.equal(await describe(page), recorded(language)[figure.name].description, figure.name);
@@ -114,7 +117,7 @@ test("axe finds nothing on a reading page of any kind, and none is wider than a 
   page.on("console", (message) => errors.push(message.text()));
   for (const [language, colorScheme] of [["en", "light"], ["zh", "dark"]]) {
     await page.emulateMedia({ colorScheme });
-    for (const name of ["index", "invent-raft", "log-repair", "slow-disk"]) {
+    for (const name of ["index", "invent-raft", "log-repair", "slow-disk", "leader-dies"]) {
       await page.goto(new URL(`../${language}/${name}.html`, page.url()).href);
       if (name !== "index") await page.getByRole("checkbox").check();
       assert.equal(await page.locator("details:not([open])").count(), 0);

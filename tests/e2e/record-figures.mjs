@@ -2,10 +2,11 @@
 // An argument limits it to the figures whose names start so.
 
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { gzipSync } from "node:zlib";
 import { launch, open, serve } from "./browser.mjs";
 import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "./figures.mjs";
 
-/** Runs in the page. Stacks the cluster view and the table, without the space between them. */
+/** Runs in the page. Stacks the cluster view and the panel, without the space between them. */
 async function trace() {
   const [{ traceBoxes }, { flatten }, { create }] = await Promise.all(["boxes", "drawing", "svg"].map((name) => import(`./bridge/${name}.js`)));
   const GAP = 12;
@@ -21,8 +22,8 @@ async function trace() {
   };
   const figure = document.body.appendChild(create("svg", {}));
   let [height, width] = [GAP, innerWidth];
-  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend"]) {
-    const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility());
+  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend", ".state-diagram > *", ".diagram > svg"]) {
+    const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
     const row = figure.appendChild(create("g", {}, ...parts.flatMap(shapes)));
     for (const it of [...row.querySelectorAll("*")].reverse()) {
       const isUnpainted = ["fill", "stroke"].every((name) => /^(none|rgba\(0, 0, 0, 0\))$/.test(it.getAttribute(name) ?? ""));
@@ -73,11 +74,12 @@ const [prefix = ""] = process.argv.slice(2);
 const [server, browser] = [await serve(), await launch()];
 await Promise.all(LANGUAGES.map(async (language) => {
   const [folder, list] = [new URL(`${language}/`, FOLDER), new URL(`${language}.json`, FOLDER)];
+  const all = figures(language);
   const index = prefix ? JSON.parse(await readFile(list, "utf8")) : {};
   if (!prefix) await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   const { page, done } = await open(browser, server.address, SCREEN);
-  for (const figure of figures(language).filter(({ name }) => name.startsWith(prefix))) {
+  for (const figure of all.filter(({ name }) => name.startsWith(prefix))) {
     await showFigure(page, language, figure);
     const tracings = [];
     for (const colorScheme of ["light", "dark"]) {
@@ -86,9 +88,11 @@ await Promise.all(LANGUAGES.map(async (language) => {
     }
     const [{ width, height }] = tracings;
     index[figure.name] = { width, height, description: await describe(page), source: figure.source, play: figure.play };
-    await writeFile(new URL(`${figure.name}.svg`, folder), join(tracings));
+    await writeFile(new URL(`${figure.name}.svgz`, folder), gzipSync(join(tracings), { level: 9 }));
   }
-  await writeFile(list, `${JSON.stringify(index, null, 2)}\n`);
+  const current = Object.fromEntries(all.map(({ name }) => [name, index[name]]));
+  await Promise.all(Object.keys(index).filter((name) => !current[name]).map((name) => rm(new URL(`${name}.svgz`, folder))));
+  await writeFile(list, `${JSON.stringify(current, null, 2)}\n`);
   await done();
 }));
 await Promise.all([browser.close(), server.close()]);

@@ -54,6 +54,9 @@ enum Task {
         /// Take the pictures from the quick build
         #[arg(long, requires = "part")]
         quick: bool,
+        /// Draw only the figures of the lesson with this id
+        #[arg(long)]
+        lesson: Option<String>,
     },
     /// Build the optimised static site in dist/
     Dist {
@@ -116,8 +119,8 @@ fn execute(task: Task) -> Result<ExitCode> {
         Task::Check { part } => check::check(part)?,
         Task::Fix { part: None, .. } => test::regenerate()?,
         Task::Fix { part: Some(Fix::Lessons), .. } => test::regenerate_lessons()?,
-        Task::Fix { part: Some(Fix::Figures), .. } => test::regenerate_figures()?,
-        Task::Fix { part: Some(Fix::Pictures), quick } => test::regenerate_pictures(quick)?,
+        Task::Fix { part: Some(Fix::Figures), lesson, .. } => test::regenerate_figures(lesson.as_deref())?,
+        Task::Fix { part: Some(Fix::Pictures), quick, .. } => test::regenerate_pictures(quick)?,
         Task::Dist { quick, base_url } => {
             let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };
             eprintln!("The static site is in {}. See docs/guides/hosting.md.", directory.display());

@@ -294,9 +294,11 @@ pub(crate) fn regenerate_lessons() -> Result<()> {
 }
 
 /// Rewrites the still figures of the reading pages.
-pub(crate) fn regenerate_figures() -> Result<()> {
+pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
     let site = quick_site()?;
-    step("drawing the figures", || run(node()?.arg("tests/e2e/record-figures.mjs").env("RAFTWERK_SITE", &site)))
+    step("drawing the figures", || {
+        run(node()?.arg("tests/e2e/record-figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
+    })
 }
 
 /// Rewrites the first picture, the reference screenshots, the manual's pictures and the README's animation.

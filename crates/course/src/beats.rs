@@ -1,9 +1,9 @@
 //! Beats in a script. Each states the event that its sentence is about, and fails if the run has another.
 
 use crate::script::{Script, claim, id};
-use raftwerk::decision::{Decision, Outcome};
+use raftwerk::decision::{Decision, Outcome, rejected_change};
 use raftwerk::explain::{Change, change};
-use raftwerk::lesson::beat::Beat;
+use raftwerk::lesson::beat::{Beat, TaskMark};
 use raftwerk::raft::checks::RuleName;
 
 /// In place of a node: the one that decides first.
@@ -24,14 +24,49 @@ impl Script {
 
     /// A beat at a node's first decision with this outcome after a position. `rule` must have decided it.
     pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
-        let mut decisions = Decision::since(&self.session, after).into_iter();
-        let (position, decision) = decisions
-            .find(|(_, decision)| decision.outcome == outcome && (node == ANY || decision.node == id(node)))
-            .ok_or(format!("node {node} never decides {outcome:?}"))?;
-        let found = decision.check.name;
-        claim(found == rule, &format!("node {node} decides {outcome:?} by {found:?}, not by {rule:?}"))?;
-        Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
+        find(Decision::since(&self.session, after), node, outcome, rule)
     }
+
+    /// Like [`Self::decided`], for the last such decision so far.
+    pub fn last_decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
+        find(Decision::since(&self.session, after).into_iter().rev(), node, outcome, rule)
+    }
+
+    /// Runs until the next node becomes a candidate. Returns it, and a beat that marks it.
+    pub fn await_candidate(&mut self) -> Result<(u8, Beat), String> {
+        let latest_term = self.nodes().map(|node| self.term(node)).max();
+        let candidate = |run: &Self| run.candidates().into_iter().find(|&node| Some(run.term(node)) > latest_term);
+        self.until("an election timeout", |run| candidate(run).is_some())?;
+        let node = candidate(self).ok_or("a node is a candidate")?;
+        Ok((node, self.moment().marking(&[node])))
+    }
+
+    /// Runs until the next node wins an election, which must be this one. Returns the beat of that decision.
+    pub fn await_win(&mut self, node: u8) -> Result<Beat, String> {
+        let (start, leaders) = (self.session.position(), self.leaders());
+        self.until("a new leader", |run| run.leaders().iter().any(|leader| !leaders.contains(leader)))?;
+        self.decided(start, node, Outcome::Win, RuleName::MajorityVotes)
+    }
+
+    /// A beat at the last event, in which a leader must have rejected a membership change because of an earlier one.
+    pub fn rejected_change(&self, leader: u8) -> Result<Beat, String> {
+        claim(rejected_change(self.session.sim()) == Some(id(leader)), "the leader rejects the change")?;
+        Ok(Beat { is_decision: true, ..self.moment().marking(&[leader]) })
+    }
+}
+
+fn find(
+    decisions: impl IntoIterator<Item = (u64, Decision)>,
+    node: u8,
+    outcome: Outcome,
+    rule: RuleName,
+) -> Result<Beat, String> {
+    let (position, decision) = (decisions.into_iter())
+        .find(|(_, decision)| decision.outcome == outcome && (node == ANY || decision.node == id(node)))
+        .ok_or(format!("node {node} decides {outcome:?}"))?;
+    let found = decision.check.name;
+    claim(found == rule, &format!("node {node} decides {outcome:?} by {found:?}, not by {rule:?}"))?;
+    Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
 }
 
 /// Derives further beats at the same event.
@@ -42,6 +77,8 @@ pub trait Marks {
     fn framing(&self, nodes: &[u8], index: u64) -> Beat;
     /// Marks a client, counted from 1.
     fn at_client(&self, client: u8) -> Beat;
+    /// Marks a card in the executor lanes of the same nodes.
+    fn at_task(&self, task: TaskMark) -> Beat;
     /// Makes the run wait for the reader.
     fn stopping(&self) -> Beat;
 }
@@ -57,6 +94,10 @@ impl Marks for Beat {
 
     fn at_client(&self, client: u8) -> Beat {
         Self { client: Some(client - 1), ..self.marking(&[]) }
+    }
+
+    fn at_task(&self, task: TaskMark) -> Beat {
+        Self { task: Some(task), ..self.marking(&self.nodes) }
     }
 
     fn stopping(&self) -> Beat {

@@ -73,7 +73,7 @@ impl Chapter {
         self
     }
 
-    /// Highlights nodes while no beat is on display.
+    /// Highlights nodes in a chapter without beats.
     pub fn highlighting(mut self, nodes: &[u8]) -> Self {
         self.shared.looks_at = nodes.to_vec();
         self
@@ -94,6 +94,12 @@ impl Chapter {
     pub fn answer(mut self, beats: &[Beat]) -> Self {
         self.beats.answer = beats.to_vec();
         self.answered_at(beats.last().expect("an answer has a beat").position)
+    }
+
+    /// The moment and the nodes that the chapter's `why` is about, if not those of the answer.
+    pub fn follow_up(mut self, beat: Beat) -> Self {
+        self.beats.follow_up = Some(beat);
+        self
     }
 
     /// Places a chapter without beats.

@@ -11,7 +11,8 @@ use crate::{lessons, scenarios};
 use raftwerk::lesson::beat::Beats;
 use raftwerk::lesson::challenge::Challenge;
 use raftwerk::lesson::majorities::Group;
-use raftwerk::lesson::{Lesson, Variant};
+use raftwerk::lesson::unit::Successor;
+use raftwerk::lesson::{self, Lesson, Variant};
 use raftwerk::text::TONGUES;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -60,7 +61,7 @@ fn lesson_id(folder: &str) -> String {
 /// The first seeds whose claims hold, each with its result.
 fn play(plan: &Plan) -> Result<Vec<(u64, Played)>, String> {
     let (mut accepted, mut first_error) = (Vec::new(), None);
-    for seed in std::iter::once(plan.first_seed).chain((1..=SEEDS_TRIED).filter(|&seed| seed != plan.first_seed)) {
+    for seed in plan.seeds.iter().copied().chain((1..=SEEDS_TRIED).filter(|seed| !plan.seeds.contains(seed))) {
         match (plan.play)(seed) {
             Ok(played) => accepted.push((seed, played)),
             Err(error) => first_error = first_error.or(Some(format!("with seed {seed}, this claim fails: {error}"))),
@@ -98,8 +99,37 @@ fn references(chapter: &Chapter) -> String {
     }
 }
 
-fn entry(name: String, plan: &Plan, next: String) -> Result<Entry, String> {
-    let played = play(plan)?;
+/// Checks that the text has a sentence for each beat, and makes the run wait at each sentence that defines a term.
+fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String> {
+    if chapters.len() != text.chapters.len() {
+        return Err(format!("the script has {} chapters, and the text {}", chapters.len(), text.chapters.len()));
+    }
+    for (number, (chapter, text)) in (1..).zip(chapters.iter_mut().zip(&text.chapters)) {
+        let Beats { opening, answer, .. } = &mut chapter.beats;
+        let (beats, sentences) = (opening.len() + answer.len(), text.definitions.len());
+        if beats != sentences {
+            return Err(format!("chapter {number} has {beats} beats, but {sentences} sentences in `says` and `shows`"));
+        }
+        for (beat, is_definition) in opening.iter_mut().chain(answer).zip(&text.definitions) {
+            beat.stops |= is_definition;
+        }
+    }
+    Ok(())
+}
+
+/// The part of a chapter that all variants share. A program that ignores the beats highlights the nodes that they mark
+/// at the question.
+fn shared_chapter(index: usize, played: &[(u64, Played)]) -> lesson::Chapter {
+    let mut variants = played.iter().map(|(_, played)| &played.chapters[index]);
+    let first = variants.next().expect("a variant");
+    let marked = |chapter: &Chapter| chapter.beats.opening.last().map(|beat| beat.nodes.clone());
+    let common = marked(first).filter(|nodes| variants.all(|chapter| marked(chapter).as_ref() == Some(nodes)));
+    lesson::Chapter { looks_at: common.unwrap_or_else(|| first.shared.looks_at.clone()), ..first.shared.clone() }
+}
+
+fn entry(name: String, plan: &Plan, next: String, text: &LessonText) -> Result<Entry, String> {
+    let mut played = play(plan)?;
+    played.iter_mut().try_for_each(|(_, played)| fit_to_text(&mut played.chapters, text))?;
     let variant = |(seed, played): &(u64, Played)| Variant {
         seed: *seed,
         runs: played.runs.clone(),
@@ -118,7 +148,7 @@ fn entry(name: String, plan: &Plan, next: String) -> Result<Entry, String> {
             minutes: plan.minutes,
             still: plain(&still.run().to_link()),
             next,
-            chapters: chapters.iter().map(|chapter| chapter.shared.clone()).collect(),
+            chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played)).collect(),
             variants,
         },
         challenge: Some(challenge(plan).map_err(|error| format!("challenge: {error}"))?),
@@ -141,16 +171,27 @@ fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<
     if errors.is_empty() { Ok(values) } else { Err(errors.join("\n")) }
 }
 
-fn entries() -> Result<Vec<Entry>, String> {
+fn entries(english: &BTreeMap<String, LessonText>) -> Result<Vec<Entry>, String> {
     let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
-        let next = lessons::ALL.get(index + 1).map(|(folder, _)| lesson_id(folder)).unwrap_or_default();
-        entry(lesson_id(folder), plan, next).map_err(|error| format!("{folder}: {error}"))
+        let next_listed = lessons::ALL[index + 1..].iter().find(|(_, plan)| plan.successor.is_none());
+        let next = plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
+        let name = lesson_id(folder);
+        entry(name.clone(), plan, next, &english[&name]).map_err(|error| format!("{folder}: {error}"))
     });
     all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario(name)))))
 }
 
+fn lesson_text(folder: &str, plan: &Plan, language: &str) -> Result<LessonText, String> {
+    let successor = plan.successor.map(|name| {
+        let title = text::lesson(&name.replace('-', "_"), language)?.title;
+        Ok::<_, String>(Successor { name: name.to_owned(), title })
+    });
+    Ok(LessonText { successor: successor.transpose()?, ..text::lesson(folder, language)? })
+}
+
 fn texts(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
-    let lessons = lessons::ALL.iter().map(|(folder, _)| Ok((lesson_id(folder), text::lesson(folder, language)?)));
+    let lessons =
+        lessons::ALL.iter().map(|(folder, plan)| Ok((lesson_id(folder), lesson_text(folder, plan, language)?)));
     Ok(all_or_errors(lessons)?.into_iter().chain(text::scenarios(language)?).collect())
 }
 
@@ -175,7 +216,7 @@ pub fn lessons() -> Result<Vec<(String, String)>, String> {
         let first = texts.remove(EMBEDDED).map(|text| LessonText { answers: Vec::new(), ..text });
         files.push((format!("locales/{language}/first-lesson.json"), pretty(&serde_json::json!(first))));
     }
-    let entries = entries()?;
+    let entries = entries(&texts("en")?)?;
     let with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
     let references: BTreeMap<_, _> = with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
     let embedded = entries.iter().find(|entry| entry.lesson.name == EMBEDDED);

@@ -24,21 +24,28 @@ pub struct Plan {
     pub play: Play,
     pub challenge: fn() -> Design,
     pub minutes: u8,
-    /// The seed that is tried first, and so becomes the default variant.
-    pub first_seed: u64,
+    /// The seeds to try before all others. The first one that passes becomes the default variant.
+    pub seeds: &'static [u64],
+    /// The id of the lesson that takes this one's place in the list.
+    pub successor: Option<&'static str>,
 }
 
 impl Plan {
     pub const fn new(topic: Topic, play: Play, challenge: fn() -> Design) -> Self {
-        Self { topic, play, challenge, minutes: 5, first_seed: 1 }
+        Self { topic, play, challenge, minutes: 5, seeds: &[], successor: None }
     }
 
     pub const fn minutes(self, minutes: u8) -> Self {
         Self { minutes, ..self }
     }
 
-    pub const fn first_seed(self, first_seed: u64) -> Self {
-        Self { first_seed, ..self }
+    pub const fn seeds(self, seeds: &'static [u64]) -> Self {
+        Self { seeds, ..self }
+    }
+
+    /// Unlists the lesson. Its links, progress and grades remain valid.
+    pub const fn replaced_by(self, successor: &'static str) -> Self {
+        Self { successor: Some(successor), ..self }
     }
 }
 

@@ -6,7 +6,7 @@ pub use crate::plan::{Plan, Played, Topic};
 pub use crate::script::{Claim, Script, Timeouts, claim, id, initial_state};
 pub use crate::steps::CLIENT;
 pub use raftwerk::decision::Outcome::*;
-pub use raftwerk::lesson::beat::Beat;
+pub use raftwerk::lesson::beat::{Beat, TaskMark};
 pub use raftwerk::raft::checks::RuleName;
 pub use raftwerk::raft::{MemberChange, RoleKind};
 pub use raftwerk::session::Condition;

@@ -2,6 +2,7 @@
 
 use crate::files;
 use raftwerk::lesson::beat::sentences;
+use raftwerk::lesson::unit::Successor;
 use raftwerk::text::fluent::constant;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -51,7 +52,8 @@ struct WrittenChapter {
 #[serde(untagged)]
 enum Prose {
     Whole(String),
-    /// One sentence for each beat. Asterisks enclose the phrase that names what the beat marks.
+    /// One sentence for each beat. Asterisks enclose the phrase that names what the beat marks, and brackets a
+    /// term that the sentence defines.
     Beats(Vec<String>),
 }
 
@@ -98,6 +100,8 @@ pub struct LessonText {
     pub found_by: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub source: Option<[String; 2]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub successor: Option<Successor>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub chapters: Vec<ChapterText>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -119,6 +123,9 @@ pub struct ChapterText {
     shows: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     marked: Vec<String>,
+    /// For each beat, whether its sentence defines a term.
+    #[serde(skip)]
+    pub definitions: Vec<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     then: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -136,6 +143,7 @@ fn separator(language: &str) -> &'static str {
 
 /// A beat's sentence without its markup, and its marked phrase.
 fn beat(written: &str) -> Result<(String, String), String> {
+    let written = written.replace(['[', ']'], "");
     let sentence = written.replace('*', "");
     if sentences(&sentence).len() != 1 {
         return Err(format!("a beat must be one sentence: {written}"));
@@ -149,6 +157,10 @@ fn beat(written: &str) -> Result<(String, String), String> {
 }
 
 impl Prose {
+    fn beats(&self) -> &[String] {
+        if let Self::Beats(sentences) = self { sentences } else { &[] }
+    }
+
     /// The plain text. Adds the marked phrase of each beat to `marked`.
     fn flatten(self, language: &str, marked: &mut Vec<String>) -> Result<String, String> {
         match self {
@@ -166,6 +178,8 @@ impl Prose {
 impl WrittenChapter {
     fn convert(self, language: &str) -> Result<ChapterText, String> {
         let Self { says, asks, choices, wrong, shows, mut then, rule, button, why, exercise } = self;
+        let beats = says.beats().iter().chain(shows.iter().flat_map(Prose::beats));
+        let definitions = beats.map(|sentence| sentence.contains('[')).collect();
         let mut marked = Vec::new();
         let mut says = says.flatten(language, &mut marked)?;
         let shows = shows.map(|shows| shows.flatten(language, &mut marked)).transpose()?;
@@ -177,7 +191,7 @@ impl WrittenChapter {
             choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();
         let wrong = corrections.into_iter().chain(wrong).collect();
         let why = why.map(|why| why.convert(language).map(Box::new)).transpose()?;
-        Ok(ChapterText { says, asks, choices, wrong, shows, marked, then, button, why, exercise })
+        Ok(ChapterText { says, asks, choices, wrong, shows, marked, definitions, then, button, why, exercise })
     }
 }
 
@@ -192,7 +206,7 @@ impl WrittenLesson {
         };
         let chapters = chapter.into_iter().map(convert).collect::<Result<_, _>>()?;
         let source = source.map(|Source { name, url }| [name, url]);
-        Ok(LessonText { title, section, found_by, source, chapters, challenge, answers })
+        Ok(LessonText { title, section, found_by, source, successor: None, chapters, challenge, answers })
     }
 }
 

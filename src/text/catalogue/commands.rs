@@ -52,7 +52,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Upgrade { replica: node } => say!(locale, "command-upgrade", node),
         Command::Append { replica: node, count, .. } => say!(locale, "command-append", count, node),
         Command::Shutdown { replica: node, .. } => say!(locale, "command-shutdown", node),
-        Command::Cancel { replica: node, number } => say!(locale, "command-cancel", number, node),
+        Command::Cancel { replica: node, .. } => say!(locale, "command-cancel", node),
         Command::RunNow { event: EventName::Timer { replica: node, .. } } => say!(locale, "command-time-out", node),
         Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
             say!(locale, "command-deliver", message = message((from, to, number, is_copy)))

@@ -1,7 +1,10 @@
 //! The text of a chapter fits its beats.
 
 use super::challenges::units;
-use raftwerk::lesson::beat::sentences;
+use raftwerk::lesson::Question;
+use raftwerk::lesson::beat::{Beat, sentences};
+use raftwerk::lesson::story::Activity;
+use raftwerk::lesson::unit::Unit;
 use raftwerk::text::TONGUES;
 use raftwerk::text::fluent::constant;
 
@@ -45,4 +48,52 @@ fn every_beat_has_one_short_sentence_that_names_what_is_marked() {
         }
         assert!(checked > 0);
     }
+}
+
+#[test]
+fn every_chapter_of_a_listed_lesson_plays_in_beats_unless_it_is_a_task() {
+    for unit in units("en").into_iter().filter(Unit::is_listed) {
+        assert_eq!(unit.beats.len(), unit.lesson.variants.len(), "{} has no beats", unit.lesson.name);
+        for (number, (chapter, beats)) in (1..).zip(unit.lesson.chapters.iter().zip(&unit.beats[0])) {
+            let (has_opening, has_answer) = match chapter.asks {
+                None => (true, false),
+                Some(Question::Task(_)) => (false, false),
+                Some(_) => (true, true),
+            };
+            let found = (!beats.opening.is_empty(), !beats.answer.is_empty());
+            assert_eq!(found, (has_opening, has_answer), "{} {number}", unit.lesson.name);
+        }
+    }
+}
+
+#[test]
+fn a_beat_that_introduces_a_term_waits_for_the_reader() {
+    let mut passages: Vec<(Vec<String>, Vec<Beat>)> = Vec::new();
+    let split = |text: &str| sentences(text).into_iter().map(str::to_owned).collect();
+    for unit in units("en") {
+        for (index, beats) in unit.beats.iter().take(1).flatten().enumerate() {
+            passages.push((split(&unit.words.chapters[index].says), beats.opening.clone()));
+            passages.push((split(&unit.beat_words[index].shows), beats.answer.clone()));
+        }
+    }
+    let story = super::story::story("en");
+    for chapter in &story.chapters {
+        let text = story.text_of(chapter);
+        passages.push((text.says.clone(), chapter.clip.beats.clone()));
+        if let Activity::Repair { trials, .. } = &chapter.activity {
+            passages
+                .extend(text.trials.iter().zip(trials).map(|(text, clip)| (text.shows.clone(), clip.beats.clone())));
+        }
+    }
+    let mut count = 0;
+    for (sentences, beats) in passages {
+        // The last beat always stays on display.
+        for (sentence, beat) in sentences.iter().zip(&beats).take(beats.len().saturating_sub(1)) {
+            let defines =
+                [" called ", "Raft calls ", " known as ", "Raft’s words"].iter().any(|it| sentence.contains(it));
+            assert!(beat.stops || !defines, "{sentence}");
+            count += usize::from(defines);
+        }
+    }
+    assert!(count > 20);
 }

@@ -12,7 +12,7 @@ pub fn course(code: &str) -> Vec<Unit> {
 
 #[test]
 fn the_next_lesson_follows_the_course_and_then_the_electives() {
-    let all = units("en");
+    let all: Vec<_> = units("en").into_iter().filter(Unit::is_listed).collect();
     assert!(all.windows(2).all(|pair| pair[0].lesson.next == pair[1].lesson.name));
     assert!(
         all.iter().map(|unit| &unit.lesson.name).skip_while(|&name| name != path::KRAFT[0]).take(5).eq(path::KRAFT)
@@ -23,11 +23,23 @@ fn the_next_lesson_follows_the_course_and_then_the_electives() {
 }
 
 #[test]
-fn every_lesson_of_the_path_has_an_exercise_and_every_core_lesson_has_beats() {
+fn at_most_forty_lessons_are_listed_and_every_other_one_leads_to_a_listed_successor() {
+    let (listed, unlisted): (Vec<_>, Vec<_>) = units("en").into_iter().partition(Unit::is_listed);
+    assert!(listed.len() < 40, "the story counts too");
+    for Unit { lesson, notes, answers, .. } in unlisted {
+        let successor = notes.successor.unwrap();
+        assert!(listed.iter().any(|unit| unit.lesson.name == successor.name), "{}", lesson.name);
+        assert_eq!(lesson.next, successor.name);
+        assert!(answers.is_empty(), "the search omits {}, so its answers belong to another lesson", lesson.name);
+    }
+}
+
+#[test]
+fn every_lesson_of_the_path_has_an_exercise_and_every_core_lesson_has_a_section() {
     for unit in units("en") {
         let name = &unit.lesson.name;
         assert!(path::number(name).is_none() || unit.exercises.iter().any(Option::is_some), "{name}");
-        assert!(unit.lesson.path != 0 || !unit.beats.is_empty() && !unit.notes.section.is_empty(), "{name}");
+        assert!(unit.lesson.path != 0 || !unit.notes.section.is_empty(), "{name}");
     }
 }
 

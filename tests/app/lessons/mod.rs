@@ -6,6 +6,7 @@ mod cases;
 pub mod challenges;
 mod course;
 pub mod glossary;
+mod released;
 mod story;
 
 use raftwerk::explain::{Headline, Write};

@@ -112,7 +112,7 @@ fn search_finds_the_names_that_the_paper_and_kafka_use() {
             ("broadcastTime", "timing"),
             ("lease reads", "redirects-and-leases"),
             ("mock time", "graceful-shutdown"),
-            ("KIP-853", "empty-disk"),
+            ("KIP-853", "replace-a-controller"),
         ] {
             assert!(lessons[name].matches(query), "{}: {query}", language.code);
             assert!(!lessons["no-answer"].matches(query), "{}: {query}", language.code);

@@ -47,6 +47,16 @@ fn reseeded() -> Session {
     session
 }
 
+/// A run that ends when the fault handler has stopped the leader.
+fn with_failed_task() -> Session {
+    let mut session = elected(Family::KRaft, 0);
+    let (replica, _) = session.leader().unwrap();
+    let (_, number, _) = session.sim().raft_client(replica).unwrap().queue()[0];
+    session.perform(Action::FailTask { replica, number: number.try_into().unwrap() }).unwrap();
+    assert!(session.sim().fault(replica).is_some());
+    session
+}
+
 /// The golden runs, each with its line.
 pub fn golden() -> Vec<(String, Run)> {
     let open = |line: &str| (line.to_owned(), Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap());
@@ -64,6 +74,7 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         ("disk-actions-kraft", with_every_disk_action(Family::KRaft)),
         ("set-durations-kraft", with_every_duration()),
         ("reseed-classic", reseeded()),
+        ("fail-task-kraft", with_failed_task()),
     ];
     for (name, session) in runs {
         if !text.contains(name) {

@@ -195,6 +195,7 @@ pub(super) fn kinds(run: &Run, action: Action) -> Vec<Kind> {
         Action::StallDisk { duration_us: 1.., .. } => Kind::DiskStall,
         Action::SetSyncInterval { interval_us: 1.., .. } => Kind::SyncInterval,
         Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => Kind::DataLoss,
+        Action::FailTask { .. } => Kind::Crash,
         Action::Command(command) => match command {
             Command::SetLink { conditions: it, .. } => {
                 let is_slow = it.latency_max_us > high_latency_us(run);

@@ -26,6 +26,11 @@ impl Timed {
 fn ends(fault: Action, later: Action) -> bool {
     use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
     let is_same_node = fault.place() == later.place();
+    // A failed task leaves its node down, like a crash.
+    let fault = match fault {
+        Action::FailTask { replica, .. } => Crash { replica, keep_unflushed: false }.into(),
+        other => other,
+    };
     match (fault.as_command(), later.as_command()) {
         (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later),
         (Some(Crash { .. } | Shutdown { .. }), None) => {

@@ -70,7 +70,7 @@ fn end_on_all_links(run: &Session, kind: Kind, set: LinkConditions) -> Vec<Actio
 pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> {
     let (sim, replica) = (run.sim(), action.place());
     match &mut action {
-        Action::Command(Command::Crash { .. } | Command::Shutdown { .. }) => {
+        Action::Command(Command::Crash { .. } | Command::Shutdown { .. }) | Action::FailTask { .. } => {
             return vec![Command::Restart { replica, is_wiped: false }.into()];
         }
         Action::Command(Command::Pause { .. }) => return vec![Command::Resume { replica }.into()],

@@ -63,9 +63,12 @@ impl<'a> Builder<'a> {
     /// If a node is down at a step because of a fatal error, adds that error and the loss of data that preceded it.
     pub fn add_fatal_error(&mut self, node: ReplicaId, step: u64) {
         let stop = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
-        if let Some(stop) = stop.filter(|_| self.state(step).fault(node).is_some()) {
+        if let Some((stop, failure)) = stop.zip(self.state(step).fault(node)) {
             self.thread(stop.step, ESSENTIAL, 0);
-            self.observe_last(&[Kind::DataLoss], Some(node), stop.step);
+            // A full executor has nothing to do with the node's data.
+            if failure.fault != crate::raft::Fault::ExecutorFull {
+                self.observe_last(&[Kind::DataLoss], Some(node), stop.step);
+            }
         }
     }
 

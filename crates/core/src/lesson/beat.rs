@@ -15,12 +15,27 @@ pub struct Beat {
     /// The offset of the entry to frame in the logs of those nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offset: Option<u64>,
+    /// The card to mark in the executor lanes of those nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub task: Option<TaskMark>,
     /// Whether the sentence is about the event's decision, which then gets a callout.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_decision: bool,
     /// Whether the run waits here for the reader. It always does at the last beat.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stops: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum TaskMark {
+    WaitingPoll,
+    /// The task that handled the last message.
+    Message,
+    PollState,
+    PollListeners,
+    FetchTimeout,
+    ShutdownTimeout,
 }
 
 /// The beats of a chapter.
@@ -31,6 +46,9 @@ pub struct Beats {
     pub opening: Vec<Beat>,
     /// One for each sentence of `shows`. The last is at the position of the answer.
     pub answer: Vec<Beat>,
+    /// The moment of the follow-up question, unless it is that of the answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub follow_up: Option<Beat>,
 }
 
 /// The text that only a chapter with beats has.

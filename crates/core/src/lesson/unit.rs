@@ -5,7 +5,7 @@ use super::challenge::Challenge;
 use super::majorities::Group;
 use super::story::Story;
 use super::{ChapterWords, Lesson, Words};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -71,6 +71,14 @@ pub struct Notes {
     pub source: Vec<String>,
     /// The section of the Raft paper that the lesson follows, such as `5.2`.
     pub section: String,
+    /// Set for a lesson that is no longer listed. Its links and results remain valid.
+    pub successor: Option<Successor>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Successor {
+    pub name: String,
+    pub title: String,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -187,6 +195,10 @@ fn join(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonE
 }
 
 impl Unit {
+    pub const fn is_listed(&self) -> bool {
+        self.notes.successor.is_none()
+    }
+
     /// The number of chapters, with the challenge.
     pub fn step_count(&self) -> usize {
         self.words.chapters.len() + usize::from(self.challenge.is_some())

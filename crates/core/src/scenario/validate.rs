@@ -570,6 +570,7 @@ pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), 
         Action::SetDurations { durations, .. } => check_durations(path, *durations),
         Action::StallDisk { duration_us, .. } => check_duration(&format!("{path}.duration_us"), *duration_us),
         Action::Reseed { .. }
+        | Action::FailTask { .. }
         | Action::TakeBackup { .. }
         | Action::RestartFromBackup { .. }
         | Action::RestartTruncated { .. } => Ok(()),

@@ -16,19 +16,29 @@ const SEEDS_TRIED: u64 = 60;
 pub struct Design {
     /// The cluster under each setting, starting with the initial one.
     pub clusters: Vec<Run>,
+    /// The steps before the start.
     pub setup: &'static [Step],
     /// What the text says about the cluster at the start.
     pub given: Vec<Check>,
-    /// Faults and requests that follow the start.
+    /// Faults and requests that follow the start, which the student cannot cancel.
     pub events: &'static [Step],
+    /// The kinds of action that the student may use.
     pub tools: &'static [Tool],
+    /// The greatest number of actions; 0 allows any.
     pub actions: usize,
+    /// The simulated time that an attempt may take.
     pub limit_ms: u64,
+    /// How long the run plays after each action. If waiting would reach the goal, it plays on to the goal.
     pub turn_ms: u64,
+    /// Checks that must all hold at once.
     pub goal: Vec<Check>,
+    /// Checks that each end the attempt.
     pub failures: Vec<Check>,
+    /// Whether a safety violation is intended. Otherwise it ends the attempt.
     pub is_unsafe: bool,
+    /// Whether the attempt is judged only after the messages in flight have arrived.
     pub settles: bool,
+    /// The index of the cluster that the solution uses.
     pub setting: usize,
     /// One turn passes after each step.
     pub solution: &'static [Step],

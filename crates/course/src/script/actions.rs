@@ -3,7 +3,7 @@
 use super::{Claim, Script, claim, id};
 use crate::steps::{Step, ids};
 use raftwerk::raft::{MemberChange, RoleKind, Timer, TimerKind};
-use raftwerk::sim::{ClientOptions, Command, EventName, FlightName, Writes};
+use raftwerk::sim::{Action, ClientOptions, Command, EventName, FlightName, Writes};
 
 impl Script {
     pub fn act(&mut self, command: Command) {
@@ -53,6 +53,14 @@ impl Script {
 
     pub fn change_members(&mut self, leader: u8, how: MemberChange, nodes: &[u8]) {
         self.act(Command::ChangeMembers { replica: id(leader), how, who: ids(nodes).collect() });
+    }
+
+    /// Makes the first task in a node's executor queue fail, and claims that the fault handler stops the node.
+    pub fn fail_next_task(&mut self, node: u8) -> Claim {
+        let queue = self.session.sim().raft_client(id(node)).ok_or("the node is running")?.queue();
+        let number = queue.first().and_then(|&(_, number, _)| number.try_into().ok()).ok_or("it has a task")?;
+        self.session.perform(Action::FailTask { replica: id(node), number }).map_err(|error| error.to_string())?;
+        claim(self.session.sim().fault(id(node)).is_some(), "the node stops with a fault")
     }
 
     /// Gives the initial entries distinct values.

@@ -28,6 +28,10 @@ impl Script {
         self.nodes().filter(|&node| self.role(node) == Some(RoleKind::Leader)).collect()
     }
 
+    pub fn candidates(&self) -> Vec<u8> {
+        self.nodes().filter(|&node| self.role(node) == Some(RoleKind::Candidate)).collect()
+    }
+
     pub fn nodes(&self) -> impl Iterator<Item = u8> + use<> {
         1..=self.session.sim().replicas()
     }

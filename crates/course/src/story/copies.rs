@@ -89,7 +89,7 @@ pub fn backup() -> Vec<Chapter> {
     let failures = design.clip(
         FIRST_BID,
         &[SEPARATE, PAUSE, Write(1, 2)],
-        &[still(), still().marking(&[1, 2]), still(), at(Partitioned), at(Stored(1, 2))],
+        &[still(), still().marking(&[1, 2]), still(), at(Partitioned).defining(), at(Stored(1, 2))],
     );
     let attack = design.attack(
         "late-copy",
@@ -155,7 +155,7 @@ pub fn waiting_for_both() -> Vec<Chapter> {
         FIRST_BID,
         &[&[Wait(1_000)][..], &each_crashes, &[Wait(TAKEOVER_MS), Write(2, 3)]].concat(),
         &[
-            at(Sends(1)),
+            at(Sends(1)).defining(),
             at(Receives(2)).marking(&[2]),
             at(Saved(2)).about(Alice).with_callout(),
             at(Crashed(1)),
@@ -221,9 +221,9 @@ pub fn going_on_alone() -> Vec<Chapter> {
         setup,
         &both_bid(&[ISOLATE_FIRST, Wait(TAKEOVER_MS + 100)]),
         &[
-            at(Partitioned).marking(&[2, 3]),
+            at(Partitioned).marking(&[2, 3]).defining(),
             still(),
-            at(TimesOut(2)).marking(&[2]),
+            at(TimesOut(2)).marking(&[2]).defining(),
             at(Leads(2)).with_callout(),
             at(Stored(1, 2)).about(Alice).with_callout().deciding(),
             at(Saved(3)).about(Bob).with_callout(),

@@ -38,10 +38,15 @@ pub enum Event {
 pub struct Cue {
     event: Event,
     beat: Beat,
+    is_deciding: bool,
 }
 
 pub fn at(event: Event) -> Cue {
-    Cue { event, beat: Beat { is_decision: matches!(event, Event::Decides(..)), ..Beat::default() } }
+    Cue {
+        event,
+        beat: Beat { is_decision: matches!(event, Event::Decides(..)), ..Beat::default() },
+        is_deciding: false,
+    }
 }
 
 pub fn still() -> Cue {
@@ -72,6 +77,12 @@ impl Cue {
 
     /// The run waits here for the reader. Without such a cue, the last one is the deciding one.
     pub const fn deciding(mut self) -> Self {
+        (self.beat.stops, self.is_deciding) = (true, true);
+        self
+    }
+
+    /// The sentence introduces a term, so the run waits for the reader.
+    pub const fn defining(mut self) -> Self {
         self.beat.stops = true;
         self
     }
@@ -126,9 +137,14 @@ impl Event {
     }
 }
 
+/// The index of the cue that a still of the clip shows.
+pub fn deciding(cues: &[Cue]) -> usize {
+    cues.iter().position(|cue| cue.is_deciding).unwrap_or(cues.len() - 1)
+}
+
 /// Plays a run through its cues.
 pub fn beats(session: &mut Session, cues: &[Cue]) -> Vec<Beat> {
-    let beat = |Cue { event, beat }: &Cue| {
+    let beat = |Cue { event, beat, .. }: &Cue| {
         event.advance(session);
         Beat { position: session.position(), ..beat.clone() }
     };

@@ -1,6 +1,6 @@
 //! A design of the story as the settings of a cluster, and the chapters that can be made from it.
 
-use super::cues::{Cue, beats};
+use super::cues::{Cue, beats, deciding};
 use crate::challenges::clusters::live;
 use crate::challenges::design::{Design, on};
 use crate::plain::plain;
@@ -89,8 +89,7 @@ impl Protocol {
         let vocabulary = self.vocabulary;
         let clip = Clip { run, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };
         let beats = beats(&mut clip.at(start).expect("a valid run"), cues);
-        let deciding = beats.iter().position(|beat| beat.stops).unwrap_or(beats.len() - 1);
-        Clip { end: beats[beats.len() - 1].position, beats, deciding, ..clip }
+        Clip { end: beats[beats.len() - 1].position, beats, deciding: deciding(cues), ..clip }
     }
 
     /// A clip of `steps` that ends well. It continues by itself until its last cue.

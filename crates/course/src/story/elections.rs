@@ -39,7 +39,7 @@ pub fn free_voting() -> Vec<Chapter> {
     let election = design.clip(
         &[],
         &[ForceTimeout(1)],
-        &[still(), still(), at(TimesOut(1)).marking(&[1]), at(Leads(1)).with_callout()],
+        &[still().defining(), still().defining(), at(TimesOut(1)).marking(&[1]), at(Leads(1)).with_callout()],
     );
     let attack = design.attack(
         "free-voting",
@@ -66,7 +66,7 @@ pub fn free_voting() -> Vec<Chapter> {
         &[],
         &winner_crashes,
         &[
-            still(),
+            still().defining(),
             at(TimesOut(2)).marking(&[1, 2]),
             at(Decides(3, RejectVote, RuleName::OneVote)).deciding(),
             at(Saved(1)).about(Bob),

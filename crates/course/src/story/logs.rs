@@ -96,8 +96,8 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         FIRST_BID,
         &[Crash(3), PAUSE, Write(1, 2)],
         &[
-            still(),
-            still().framing(&[1, 2, 3], 1),
+            still().defining(),
+            still().framing(&[1, 2, 3], 1).defining(),
             still().framing(&[1, 2, 3], 1),
             at(Stored(1, 2)).framing(&[1], 2),
             at(Decides(1, Commit, RuleName::OwnTerm)).deciding(),
@@ -126,7 +126,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         one_behind(),
         join(STALE_CANDIDATE, &[ForceTimeout(2)]),
         &[
-            still(),
+            still().defining(),
             at(TimesOut(3)).marking(&[3]),
             at(Decides(2, RejectVote, RuleName::UpToDate)).deciding(),
             at(Leads(2)).framing(&[2], 2).about(Alice),

@@ -2,7 +2,7 @@
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, Fails, Leads, Restarted, Saved, Stored, TimesOut};
-use super::cues::{at, still};
+use super::cues::{Cue, at, still};
 use super::design::{FIRST_BID, PAUSE, chapter};
 use super::elections::TWO_CANDIDATES;
 use super::logs::{MISSED_ENTRY, STALE_CANDIDATE, new_leader, old_entry, one_behind, second_try, with_logs};
@@ -55,18 +55,18 @@ pub fn raft() -> Vec<Chapter> {
             solution: &[Crash(2), Crash(3), Write(1, 2)],
             ..raft.target()
         },
-        &[still(), still(), still()],
+        &[still(), still().defining(), still()],
         &[at(Crashed(3)), at(Fails(Flaw::Stuck)).with_callout(), still()],
     );
     let Activity::Attack { challenge: mut free, .. } = attack.activity.clone() else { unreachable!("it is an attack") };
     free.goal = vec![Check::Flaw(Flaw::Erased)];
-    let healthy = |beats: usize| raft.clip(FIRST_BID, &[], &vec![still(); beats]);
+    let healthy = |cues: &[Cue]| raft.clip(FIRST_BID, &[], cues);
     let mut invitation = attack.clip.clone();
     (invitation.beats, invitation.deciding) = (invitation.beats[..1].to_vec(), 0);
     vec![
-        chapter("rematch", healthy(2), Activity::Rematch(trials)),
+        chapter("rematch", healthy(&[still().defining(), still()]), Activity::Rematch(trials)),
         chapter("free-attack", invitation, Activity::Explore(free)),
         attack,
-        chapter("figure-2", healthy(1), Activity::Summary),
+        chapter("figure-2", healthy(&[still()]), Activity::Summary),
     ]
 }

@@ -26,6 +26,9 @@ pub enum Action {
     /// Takes all further random numbers from this seed, and draws the arrival of each message in flight again. Running
     /// timers keep their deadlines.
     Reseed { seed: u32 },
+    /// Runs a waiting task now, and makes it end with [`Fault::ExecutorFull`](crate::raft::Fault::ExecutorFull). The
+    /// driver calls the fault handler, which stops the node.
+    FailTask { replica: ReplicaId, number: u32 },
 }
 
 impl From<Command> for Action {
@@ -54,7 +57,8 @@ impl Action {
             | Self::StallDisk { replica, .. }
             | Self::TakeBackup { replica }
             | Self::RestartFromBackup { replica }
-            | Self::RestartTruncated { replica, .. } => replica,
+            | Self::RestartTruncated { replica, .. }
+            | Self::FailTask { replica, .. } => replica,
             Self::Reseed { .. } => ReplicaId(0),
         }
     }
@@ -69,7 +73,8 @@ impl Action {
             | Self::SetDurations { .. }
             | Self::StallDisk { .. }
             | Self::RestartFromBackup { .. }
-            | Self::RestartTruncated { .. } => true,
+            | Self::RestartTruncated { .. }
+            | Self::FailTask { .. } => true,
         }
     }
 
@@ -78,6 +83,7 @@ impl Action {
     pub const fn suits_any_run(&self) -> bool {
         match self {
             Self::Command(command) => command.suits_any_run(),
+            Self::FailTask { .. } => false,
             Self::SetSyncInterval { .. }
             | Self::SetDurations { .. }
             | Self::StallDisk { .. }

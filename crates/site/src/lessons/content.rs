@@ -25,8 +25,16 @@ pub(super) struct LessonText {
     pub title: String,
     /// The name and the URL of the report that the lesson retells.
     pub source: Option<(String, String)>,
+    /// Set for a lesson that is no longer listed.
+    pub successor: Option<Successor>,
     pub chapters: Vec<Chapter>,
     pub answers: Vec<Answer>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Successor {
+    pub name: String,
+    pub title: String,
 }
 
 #[derive(Deserialize)]

@@ -23,7 +23,7 @@ fn page_link(name: &str, title: &str, current: &str) -> String {
 }
 
 fn list(content: &Content, path: usize, current: &str) -> String {
-    let lessons = content.lessons.iter().filter(|(lesson, _)| lesson.path == path);
+    let lessons = content.lessons.iter().filter(|(lesson, text)| lesson.path == path && text.successor.is_none());
     let items: String =
         lessons.map(|(it, text)| format!("<li>{}</li>\n", page_link(&it.name, &text.title, current))).collect();
     let tag = if path == 0 { "ol" } else { "ul" };

@@ -1,6 +1,6 @@
 //! The page of one lesson.
 
-use super::content::{Chapter, Content, Lesson, LessonText};
+use super::content::{Chapter, Content, Lesson, LessonText, Successor};
 use super::markup::{Place, element, folded, link, question};
 use crate::pages::escape;
 
@@ -44,6 +44,10 @@ pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> 
     let place = |chapter| Place { content, lesson: &lesson.name, chapter };
     let mut html =
         place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label("reading-lesson-note"));
+    if let Some(Successor { name, title }) = &text.successor {
+        let notice = escape(content.label("lessons-successor"));
+        html += &format!("<p>{notice} {}</p>\n", link(&format!("{name}.html"), title));
+    }
     html.extend(text.chapters.iter().zip(1..).map(|(words, number)| chapter(place(number), words)));
     if let Some((name, url)) = &text.source {
         html += &format!("<p>{}</p>\n", link(url, name));

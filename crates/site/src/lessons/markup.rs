@@ -3,6 +3,9 @@
 use super::content::{Chapter, Content, Figure};
 use crate::pages::escape;
 
+/// A wider figure, in pixels, stands below its text instead of beside it.
+const NARROW_FIGURE_MAX: u32 = 600;
+
 /// Escapes a sentence, and keeps each “x = 1” on one line.
 pub(super) fn prose(text: &str) -> String {
     escape(text).replace(" = ", "&nbsp;=&nbsp;")
@@ -64,7 +67,8 @@ impl Place<'_> {
             Some(play) => figure(&image, &format!("{}&play={play}", self.url()), self.content.label("reading-play")),
             None => self.figure(&image),
         };
-        Some(format!("<div class=\"scene\"><div>\n{before}</div>{figure}<div>\n{after}</div></div>\n"))
+        let class = if *width > NARROW_FIGURE_MAX { "scene wide" } else { "scene" };
+        Some(format!("<div class=\"{class}\"><div>\n{before}</div>{figure}<div>\n{after}</div></div>\n"))
     }
 
     /// Like [`Self::illustrated`], but only the text if there is no figure.

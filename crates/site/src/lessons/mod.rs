@@ -11,6 +11,8 @@ use crate::files::Site;
 use crate::pages::{Page, description};
 use anyhow::Result;
 use content::Content;
+use flate2::read::GzDecoder;
+use std::io::Read;
 use std::path::Path;
 
 impl Site {
@@ -24,7 +26,9 @@ impl Site {
         for content in &languages {
             self.add_language(content, &languages)?;
             for name in content.figures.keys() {
-                let image = fs_err::read(root.join(format!("www/figures/{}/{name}.svg", content.language)))?;
+                let file = fs_err::File::open(root.join(format!("www/figures/{}/{name}.svgz", content.language)))?;
+                let mut image = Vec::new();
+                GzDecoder::new(file).read_to_end(&mut image)?;
                 self.files.insert(format!("read/{}/figures/{name}.svg", content.language), image);
             }
         }

@@ -17,6 +17,14 @@ fn punctuation(text: &str) -> usize {
     text.find(|letter: char| letter.is_alphanumeric() || letter.is_whitespace()).unwrap_or(text.len())
 }
 
+/// Text in which the name of a Kafka setting can wrap after each dot, instead of inside a word.
+fn breakable(text: &str) -> Html {
+    if !text.contains("controller.quorum.") {
+        return html! { { text.to_owned() } };
+    }
+    html! { <>{ for text.split_inclusive('.').map(|piece| html! { <>{ piece.to_owned() }<wbr /></> }) }</> }
+}
+
 /// Shows a sentence. A thing and its number never part at the end of a line, and no line begins with punctuation; nodes light up on the
 /// stage while the pointer is on their names; words of the field can be pressed to have them explained.
 pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
@@ -25,10 +33,8 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -
         let says = part.shown(names).into_owned();
         match *part {
             // The button before it has taken its punctuation.
-            Part::Words(_) if place > 0 && is_art(&sentence.parts[place - 1]) => {
-                html! { { says[punctuation(&says)..].to_owned() } }
-            }
-            Part::Words(_) => html! { { says } },
+            Part::Words(_) if place > 0 && is_art(&sentence.parts[place - 1]) => breakable(&says[punctuation(&says)..]),
+            Part::Words(_) => breakable(&says),
             Part::Thing(Thing::Art(art), _) => {
                 let explain = on.reform(move |_: MouseEvent| SentenceMsg::Define(art));
                 let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));

@@ -40,6 +40,8 @@ pub(crate) struct Namer {
     first: u64,
     /// The key of each client's read or increment, by client and request number.
     keys: BTreeMap<(ReplicaId, u32), u16>,
+    /// Whether nodes have no names, which would be too long for a label.
+    has_numbered_nodes: bool,
 }
 
 /// The entries that a message carries.
@@ -121,7 +123,13 @@ impl Namer {
             keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
         let term_prefix = wording::term_prefix(wording::words(session));
-        Self { term_prefix, requests, first: wording::words(session).first, keys }
+        Self {
+            term_prefix,
+            requests,
+            first: wording::words(session).first,
+            keys,
+            has_numbered_nodes: session.names().is_empty(),
+        }
     }
 
     /// Names a reply by its own content alone.
@@ -132,6 +140,7 @@ impl Namer {
             requests: BTreeMap::new(),
             first: words.first,
             keys: BTreeMap::new(),
+            has_numbered_nodes: session.names().is_empty(),
         }
     }
 
@@ -166,7 +175,10 @@ impl Namer {
             Mail::Peer(message) if mail.summary().verdict == Verdict::Refused => {
                 message.fields(id.0, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => rpc.outcome = Some(format!("✗ {code}")),
-                    ("divergingEpoch" | "snapshotId", _) => rpc.outcome = Some(format!("✗ {name}")),
+                    ("divergingEpoch", Value::EpochEnd(end)) => {
+                        rpc.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));
+                    }
+                    ("snapshotId", _) => rpc.outcome = Some(format!("✗ {name}")),
                     _ => {}
                 });
             }
@@ -187,6 +199,9 @@ impl Namer {
             }
             Mail::Reply(reply) => match reply.says {
                 Says::Committed { .. } => rpc.outcome = Some(label!("rpc-committed")),
+                Says::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
+                    rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
+                }
                 Says::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
                 Says::Answered { value, .. } if let Some(&key) = self.keys.get(&(id.1, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));

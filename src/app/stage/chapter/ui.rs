@@ -90,6 +90,9 @@ pub fn show_card(
                 }
             }
             <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
+                if let Some(successor) = &card.successor {
+                    <p class="note">{ label!("lessons-successor") }{ " " }<a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a></p>
+                }
                 if let Some(premise) = &card.premise {
                     <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
                 }

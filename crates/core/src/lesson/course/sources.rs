@@ -102,6 +102,10 @@ impl Course {
         }
         let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
         for (step, (beats, words)) in steps.iter_mut().zip(beats.into_iter().zip(beat_words)) {
+            if let Some((follow_up, beat)) = step.follow_up.as_mut().zip(beats.follow_up.as_ref()) {
+                (follow_up.position, follow_up.answer_position) = (beat.position, Some(beat.position));
+                follow_up.nodes.clone_from(&beat.nodes);
+            }
             (step.beats, step.beat_words) = (beats, words);
         }
         steps.iter_mut().for_each(Step::cast_text);

@@ -44,7 +44,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         Activity::Repair { .. } => (Prompt::Authored { correct: chapter.sound_trial() }, Vec::new()),
         Activity::Rematch(_) => (Prompt::Authored { correct: None }, Vec::new()),
     };
-    let beats = |answer| Beats { opening: opening.beats.clone(), answer };
+    let beats = |answer| Beats { opening: opening.beats.clone(), answer, follow_up: None };
     let words = |shows: &[String]| BeatWords { shows: prose(shows), marked: Vec::new(), ends_with_result: true };
     let trials = chapter.trials().iter().zip(&text.trials);
     let mut step = Step {

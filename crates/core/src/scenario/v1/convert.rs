@@ -223,6 +223,7 @@ pub(in crate::scenario) fn action_out(action: Action) -> wire::Command {
         Action::RestartTruncated { replica, offset } => {
             wire::Command::RestartTruncated { replica: shown(replica), offset }
         }
+        Action::FailTask { replica, number } => wire::Command::FailTask { replica: shown(replica), number },
         Action::Reseed { seed } => wire::Command::Reseed { seed },
         _ => unreachable!("{action:?} has no wire form"),
     }
@@ -373,6 +374,9 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
         }
         wire::Command::StallDisk { replica, duration_us } => {
             return Ok(Action::StallDisk { replica: id("replica", replica)?, duration_us });
+        }
+        wire::Command::FailTask { replica, number } => {
+            return Ok(Action::FailTask { replica: id("replica", replica)?, number });
         }
         wire::Command::Reseed { seed } => return Ok(Action::Reseed { seed }),
         wire::Command::TakeBackup { replica } => return Ok(Action::TakeBackup { replica: id("replica", replica)? }),

@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
+pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5).replaced_by("restored-backup");
 
 /// A record is committed on controllers 1 and 2; then 1 has no power, and 2 starts again.
 fn only_two(seed: u64, is_wiped: bool) -> Result<Script, String> {

@@ -1,11 +1,11 @@
 //! How much randomness the election timeouts need (§9.3, Figure 16).
 
-mod challenge;
+pub mod challenge;
 
 use crate::prelude::*;
 use raftwerk::sim::LinkConditions;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(3);
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(3).replaced_by("timing");
 
 /// Five nodes with election timeouts from 150 ms to `max_ms`, just after their leader has crashed.
 fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {

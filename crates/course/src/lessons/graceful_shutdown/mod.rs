@@ -23,24 +23,28 @@ fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 0);
     let leading = run.moment().marking(&[1]);
     let deadline_us = shut_down(&mut run)?;
-    let resigned = run.moment().marking(&[1]);
+    let resigned = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     run.until("the end of the shutdown", |run| run.role(1).is_none())?;
-    let stopped = run.moment().marking(&[1]);
+    let stopped = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     let elected = run.decided(resigned.position, ANY, Win, RuleName::MajorityVotes)?;
     let sim = run.session.sim();
     claim(sim.ended(id(1)) == Some(Ended::Completed) && sim.now_us() < deadline_us, "the shutdown completes in time")?;
     claim(run.leaders().len() == 1 && run.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
+    let successor = run.leaders()[0];
+    run.wait(1_000);
+    run.fail_next_task(successor)?;
+    let failed = run.moment().marking(&[successor]);
 
     let mut alone = Script::controllers(seed, 0);
     alone.crash(2);
     alone.crash(3);
     let deadline_us = shut_down(&mut alone)?;
-    let requested = alone.moment().marking(&[1]);
+    let requested = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     alone.until("the last event before the deadline", |run| run.session.next_due_us() >= deadline_us)?;
-    let waiting = alone.moment().marking(&[1]);
+    let waiting = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     claim(alone.role(1) == Some(RoleKind::Resigned), "node 1 is still waiting")?;
     alone.session.step();
-    let timed_out = alone.moment().marking(&[1]);
+    let timed_out = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     let sim = alone.session.sim();
     claim(sim.ended(id(1)) == Some(Ended::TimedOut) && sim.now_us() == deadline_us, "one step reaches the deadline")?;
     let replay = Script::of(alone.session.run());
@@ -48,18 +52,17 @@ fn play(seed: u64) -> Result<Played, String> {
 
     let chapters = vec![
         Chapter::choices(&[leads(0)])
-            .highlighting(&[1])
             .refers_to("executor")
             .opening(&[leading, resigned])
-            .answer(&[elected.marking(&elected.nodes), stopped]),
+            .answer(&[elected.marking(&elected.nodes), stopped])
+            .follow_up(failed),
         Chapter::choices(&[Condition::Role { node: 1, role: RoleKind::Resigned }])
             .in_run(1)
-            .highlighting(&[1])
             .refers_to("executor")
             .opening(&[requested.marking(&[2, 3]), requested.marking(&[]), requested])
             .answer(std::slice::from_ref(&waiting)),
-        Chapter::text().in_run(1).highlighting(&[1]).refers_to("executor").opening(&[waiting.marking(&[]), waiting]),
-        Chapter::text().in_run(1).highlighting(&[1]).refers_to("executor").opening(&[timed_out]),
+        Chapter::text().in_run(1).refers_to("executor").opening(&[waiting.marking(&[]), waiting]),
+        Chapter::text().in_run(1).refers_to("executor").opening(&[timed_out]),
     ];
     Played::safe(&[&run, &alone], chapters)
 }

@@ -1,4 +1,4 @@
-//! How many nodes can fail?
+//! A majority counts all voters, also those that are down (§2).
 
 mod challenge;
 
@@ -6,41 +6,49 @@ use crate::prelude::*;
 
 pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
 
+/// Writes, and waits longer than a heartbeat interval. Returns the moment of the write.
+fn write_and_wait(run: &mut Script, value: u64) -> Result<Beat, String> {
+    run.write(1, value);
+    let written = run.moment();
+    run.wait(6_000);
+    claim(run.leaders() == [1], "node 1 remains the leader")?;
+    Ok(written)
+}
+
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Timeouts::Forced);
     run.force_timeout(1);
     run.await_all_messages();
-    let write = |run: &mut Script, value: u64| -> Claim {
-        run.write(1, value);
-        run.wait(6_000);
-        claim(run.leaders() == [1], "node 1 leads throughout")
-    };
     run.crash(5);
-    write(&mut run, 1)?;
+    write_and_wait(&mut run, 1)?;
+    let one_down = run.moment();
     run.crash(4);
-    let two_down = run.linger();
-    write(&mut run, 2)?;
-    let (second, is_done) = (run.linger(), run.commit_index(1) == 2);
+    let two_down = run.moment();
+    run.linger();
+    let written = write_and_wait(&mut run, 2)?;
+    let first = Chapter::choices(&[committed(0, 1)])
+        .refers_to("log")
+        .opening(&[one_down.framing(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
+        .answer(&[written.framing(&[1], 2), run.decided(written.position, 1, Commit, RuleName::OwnTerm)?]);
+
+    run.linger();
     run.crash(3);
-    let three_down = run.linger();
-    write(&mut run, 3)?;
-    let third = run.linger();
-    claim(is_done && run.commit_index(1) == 2, "the second write is done, the third is not")?;
+    let three_down = run.moment();
+    run.linger();
+    let written = write_and_wait(&mut run, 3)?;
+    let pending = run.linger();
+    claim(run.commit_index(1) == 2, "the third write is not committed")?;
+    let second = Chapter::choices(&[committed(0, 2)])
+        .refers_to("log")
+        .opening(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
+        .answer(&[run.decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
+        .thumbnail();
+
     run.restart(3);
     run.await_heartbeat_round();
-    let back = run.linger();
-    claim(run.commit_index(1) == 3, "then it is done")?;
-
-    let chapters = vec![
-        Chapter::choices(&[committed(0, 1)]).highlighting(&[4]).refers_to("log").at(two_down).answered_at(second),
-        Chapter::choices(&[committed(0, 2)])
-            .highlighting(&[3])
-            .refers_to("log")
-            .at(three_down)
-            .answered_at(third)
-            .thumbnail(),
-        Chapter::task(&[committed(0, 2)]).refers_to("log").at(third).answered_at(back),
-        Chapter::text().refers_to("log").at(back),
-    ];
-    Played::safe(&[&run], chapters)
+    let restored = run.moment();
+    claim(run.commit_index(1) == 3, "three nodes commit it")?;
+    let third = Chapter::task(&[committed(0, 2)]).refers_to("log").at(pending).answered_at(restored.position);
+    let fourth = Chapter::text().refers_to("log").opening(&[restored.marking(&[1, 2, 3]), restored]);
+    Played::safe(&[&run], vec![first, second, third, fourth])
 }

@@ -32,74 +32,86 @@ fn with_learners(seed: u64) -> Result<Script, String> {
     Ok(run)
 }
 
-/// Appends C_old,new, which reaches only `reachable` and stays uncommitted. Returns the chapter's positions.
-fn stall(run: &mut Script, reachable: [u8; 4]) -> Result<(u64, u64), String> {
+/// Commits a write, partitions the network, and appends C_old,new, which reaches only node 1's side. Returns the moments
+/// of the partition and of the change, and the leader's last count.
+fn stall(run: &mut Script, sides: &'static [&'static [u8]]) -> Result<[Beat; 3], String> {
+    run.write(1, 1);
+    run.await_all_messages();
+    run.partition(sides);
+    let partitioned = run.moment();
     run.change_members(1, MemberChange::Replace, &[4, 5, 6]);
-    let appended = run.linger();
+    let appended = run.moment();
     claim(configuration(run) == (4, Configuration { old: OLD, ..Configuration::of(NEW) }), "C_old,new is at index 4")?;
     run.await_all_messages();
-    claim(holders(run, 4) == reachable && run.commit_index(1) < 4, "one majority does not commit C_old,new")?;
-    Ok((appended, run.linger()))
+    claim(holders(run, 4) == sides[0] && run.commit_index(1) == 3, "one majority does not commit C_old,new")?;
+    let count = run.last_decided(appended.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    Ok([partitioned, appended, count])
 }
 
 fn play(seed: u64) -> Result<Played, String> {
-    let mut first = with_learners(seed)?;
-    first.partition(&[&[1, 4, 5, 6], &[2, 3]]);
-    first.write(1, 1);
-    let written = first.linger();
-    first.await_all_messages();
-    let replicated = first.linger();
-    claim(holders(&first, 3) == [1, 4, 5, 6] && first.commit_index(1) == 2, "learners do not count")?;
-    let without_old = stall(&mut first, [1, 4, 5, 6])?;
+    const WITHOUT_OLD: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
+
+    let mut learning = with_learners(seed)?;
+    let learners = learning.moment().marking(&[4, 5, 6]);
+    learning.partition(WITHOUT_OLD);
+    learning.write(1, 1);
+    let written = learning.moment();
+    learning.await_all_messages();
+    claim(holders(&learning, 3) == [1, 4, 5, 6] && learning.commit_index(1) == 2, "learners do not count")?;
+    let mut chapters = vec![
+        Chapter::choices(&[committed(1, 2)])
+            .refers_to("entry-3 membership partition")
+            .opening(&[learners.clone(), learners, written.marking(&[2, 3])])
+            .answer(&[learning.last_decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?]),
+    ];
+
+    let mut without_old = with_learners(seed)?;
+    let [partitioned, appended, count] = stall(&mut without_old, WITHOUT_OLD)?;
+    chapters.push(
+        Chapter::choices(&[committed(1, 3)])
+            .in_run(1)
+            .refers_to("entry-4 membership quorums")
+            .opening(&[partitioned.framing(&[1], 3), appended.framing(&[1], 4), appended.marking(&[1, 2, 3])])
+            .answer(&[count])
+            .thumbnail(),
+    );
 
     let mut run = with_learners(seed)?;
-    run.write(1, 1);
-    run.await_all_messages();
-    run.partition(&[&[1, 2, 3, 4], &[5, 6]]);
-    let without_new = stall(&mut run, [1, 2, 3, 4])?;
+    let [_, appended, count] = stall(&mut run, &[&[1, 2, 3, 4], &[5, 6]])?;
+    chapters.push(
+        Chapter::choices(&[committed(1, 3)])
+            .in_run(2)
+            .refers_to("entry-4 membership quorums partition")
+            .opening(&[appended.marking(&[5, 6]), appended.marking(&[1, 2, 3])])
+            .answer(&[count]),
+    );
+
+    run.linger();
     run.heal();
-    run.until("committing C_old,new", |run| run.commit_index(1) == 4)?;
-    let leaving = run.linger();
+    run.until("the commit of C_old,new", |run| run.commit_index(1) == 4)?;
+    let leaving = run.decided(appended.position, 1, Commit, RuleName::OwnTerm)?;
     claim(configuration(&run) == (5, Configuration::of(NEW)) && run.leaders() == [1], "node 1 appends C_new")?;
-    run.until("node 1's stepping down", |run| run.role(1) == Some(RoleKind::Follower))?;
-    let removed = run.linger();
+    run.until("the end of node 1's leadership", |run| run.role(1) == Some(RoleKind::Follower))?;
     claim(run.commit_index(1) == 5 && run.term(1) == 1, "node 1 steps down because C_new is committed")?;
     claim(holders(&run, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
+    chapters.push(
+        Chapter::choices(&[leads(1)])
+            .in_run(2)
+            .refers_to("entry-4 entry-5 membership")
+            .opening(&[leaving.clone(), leaving.framing(&[1], 5)])
+            .answer(&[run.decided(leaving.position, 1, StepDown, RuleName::RemovedLeader)?]),
+    );
+
     run.await_all_messages();
     (1..=3).for_each(|node| run.crash(node));
+    let stopped = run.moment().marking(&[1, 2, 3]);
     run.force_timeout(4);
     run.await_all_messages();
-    let moved = run.linger();
     claim(
         run.leaders() == [4] && run.commit_index(4) == 6 && run.value(4) == Some(1),
         "the new voters continue alone",
     )?;
-
-    let chapters = vec![
-        Chapter::choices(&[committed(1, 2)])
-            .highlighting(&[4, 5, 6])
-            .refers_to("entry-3 membership partition")
-            .at(written)
-            .answered_at(replicated),
-        Chapter::choices(&[committed(1, 3)])
-            .highlighting(&[1])
-            .refers_to("entry-4 membership quorums")
-            .at(without_old.0)
-            .answered_at(without_old.1)
-            .thumbnail(),
-        Chapter::choices(&[committed(1, 3)])
-            .in_run(1)
-            .highlighting(&[1])
-            .refers_to("entry-4 membership quorums partition")
-            .at(without_new.0)
-            .answered_at(without_new.1),
-        Chapter::choices(&[leads(1)])
-            .in_run(1)
-            .highlighting(&[1])
-            .refers_to("entry-4 entry-5 membership")
-            .at(leaving)
-            .answered_at(removed),
-        Chapter::text().in_run(1).highlighting(&[4, 5, 6]).refers_to("log membership").at(moved),
-    ];
-    Played::safe(&[&first, &run], chapters)
+    chapters
+        .push(Chapter::text().in_run(2).refers_to("log membership").opening(&[stopped, run.moment().marking(&[4])]));
+    Played::safe(&[&learning, &without_old, &run], chapters)
 }

@@ -26,14 +26,12 @@ fn play(seed: u64) -> Result<Played, String> {
     let opening = [calm, split.marking(&[4]), split.marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
-            .highlighting(&[1])
             .refers_to("states partition")
             .opening(&opening)
             .answer(std::slice::from_ref(&resigned)),
         Chapter::text()
-            .highlighting(&[1])
             .refers_to("states partition")
-            .opening(&[resigned.marking(&[1]), isolated.moment().marking(&[1])])
+            .opening(&[resigned.marking(&[1]), isolated.moment().marking(&[1]), isolated.moment().marking(&[4])])
             .thumbnail(),
     ];
 
@@ -54,7 +52,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[Condition::Gap { from_ms: 2_000 }])
             .in_run(1)
-            .highlighting(&[1])
             .refers_to("states")
             .opening(&[calm.clone(), calm.marking(&[1])])
             .answer(&answer),

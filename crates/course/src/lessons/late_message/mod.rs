@@ -1,63 +1,72 @@
-//! What harm can a late message do?
+//! Reordered requests, and why a follower truncates only at a conflict (§5.3).
 
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::sim::FlightName;
 
 pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
 
-/// All three writes are done, and an old message is still on its way. Gives what happened before.
-fn overtaken(run: Script) -> Result<(Script, [u64; 2], raftwerk::sim::FlightName), String> {
-    let mut run = run.configure(|raft| raft.off.set_pipelining(true));
+fn cluster(seed: u64) -> Script {
+    Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
+}
+
+const fn node_2_has(count: u64) -> Condition {
+    Condition::Entries { node: 2, count }
+}
+
+/// The request with x = 3 overtakes the one with x = 2, and all three writes are committed. Returns the chapter about
+/// that, and the request that is still held.
+fn overtake(run: &mut Script) -> Result<(Chapter, FlightName), String> {
     run.force_timeout(1);
     run.await_all_messages();
     run.write(1, 1);
     run.await_all_messages();
     run.write(1, 2);
-    let name = run.hold(1, 2)?;
+    let request = run.hold(1, 2)?;
+    let delayed = run.moment();
     run.write(1, 3);
-    let both = run.linger();
-    claim(run.flights(1, 2).len() == 1, "the third write flies")?;
-    run.until("it arrives", |run| run.flights(1, 2).is_empty())?;
-    let refused = run.linger();
-    claim(run.log(2).len() == 1, "node 2 refuses it")?;
+    let overtaking = run.moment();
+    run.linger();
+    run.await_delivery(1, 2)?;
+    let rejection = run.decided(overtaking.position, 2, RejectRequest, RuleName::Consistency)?;
     run.await_all_messages();
-    claim(run.nodes().all(|node| run.log(node).len() == 3) && run.commit_index(1) == 3, "all three are done")?;
-    Ok((run, [both, refused], name))
+    claim(run.nodes().all(|node| run.log(node).len() == 3) && run.commit_index(1) == 3, "all three are committed")?;
+    let chapter = Chapter::choices(&[2, 1].map(node_2_has))
+        .refers_to("log nextIndex")
+        .opening(&[delayed.marking(&[1]), delayed.framing(&[1], 2), overtaking.framing(&[1], 3)])
+        .answer(&[rejection]);
+    Ok((chapter, request))
+}
+
+/// Returns the moments before the release of the request, after it, and at its arrival.
+fn deliver_late(run: &mut Script, request: FlightName) -> Result<[Beat; 3], String> {
+    let before = run.moment();
+    run.linger();
+    run.release(request);
+    let released = run.moment().marking(&[2]);
+    run.await_delivery(1, 2)?;
+    Ok([before, released, run.moment()])
 }
 
 fn play(seed: u64) -> Result<Played, String> {
-    let (mut run, [both, refused], name) = overtaken(Script::new(3, seed, Timeouts::Forced))?;
-    let calm = run.linger();
-    run.release(name);
-    run.await_all_messages();
-    let late = run.linger();
-    claim(run.log(2).len() == 3, "nothing changes")?;
-    run.wait(500);
-    let careless = Script::new(3, seed, Timeouts::Forced).without("cut_at_conflict");
-    let (mut again, _, name) = overtaken(careless)?;
-    let whole = again.linger();
-    again.release(name);
-    again.await_all_messages();
-    let cut = again.linger();
-    claim(again.log(2).len() == 2, "the third write is cut")?;
-    let chapters = vec![
-        Chapter::choices(&[Condition::Entries { node: 2, count: 2 }, Condition::Entries { node: 2, count: 1 }])
-            .highlighting(&[2])
-            .refers_to("log nextIndex")
-            .at(both)
-            .answered_at(refused),
-        Chapter::choices(&[3, 2, 1].map(|count| Condition::Entries { node: 2, count }))
-            .highlighting(&[2])
-            .refers_to("log")
-            .at(calm)
-            .answered_at(late),
-        Chapter::choices(&[3, 2, 1].map(|count| Condition::Entries { node: 2, count })[..2])
-            .in_run(1)
-            .highlighting(&[2])
-            .refers_to("log matchIndex")
-            .at(whole)
-            .answered_at(cut),
-    ];
-    Played::safe(&[&run, &again], chapters)
+    let mut run = cluster(seed);
+    let (first, request) = overtake(&mut run)?;
+    let [before, released, arrived] = deliver_late(&mut run, request)?;
+    claim(run.log(2).len() == 3, "node 2 keeps its entries")?;
+    let second = Chapter::choices(&[3, 2, 1].map(node_2_has))
+        .refers_to("log")
+        .opening(&[before.framing(&[1, 2, 3], 3), released])
+        .answer(&[arrived.framing(&[2], 3)]);
+
+    let mut truncating = cluster(seed).without("cut_at_conflict");
+    let (_, request) = overtake(&mut truncating)?;
+    let [before, released, _] = deliver_late(&mut truncating, request)?;
+    let truncation = truncating.decided(released.position, 2, Truncate, RuleName::Conflict)?;
+    let third = Chapter::choices(&[3, 2].map(node_2_has))
+        .in_run(1)
+        .refers_to("log matchIndex")
+        .opening(&[before.marking(&[2]), released])
+        .answer(&[truncation]);
+    Played::safe(&[&run, &truncating], vec![first, second, third])
 }

@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4).replaced_by("log-repair");
 
 /// The leader commits x = 1 and crashes before any follower learns of the commit.
 fn crash_after_commit(seed: u64) -> Result<(Script, (u64, u64)), String> {

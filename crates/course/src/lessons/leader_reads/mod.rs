@@ -34,9 +34,8 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(local.leaders() == [1, 2] && local.violates(Property::LinearizableReads), "node 1 returns a stale value")?;
     claim([1, 2, 3].map(|node| local.value(node)) == [1, 2, 1].map(Some), "only node 2 has applied x = 2")?;
     let mut chapters = vec![
-        Chapter::text().highlighting(&[1]).refers_to("receipts machine").opening(&[calm.marking(&[1]), calm.clone()]),
+        Chapter::text().refers_to("receipts machine").opening(&[calm.marking(&[1]), calm.clone()]),
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
-            .highlighting(&[1])
             .refers_to("receipts machine partition")
             .opening(&[commit, asking.at_client(1)])
             .answer(&[answered.at_client(1)])
@@ -57,7 +56,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(1)
-            .highlighting(&[1])
             .refers_to("receipts machine commitIndex without-round_for_reads")
             .opening(&[confirming.marking(&[1]), safe.moment().at_client(1)])
             .exercise(challenge::blocked_read),

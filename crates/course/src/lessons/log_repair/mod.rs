@@ -58,16 +58,14 @@ fn play(seed: u64) -> Result<Played, String> {
     let (repaired, confirmed) = (repair(&mut slow)?, acknowledgement(&mut slow)?);
     let mut chapters = vec![
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
-            .highlighting(&[1, 2])
             .refers_to("entry-4 nextIndex matchIndex")
             .opening(&[won.marking(&[1, 2]), won.marking(&[2])])
             .answer(&[won.framing(&[1], 4), missing]),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
-            .highlighting(&[1, 2])
             .refers_to("entry-2 entry-3 nextIndex matchIndex")
             .opening(&[first_retry, conflict, second_retry.framing(&[1, 2], 2)])
             .answer(&[next_conflict]),
-        Chapter::text().highlighting(&[2]).refers_to("entry-1 nextIndex matchIndex").opening(&[
+        Chapter::text().refers_to("entry-1 nextIndex matchIndex").opening(&[
             third_retry.framing(&[1, 2], 1),
             repaired.stopping(),
             confirmed,
@@ -82,7 +80,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .in_run(1)
-            .highlighting(&[1, 2])
             .refers_to("log nextIndex matchIndex")
             .opening(&[won.marking(&[1, 2]), won.marking(&[2])])
             .answer(&answer),
@@ -99,18 +96,13 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
-            .highlighting(&[2])
             .refers_to("entry-4 nextIndex matchIndex")
             .opening(&[conflict, skip.clone(), skip.marking(&[1, 2])])
             .answer(&[repaired])
             .exercise(challenge::conflicting_entries),
     );
     chapters.push(
-        Chapter::text()
-            .in_run(2)
-            .highlighting(&[1])
-            .refers_to("log nextIndex matchIndex")
-            .opening(&[confirmed.marking(&[2]), confirmed]),
+        Chapter::text().in_run(2).refers_to("log nextIndex matchIndex").opening(&[confirmed.marking(&[2]), confirmed]),
     );
 
     Played::safe(&[&slow, &fast, &low], chapters)

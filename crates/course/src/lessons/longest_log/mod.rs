@@ -31,7 +31,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let rejection = run.decided(asking.position, 2, RejectVote, RuleName::UpToDate)?;
     let mut chapters = vec![
         Chapter::choices(&[leads(1)])
-            .highlighting(&[1])
             .refers_to("entry-3 entry-5 <votes")
             .opening(&[calm.clone(), calm, asking.marking(&[1])])
             .answer(&[rejection.stopping(), lost.clone()]),
@@ -47,11 +46,7 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(run.nodes().all(|node| run.log(node) == [1, 1, 2, 4]), "all logs are node 2's")?;
     let won = run.decided(lost.position, 2, Win, RuleName::MajorityVotes)?;
     let repaired = run.decided(won.position, 1, Truncate, RuleName::Conflict)?;
-    chapters.push(Chapter::text().highlighting(&[1]).refers_to("entry-3").opening(&[
-        won.clone(),
-        won.framing(&[2, 3, 4], 3),
-        repaired,
-    ]));
+    chapters.push(Chapter::text().refers_to("entry-3").opening(&[won.clone(), won.framing(&[2, 3, 4], 3), repaired]));
 
     let mut again = cluster(seed, &[1, 1], 2);
     let calm = again.moment();
@@ -63,7 +58,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[leads(1)])
             .in_run(1)
-            .highlighting(&[1, 4])
             .refers_to("entry-3 votes")
             .opening(&[calm, asking.framing(&[4], 3)])
             .answer(&answer),

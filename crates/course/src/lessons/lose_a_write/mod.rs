@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(10);
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(10).replaced_by("safety-argument");
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(5, seed, Timeouts::Natural);

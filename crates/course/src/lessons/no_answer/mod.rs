@@ -50,7 +50,6 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
         run,
         Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
             .in_run(1)
-            .highlighting(&[1])
             .refers_to("receipts entry-3 >entry-5 machine without-run_once")
             .opening(&opening)
             .answer(&answer)
@@ -75,12 +74,10 @@ fn play(seed: u64) -> Result<Played, String> {
     let (deduplicated, third) = with_sessions(seed)?;
     let chapters = vec![
         Chapter::choices(&[committed(0, 0)])
-            .highlighting(&[1])
             .refers_to("receipts log machine")
             .opening(&[silent.clone(), silent.at_client(1)])
             .answer(&[silent.framing(&[1, 2, 3], 1)]),
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
-            .highlighting(&[1])
             .refers_to("receipts log machine")
             .opening(&[silent.at_client(2), silent.at_client(1)])
             .answer(&retry),

@@ -5,7 +5,7 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::kraft::KRaftSettings;
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
+pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5).replaced_by("kraft-election");
 
 fn play(seed: u64) -> Result<Played, String> {
     let parted = |pre_vote: bool| {

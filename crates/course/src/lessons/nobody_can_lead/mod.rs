@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(5);
+pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(5).replaced_by("partial-partition");
 
 fn set_cut(run: &mut Script, (one, two): (u8, u8), is_blocked: bool) {
     for (from, to) in [(one, two), (two, one)] {

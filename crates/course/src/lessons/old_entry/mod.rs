@@ -37,7 +37,7 @@ fn two_entries(run: &mut Script) -> Result<Chapter, String> {
     let logs: [&[u32]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
     claim(run.nodes().map(|node| run.log(node)).eq(logs), "the logs are those of the figure")?;
     let opening = [written.marking(&[]), first_crash.framing(&[1, 2], 2), elected, second_crash.framing(&[5], 2)];
-    Ok(Chapter::text().highlighting(&[1, 2, 5]).refers_to("entry-2").opening(&opening))
+    Ok(Chapter::text().refers_to("entry-2").opening(&opening))
 }
 
 /// Part (c): node 1 leads again, and its old entry reaches a majority. Returns its election, and that moment.
@@ -87,7 +87,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let refusal = run.decided(replicated.position, 1, RefuseCommit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::choices(&[committed(0, 1)])
-            .highlighting(&[1, 3])
             .refers_to("entry-2")
             .opening(&[elected, replicated.framing(&[1, 2, 3], 2)])
             .answer(&[refusal])
@@ -101,13 +100,7 @@ fn play(seed: u64) -> Result<Played, String> {
         run.decided(asking.position, 5, Win, RuleName::MajorityVotes)?,
         overwriting(&run, asking.position)?,
     ];
-    chapters.push(
-        Chapter::choices(&[leads(5)])
-            .highlighting(&[5])
-            .refers_to("entry-2")
-            .opening(&[restarted, asking])
-            .answer(&answer),
-    );
+    chapters.push(Chapter::choices(&[leads(5)]).refers_to("entry-2").opening(&[restarted, asking]).answer(&answer));
 
     protected.write(1, 4);
     let written = protected.changed(Change::Log(id(1)))?;
@@ -118,7 +111,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[leads(5)])
             .in_run(1)
-            .highlighting(&[5])
             .refers_to("entry-2 entry-3")
             .opening(&[written.framing(&[1], 3), commit, asking])
             .answer(&answer),
@@ -136,7 +128,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 2 }])
             .in_run(2)
-            .highlighting(&[2])
             .refers_to("entry-2")
             .opening(&[commit.stopping(), asking])
             .answer(&answer),

@@ -1,30 +1,36 @@
-//! How can one broken link disrupt a cluster?
+//! A node that cannot reach the leader deposes it through a third node.
 
 mod challenge;
 
 use crate::challenges::clusters::production;
 use crate::prelude::*;
-use raftwerk::session::Condition::{NoMajority, Spare, Term};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(production(|_| ()), seed, challenge::BROKEN_LINK)?;
-    let before = run.linger();
+    let blocked = run.moment();
     claim(run.leaders() == [3] && run.commit_index(3) == 2, "node 3 commits without node 1")?;
-    run.until("node 3 steps down", |run| run.leaders().is_empty())?;
-    claim(run.term(1) == 2 && run.votes(1) == [1], "node 1 starts an election and gets no vote")?;
-    let end = run.linger();
+    let (candidate, timeout) = run.await_candidate()?;
+    run.until("the end of node 3's leadership", |run| run.leaders().is_empty())?;
+    claim(candidate == 1 && run.term(1) == 2 && run.votes(1) == [1], "node 1 starts an election and gets no vote")?;
+    let no_vote = run.decided(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
+    let rejection = run.decided(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
+    let deposed = run.decided(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
+    let (crash, higher_term, no_majority) =
+        (Condition::Spare(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
     let chapters = vec![
-        Chapter::text().refers_to("log").at(before),
-        Chapter::choices(&[leads(3)]).highlighting(&[1, 3]).refers_to("log").at(before).answered_at(end),
-        Chapter::choices(&[Spare(0), Term { node: 2, from: 2 }, NoMajority])
-            .highlighting(&[2])
+        Chapter::text().refers_to("log").opening(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
+        Chapter::choices(&[leads(3)])
             .refers_to("log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[blocked.marking(&[1, 3]), blocked.framing(&[2, 3], 2)])
+            .answer(&[timeout.clone(), no_vote.clone(), deposed.clone()]),
+        Chapter::choices(&[crash, higher_term, no_majority])
+            .refers_to("log")
+            .opening(&[timeout])
+            .answer(&[no_vote.marking(&[2]), rejection.stopping(), deposed.clone()])
             .thumbnail(),
-        Chapter::text().refers_to("log").at(end),
+        Chapter::text().refers_to("log").opening(&[deposed.marking(&[1, 3])]),
     ];
     Played::safe(&[&run], chapters)
 }

@@ -1,32 +1,41 @@
-//! How can a power failure lose acknowledged writes?
+//! Entries that are acknowledged before their sync are lost when all nodes fail together.
 
 mod challenge;
 
 use crate::challenges::clusters::production;
 use crate::prelude::*;
-use crate::steps::Step::{Crash, Restart, Wait, Write};
-use raftwerk::session::Condition::{Copies, Leaders, Value};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
+const ALL: &[u8] = &[1, 2, 3];
+
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(production(|_| ()), seed, challenge::RARE_SYNCS)?;
-    let before = run.linger();
-    run.take(&[Write(1, 7), Wait(1_200)])?;
-    let asked = run.linger();
+    let idle = run.moment();
+    run.linger();
+    run.write(1, 7);
+    run.wait(1_200);
+    let applied = run.moment();
     claim(run.nodes().all(|node| run.value(node) == Some(7)), "every node has applied x = 7")?;
-    run.take(&[Crash(1), Crash(2), Crash(3), Wait(300), Restart(1), Restart(2), Restart(3)])?;
+    run.nodes().for_each(|node| run.crash(node));
+    let crashed = run.moment().marking(ALL);
+    run.wait(300);
+    run.nodes().for_each(|node| run.restart(node));
+    let restarted = run.moment();
     claim(run.nodes().all(|node| run.log(node).len() == 1), "every node has lost it")?;
-    let end = run.linger();
+    let (one_replica, two_leaders) = (Condition::Copies { offset: 1, count: 1 }, Condition::Leaders(2));
     let chapters = vec![
-        Chapter::text().refers_to("log").at(before),
-        Chapter::choices(&[Value { node: 0, x: 7 }]).refers_to("log machine").at(asked).answered_at(end),
-        Chapter::choices(&[Copies { offset: 1, count: 1 }, Leaders(2)])
+        Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(ALL)]),
+        Chapter::choices(&[Condition::Value { node: 0, x: 7 }])
+            .refers_to("log machine")
+            .opening(&[applied.framing(ALL, 2), applied.clone()])
+            .answer(&[crashed, restarted.framing(ALL, 2)]),
+        Chapter::choices(&[one_replica, two_leaders])
             .refers_to("log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[applied.marking(ALL)])
+            .answer(&[applied.framing(ALL, 2)])
             .thumbnail(),
-        Chapter::text().refers_to("log").at(end),
+        Chapter::text().refers_to("log").opening(&[restarted.marking(ALL)]),
     ];
     Played::safe(&[&run], chapters)
 }

@@ -27,84 +27,103 @@ fn response(run: &Script) -> Option<Says> {
     })
 }
 
-fn is_committed(run: &Script) -> bool {
-    matches!(response(run), Some(Says::Committed { .. }))
-}
-
-/// Renews node 2's lease, then isolates node 2 together with the client.
-fn isolate_leader(run: &mut Script) {
+/// Renews node 2's lease, then isolates node 2 together with the client. Returns both moments.
+fn isolate_leader(run: &mut Script) -> [Beat; 2] {
     run.await_heartbeat_round();
+    let renewed = run.moment().marking(&[2]);
     run.partition(&[&[2], &[1, 3]]);
+    [renewed, run.moment().marking(&[2])]
 }
 
-/// The value that node 2 returns as soon as a read arrives; `None` if it does not respond.
-fn read(run: &mut Script) -> Result<Option<u64>, String> {
+/// Sends a read to node 2. Returns that moment, and the value with which node 2 responds at once, if it does.
+fn read(run: &mut Script) -> Result<(Beat, Option<u64>), String> {
     run.client_read();
-    let is_in_flight = |run: &Script| {
-        run.session.sim().flights().any(|(key, flight)| key.to == id(2) && matches!(flight.message, Mail::Ask(_)))
-    };
-    claim(is_in_flight(run), "the client sends the read to node 2")?;
-    run.until("the read's arrival", |run| !is_in_flight(run))?;
+    let sent = run.moment().at_client(1);
+    run.await_delivery(CLIENT, 2)?;
     match response(run) {
-        Some(Says::Answered { value: Some(value), .. }) => Ok(Some(value)),
-        None => Ok(None),
-        Some(other) => Err(format!("unexpected response {other:?}")),
+        Some(Says::Answered { value: Some(value), .. }) => Ok((sent, Some(value))),
+        None => Ok((sent, None)),
+        Some(other) => Err(format!("the response is a value, not {other:?}")),
     }
+}
+
+fn await_response(run: &mut Script) -> Result<Beat, String> {
+    run.until("the client's response", |run| run.is_answered(1))?;
+    Ok(run.moment().at_client(1))
+}
+
+fn with_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
+    let mut run = misdirected(seed);
+    await_response(&mut run)?;
+    isolate_leader(&mut run);
+    run.set_clock_rate(2, 50);
+    let slowed = run.moment().marking(&[2]);
+    run.await_timeout(3)?;
+    run.await_all_messages();
+    claim(run.leaders() == [2, 3], "node 3 is elected")?;
+    run.write(3, 2);
+    run.await_all_messages();
+    let replaced = run.moment().framing(&[3], 2);
+    run.linger();
+    let (sent, value) = read(&mut run)?;
+    claim(run.value(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
+    let answer = [run.moment().marking(&[2]), await_response(&mut run)?];
+    claim(run.violates(Property::LinearizableReads), "the read is not linearizable")?;
+    let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
+        .in_run(1)
+        .refers_to("receipts lease machine clock")
+        .opening(&[slowed, replaced, sent])
+        .answer(&answer);
+    Ok((run, chapter))
 }
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = misdirected(seed);
-    let sent = run.linger();
+    let sent = run.moment();
     run.until("a redirect to node 2", |run| response(run) == Some(Says::Declined { leader: Some(id(2)) }))?;
-    let redirected = run.linger();
     claim(run.log(1).is_empty() && run.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
-    run.until("a successful retry", is_committed)?;
-    let retried = run.linger();
+    let mut chapters = vec![
+        Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])
+            .refers_to("receipts client log")
+            .opening(&[sent.marking(&[2]), sent.at_client(1)])
+            .answer(&[run.moment().marking(&[1])]),
+    ];
 
-    isolate_leader(&mut run);
+    let retried = await_response(&mut run)?;
+    let [renewed, isolated] = isolate_leader(&mut run);
     let renewed_us = run.session.playhead_us();
-    claim(read(&mut run)? == Some(1), "node 2 serves the read without its followers")?;
-    let served = run.linger();
-    run.await_all_messages();
+    chapters.push(Chapter::text().refers_to("receipts lease log").opening(&[
+        retried.clone(),
+        retried.marking(&[2]),
+        renewed,
+    ]));
+
+    let (_, value) = read(&mut run)?;
+    claim(value == Some(1), "node 2 serves the read without its followers")?;
+    chapters.push(
+        Chapter::text().refers_to("receipts lease machine").opening(&[isolated, await_response(&mut run)?]).thumbnail(),
+    );
+
     run.force_timeout(3);
-    let candidate = run.linger();
+    let candidate = run.moment();
     run.await_delivery(3, 1)?;
     claim(run.has_noted(Note::Ignored { from: id(3), term: 2 }), "node 1 ignores the RequestVote")?;
-    let ignored = run.linger();
+    chapters.push(
+        Chapter::choices(&[leads(3)])
+            .refers_to("receipts lease")
+            .opening(&[candidate.marking(&[3]), candidate.marking(&[1, 3])])
+            .answer(&[run.decided(candidate.position, 1, RejectVote, RuleName::LeaderContact)?]),
+    );
+
     run.wait(19_000 - (run.session.playhead_us() - renewed_us) / 1_000);
-    claim(read(&mut run)?.is_none() && run.leaders() == [2], "the lease expires before a new leader is elected")?;
-    let expired = run.linger();
+    let (sent, value) = read(&mut run)?;
+    claim(
+        value.is_none() && run.leaders() == [2] && run.is_safe(),
+        "the lease expires before a new leader is elected",
+    )?;
+    chapters.push(Chapter::text().refers_to("receipts lease").opening(&[sent, run.moment().marking(&[2])]));
 
-    let mut slow = misdirected(seed);
-    slow.until("a successful retry", is_committed)?;
-    isolate_leader(&mut slow);
-    slow.set_clock_rate(2, 50);
-    slow.await_timeout(3)?;
-    slow.await_all_messages();
-    claim(slow.leaders() == [2, 3], "node 3 is elected")?;
-    slow.write(3, 2);
-    slow.await_all_messages();
-    let deposed = slow.linger();
-    claim(slow.value(3) == Some(2) && read(&mut slow)? == Some(1), "node 2 returns a stale value")?;
-    let stale = slow.linger();
-    claim(run.is_safe() && slow.violates(Property::LinearizableReads), "only the slow clock is unsafe")?;
-
-    let chapters = vec![
-        Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])
-            .highlighting(&[1])
-            .refers_to("client")
-            .at(sent)
-            .answered_at(redirected),
-        Chapter::text().highlighting(&[2]).refers_to("lease log").at(retried),
-        Chapter::text().highlighting(&[2]).refers_to("lease machine").at(served).thumbnail(),
-        Chapter::choices(&[leads(3)]).highlighting(&[1, 3]).refers_to("lease").at(candidate).answered_at(ignored),
-        Chapter::text().highlighting(&[2]).refers_to("lease").at(expired),
-        Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
-            .in_run(1)
-            .highlighting(&[2])
-            .refers_to("lease machine clock")
-            .at(deposed)
-            .answered_at(stale),
-    ];
+    let (slow, stale) = with_slow_clock(seed)?;
+    chapters.push(stale);
     Played::with_violation(&[&run, &slow], chapters)
 }

@@ -1,4 +1,4 @@
-//! How do I replace a failed controller?
+//! Replacing a voter of a dynamic quorum, one change at a time (KIP-853).
 
 mod challenge;
 
@@ -7,47 +7,57 @@ use raftwerk::raft::kraft::{KRaftSettings, VoterSource};
 
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(6);
 
-fn play(seed: u64) -> Result<Played, String> {
+/// A dynamic quorum whose controller 3 has failed. Node 4 is an observer.
+fn with_failed_controller(seed: u64) -> Result<Script, String> {
     let settings = KRaftSettings { voters_from: VoterSource::Log, ..KRaftSettings::default() };
     let mut run = Script::kraft(seed, 1, settings);
     claim(run.leaders() == [1], "node 1 leads")?;
     run.crash(3);
     run.wait(300);
-    let dead = run.linger();
-    run.wait(300);
-    let two = run.linger();
-    let change = |run: &mut Script, node: u8, is_added: bool| {
-        let how = if is_added { MemberChange::Add } else { MemberChange::Remove };
-        run.change_members(1, how, &[node]);
-        let is_known = |run: &Script| run.session.sim().voters().contains(id(node)) == is_added;
-        run.until("the list has changed", is_known)?;
-        let end = run.log(1).len() as u64;
-        run.until("that is committed", |run| run.commit_index(1) >= end)
-    };
-    change(&mut run, 4, true)?;
-    let four = run.linger();
-    run.wait(300);
-    let three = run.linger();
-    change(&mut run, 3, false)?;
-    let done = run.linger();
-    claim(run.leaders() == [1], "node 1 has led all the time")?;
-    let chapters = vec![
-        Chapter::choices(&[Condition::Spare(0), Condition::Spare(1)])
-            .highlighting(&[1, 2])
-            .refers_to("membership log")
-            .at(dead)
-            .answered_at(two),
-        Chapter::choices(&[Condition::Spare(0), Condition::Spare(1)])
-            .highlighting(&[1, 2, 4])
-            .refers_to("voters log")
-            .at(four)
-            .answered_at(three)
-            .thumbnail(),
-        Chapter::task(&[Condition::Spare(1), Condition::Leaders(1)])
-            .refers_to("voters log")
-            .at(three)
-            .answered_at(done),
-        Chapter::text().refers_to("voters log").at(done),
-    ];
-    Played::safe(&[&run], chapters)
+    Ok(run)
+}
+
+/// Asks the leader for a change, and runs until it has appended it. Returns the number of its record, from 1.
+fn append_change(run: &mut Script, how: MemberChange, node: u8) -> Result<u64, String> {
+    let length = run.log(1).len();
+    run.change_members(1, how, &[node]);
+    run.until("the record of the change", |run| run.log(1).len() > length)?;
+    Ok(run.log(1).len() as u64)
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let spare_voters = [Condition::Spare(0), Condition::Spare(1)];
+    let mut run = with_failed_controller(seed)?;
+    let failed = run.moment();
+    let first = Chapter::choices(&spare_voters)
+        .refers_to("membership log")
+        .opening(&[failed.marking(&[3]), failed.marking(&[4])])
+        .answer(&[failed.marking(&[1, 2])]);
+
+    run.wait(340);
+    let record = append_change(&mut run, MemberChange::Add, 4)?;
+    run.until("the commit of the change", |run| run.commit_index(1) >= record)?;
+    let added = run.moment();
+    let second = Chapter::choices(&spare_voters)
+        .refers_to("voters log")
+        .opening(&[added.framing(&[1, 2, 4], record), added.marking(&[1, 2, 3, 4])])
+        .answer(&[added.marking(&[1, 2, 4])])
+        .thumbnail();
+
+    run.wait(320);
+    let start = run.linger();
+    let record = append_change(&mut run, MemberChange::Remove, 3)?;
+    run.until("the commit of the change", |run| run.commit_index(1) >= record)?;
+    claim(run.leaders() == [1], "node 1 has led throughout")?;
+    let third = Chapter::task(&[Condition::Spare(1), Condition::Leaders(1)])
+        .refers_to("voters log")
+        .at(start)
+        .answered_at(run.linger());
+
+    let mut hasty = with_failed_controller(seed)?;
+    let record = append_change(&mut hasty, MemberChange::Add, 4)?;
+    let appended = hasty.moment().framing(&[1], record);
+    hasty.change_members(1, MemberChange::Remove, &[3]);
+    let fourth = Chapter::text().in_run(1).refers_to("voters log").opening(&[appended, hasty.rejected_change(1)?]);
+    Played::safe(&[&run, &hasty], vec![first, second, third, fourth])
 }

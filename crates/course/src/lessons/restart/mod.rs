@@ -1,4 +1,4 @@
-//! Does a restart have to cause an outage?
+//! A crash, a graceful shutdown and a rolling restart in KRaft, and leadership transfer in Raft.
 
 mod challenge;
 
@@ -6,49 +6,63 @@ use crate::prelude::*;
 
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(4);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let next = |run: &Script| run.leaders().iter().any(|&node| node != 1);
-    let mut run = Script::controllers(seed, 0);
-    claim(run.leaders() == [1], "node 1 leads")?;
-    let before = run.linger();
-    run.crash(1);
-    run.until("another leads", next)?;
-    let gap = run.linger();
-    let mut again = Script::controllers(seed, 0);
-    let told = again.linger();
-    again.shut_down(1);
-    again.until("another leads", next)?;
-    let short = again.linger();
-    claim(again.role(1) != Some(RoleKind::Leader), "node 1 has resigned")?;
-    again.wait(300);
-    let mut each = Script::controllers(seed, 0);
-    let all_up = each.linger();
-    for node in [2, 3, 1] {
-        each.shut_down(node);
-        each.until("it has stopped", |run| run.role(node).is_none())?;
-        each.restart(node);
-        each.wait(4_000);
-    }
-    let restarted = each.linger();
-    let mut paper = Script::new(3, seed, Timeouts::Forced);
-    paper.force_timeout(1);
-    paper.await_all_messages();
-    paper.write(1, 1);
-    paper.await_all_messages();
-    paper.transfer(1, 2);
-    paper.until("node 2 leads", |run| run.leaders().contains(&2))?;
-    let handed = paper.linger();
-    claim(paper.session.playhead_us() < 2_000_000, "nobody's patience was over")?;
-    paper.wait(500);
+/// Holds if the cluster was without a leader for clearly more than a second.
+const LONG_OUTAGE: Condition = Condition::Gap { from_ms: 1_201 };
 
-    let chapters = vec![
-        Chapter::choices(&[Condition::Gap { from_ms: 1_201 }]).highlighting(&[1]).at(before).answered_at(gap),
-        Chapter::choices(&[Condition::Gap { from_ms: 1_201 }]).in_run(1).highlighting(&[1]).at(told).answered_at(short),
-        Chapter::task(&[Condition::Restarted, Condition::Leaders(1), Condition::Elected(1)])
-            .in_run(2)
-            .at(all_up)
-            .answered_at(restarted),
-        Chapter::text().in_run(3).highlighting(&[2]).at(handed),
-    ];
-    Played::safe(&[&run, &again, &each, &paper], chapters)
+fn controllers(seed: u64) -> Result<Script, String> {
+    let run = Script::controllers(seed, 0);
+    claim(run.leaders() == [1], "node 1 leads")?;
+    Ok(run)
+}
+
+fn await_successor(run: &mut Script) -> Result<Beat, String> {
+    let start = run.session.position();
+    run.until("a successor", |run| run.leaders().iter().any(|&node| node != 1))?;
+    run.decided(start, ANY, Win, RuleName::MajorityVotes)
+}
+
+fn play(seed: u64) -> Result<Played, String> {
+    let mut killed = controllers(seed)?;
+    let before = killed.moment().marking(&[1]);
+    killed.linger();
+    killed.crash(1);
+    let crashed = killed.moment().marking(&[1]);
+    let suspicious = |run: &Script| [2, 3].into_iter().find(|&node| run.role(node) == Some(RoleKind::Prospective));
+    killed.until("a fetch timeout", |run| suspicious(run).is_some())?;
+    let answer = [killed.moment().marking(suspicious(&killed).as_slice()), await_successor(&mut killed)?];
+    let first = Chapter::choices(&[LONG_OUTAGE]).opening(&[before, crashed]).answer(&answer);
+
+    let mut graceful = controllers(seed)?;
+    let before = graceful.moment().marking(&[1]);
+    graceful.linger();
+    graceful.shut_down(1);
+    let resigned = graceful.decided(before.position, 1, StepDown, RuleName::Resign)?;
+    let answer = [resigned.stopping(), await_successor(&mut graceful)?];
+    let second = Chapter::choices(&[LONG_OUTAGE]).in_run(1).opening(&[before]).answer(&answer);
+
+    let mut rolling = controllers(seed)?;
+    let start = rolling.linger();
+    for node in [2, 3, 1] {
+        rolling.shut_down(node);
+        rolling.until("the end of the shutdown", |run| run.role(node).is_none())?;
+        rolling.restart(node);
+        rolling.wait(4_000);
+    }
+    let third = Chapter::task(&[Condition::Restarted, Condition::Leaders(1), Condition::Elected(1)])
+        .in_run(2)
+        .at(start)
+        .answered_at(rolling.linger());
+
+    let mut raft = Script::new(3, seed, Timeouts::Forced);
+    raft.force_timeout(1);
+    raft.await_all_messages();
+    raft.write(1, 1);
+    raft.await_all_messages();
+    raft.transfer(1, 2);
+    let requested = raft.moment();
+    let (target, asking) = raft.await_candidate()?;
+    let won = raft.await_win(2)?;
+    claim(target == 2 && raft.session.playhead_us() < 2_000_000, "no election timeout has expired")?;
+    let fourth = Chapter::text().in_run(3).opening(&[requested, asking, won]);
+    Played::safe(&[&killed, &graceful, &rolling, &raft], vec![first, second, third, fourth])
 }

@@ -1,31 +1,43 @@
-//! Is it safe to restore one node from a backup?
+//! A node that restarts from a backup forgets an entry that it has acknowledged.
 
 mod challenge;
 
 use crate::challenges::clusters::production;
 use crate::prelude::*;
-use raftwerk::session::Condition::{Broken, Leaders, NoMajority, Spare};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(production(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP)?;
-    let before = run.linger();
+    let stored = run.moment();
+    run.linger();
     claim(run.commit_index(1) == 2 && run.log(2).len() == 2 && run.log(3).len() == 1, "nodes 1 and 2 commit x = 7")?;
-    run.take(&challenge::RESTORE)?;
-    let asked = run.linger();
+    let (partition, restore) = challenge::RESTORE.split_at(1);
+    run.take(partition)?;
+    let isolated = run.moment();
+    run.take(restore)?;
+    let restored = run.moment();
     run.until("an election", |run| run.leaders().len() == 2)?;
-    let end = run.linger();
+    let vote = run.last_decided(restored.position, ANY, GrantVote, RuleName::UpToDate)?;
+    let won = run.moment();
+    let (two_leaders, no_quorum, crash) = (Condition::Leaders(2), Condition::NoMajority, Condition::Spare(0));
     let chapters = vec![
-        Chapter::text().refers_to("entry-2 partition").at(before),
-        Chapter::choices(&[Broken]).highlighting(&[2]).refers_to("log").at(asked).answered_at(end),
-        Chapter::choices(&[Leaders(2), NoMajority, Spare(0)])
-            .highlighting(&[2])
+        Chapter::text().refers_to("entry-2 partition").opening(&[
+            stored.clone(),
+            stored.clone(),
+            stored.framing(&[1, 2], 2),
+        ]),
+        Chapter::choices(&[Condition::Broken])
             .refers_to("log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[isolated.marking(&[1]), restored.marking(&[2])])
+            .answer(&[vote.stopping(), won.framing(&run.leaders(), 2)]),
+        // No condition says that a node has forgotten something, but only that leads to the second leader.
+        Chapter::choices(&[two_leaders, no_quorum, crash])
+            .refers_to("log")
+            .opening(&[stored.marking(&[1, 2]), stored.marking(&[2])])
+            .answer(&[stored.framing(&[2], 2), restored.framing(&[2], 2).stopping(), won.marking(&run.leaders()[1..])])
             .thumbnail(),
-        Chapter::text().refers_to("log").at(end),
+        Chapter::text().refers_to("log").opening(&[won.marking(&[2])]),
     ];
     Played::with_violation(&[&run], chapters)
 }

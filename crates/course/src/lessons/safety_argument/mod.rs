@@ -47,7 +47,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(1)
-            .highlighting(&[3])
             .refers_to("entry-2 held without-refuse_old_term")
             .opening(&[written.marking(&[3]), vote.stopping(), ready.framing(&[1, 2], 2)])
             .exercise(challenge::early_vote),
@@ -58,7 +57,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(2)
-            .highlighting(&[3])
             .refers_to("entry-2 without-entries_on_disk")
             .opening(&[commit.clone(), commit.framing(&[3], 2), crashed.moment().marking(&[3])])
             .exercise(challenge::crash),
@@ -74,7 +72,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
             .in_run(3)
-            .highlighting(&[3])
             .refers_to("entry-2 <held without-cut_at_conflict")
             .opening(&opening)
             .answer(&[delayed.moment().framing(&[3], 2)]),
@@ -86,7 +83,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(4)
-            .highlighting(&[5])
             .refers_to("entry-2 entry-4 without-compare_logs")
             .opening(&[ready.framing(&[3], 2), ready.marking(&[5]), ready.framing(&[5], 4)])
             .exercise(challenge::longer_log)
@@ -99,7 +95,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(5)
-            .highlighting(&[5])
             .refers_to("entry-2 without-check_prev")
             .opening(&[ready.framing(&[3], 2), ready.marking(&[1]), ready.framing(&[5], 2)])
             .exercise(challenge::same_term),
@@ -110,7 +105,6 @@ fn play(seed: u64) -> Result<Played, String> {
     chapters.push(
         Chapter::text()
             .in_run(6)
-            .highlighting(&[5])
             .refers_to("entry-2 without-check_prev")
             .opening(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
             .exercise(challenge::later_term),

@@ -19,7 +19,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let answer = [run.decided(0, 3, GrantVote, RuleName::UpToDate)?, rejection.stopping(), run.moment().marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[1, 2].map(Condition::Leaders))
-            .highlighting(&[1, 2])
             .refers_to("votes")
             .opening(&[start.clone(), start.clone(), start, rivals.marking(&[1, 2])])
             .answer(&answer),
@@ -37,7 +36,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let commit = run.decided(isolated.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::choices(&[1, 2].map(|count| Condition::Entries { node: 1, count }))
-            .highlighting(&[1])
             .refers_to("log")
             .opening(&[committed.clone(), committed.framing(&[1], 1), isolated.marking(&[3])])
             .answer(&[commit]),
@@ -52,7 +50,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let rejection = run.decided(sent.position, 3, RejectRequest, RuleName::Consistency)?;
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 2, term: 1 }])
-            .highlighting(&[3])
             .refers_to("entry-2 entry-3")
             .opening(&[switched.marking(&[2]), switched.framing(&[3], 2), sent.framing(&[1], 3)])
             .answer(&[rejection]),
@@ -69,7 +66,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let rejection = run.decided(asking.position, 2, RejectVote, RuleName::UpToDate)?;
     chapters.push(
         Chapter::choices(&[leads(3)])
-            .highlighting(&[3])
             .refers_to("entry-2 <votes")
             .opening(&[healed.marking(&[1]), asking.framing(&[3], 2)])
             .answer(&[rejection])
@@ -89,7 +85,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let answer = [run.decided(restarted.position, 1, Truncate, RuleName::Conflict)?, run.moment().framing(&[1, 2], 3)];
     chapters.push(
         Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
-            .highlighting(&[1])
             .refers_to("entry-3 machine")
             .opening(&[committed.framing(&[2], 3), restarted.framing(&[1], 3)])
             .answer(&answer),

@@ -1,33 +1,43 @@
-//! Why does a slow disk depose a healthy leader?
+//! A sync that blocks the leader for longer than an election timeout.
 
 mod challenge;
 
 use crate::challenges::clusters::production;
 use crate::prelude::*;
-use crate::steps::Step::{ClientWrite, Wait};
-use raftwerk::session::Condition::{NoMajority, Spare};
+use raftwerk::raft::{TaskKind, Timer, TimerKind};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(production(|_| ()), seed, challenge::SLOW_DISKS)?;
-    let before = run.linger();
-    run.take(&[ClientWrite(1), Wait(200)])?;
-    let asked = run.linger();
-    claim(run.leaders() == [1] && run.session.sim().busy(id(1)).is_some(), "the leader is syncing")?;
-    run.until("node 1 steps down", |run| run.leaders().is_empty())?;
-    claim(run.commit_index(1) < 2 && run.session.playhead_us() < 12_000_000, "the first write deposes the leader")?;
-    let end = run.linger();
+    let is_syncing = |run: &Script| run.session.sim().busy(id(1)).is_some();
+    let idle = run.moment();
+    run.linger();
+    run.client_write(1, 1);
+    run.until("the leader's sync", is_syncing)?;
+    let syncing = run.moment();
+    let (_, timeout) = run.await_candidate()?;
+    claim(is_syncing(&run) && run.leaders() == [1], "a follower times out during the sync")?;
+    let is_overdue = |(due_us, task)| {
+        due_us < run.session.sim().now_us() && task == TaskKind::Timer(Timer::new(TimerKind::Heartbeat))
+    };
+    claim(run.tasks(1).into_iter().any(is_overdue), "a heartbeat waits behind the sync")?;
+    run.until("the end of node 1's leadership", |run| run.role(1) != Some(RoleKind::Leader))?;
+    claim(run.commit_index(1) < 2, "the write is not committed")?;
+    let deposed = run.decided(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
+    let (partition, busy_leader, crash) = (Condition::NoMajority, Condition::Spare(1), Condition::Spare(0));
     let chapters = vec![
-        Chapter::text().refers_to("log").at(before),
-        Chapter::choices(&[leads(1)]).highlighting(&[1]).refers_to("log").at(asked).answered_at(end),
-        Chapter::choices(&[NoMajority, Spare(1), Spare(0)])
-            .highlighting(&[1])
+        Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(&[1, 2, 3])]),
+        Chapter::choices(&[leads(1)])
             .refers_to("log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[syncing.framing(&[1], 2), syncing.marking(&[2, 3])])
+            .answer(&[timeout.stopping(), deposed]),
+        Chapter::choices(&[partition, busy_leader, crash])
+            .refers_to("executor")
+            .opening(std::slice::from_ref(&timeout))
+            .answer(&[timeout.marking(&[1])])
             .thumbnail(),
-        Chapter::text().refers_to("log").at(end),
+        Chapter::text().refers_to("log").opening(&[timeout.framing(&[1], 2)]),
     ];
     Played::safe(&[&run], chapters)
 }

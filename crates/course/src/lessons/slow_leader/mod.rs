@@ -1,34 +1,44 @@
-//! Why is a stable cluster so slow?
+//! A leader whose background syncs delay every write, but no heartbeat.
 
 mod challenge;
 
 use crate::challenges::clusters::production;
 use crate::prelude::*;
-use crate::steps::Step::{ClientWrite, Wait};
-use raftwerk::session::Condition::{Entries, Term};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(production(|_| ()), seed, challenge::SLOW_LEADER)?;
-    let before = run.linger();
-    run.take(&[ClientWrite(1), Wait(200)])?;
-    let asked = run.linger();
+    let idle = run.moment();
+    run.linger();
+    run.client_write(1, 1);
+    run.await_delivery(CLIENT, 1)?;
+    let arrived = run.moment();
+    run.wait(1_000);
+    run.await_heartbeat();
+    run.await_leader_messages();
+    claim(run.commit_index(1) == 1, "a heartbeat arrives during the sync")?;
+    let heartbeat = run.moment().marking(&[2, 3]);
     run.until("the commit", |run| run.commit_index(1) == 2)?;
-    let committed = run.linger();
     claim(run.session.playhead_us() > 3_500_000, "the write takes over two seconds")?;
-    run.take(&[Wait(300), ClientWrite(2), Wait(1_200)])?;
-    let syncing = run.linger();
+    let commit = run.decided(arrived.position, 1, Commit, RuleName::OwnTerm)?;
+    run.wait(300);
+    run.client_write(1, 2);
+    run.wait(1_400);
+    let syncing = run.moment();
     claim(run.leaders() == [1] && run.log(1).len() == 3 && run.log(2).len() == 2, "the entry waits at the leader")?;
     let chapters = vec![
-        Chapter::text().refers_to("log").at(before),
-        Chapter::choices(&[Term { node: 0, from: 2 }])
-            .highlighting(&[1])
-            .refers_to("log")
-            .at(asked)
-            .answered_at(committed),
-        Chapter::node(Entries { node: 0, count: 3 }).refers_to("entry-3").at(syncing).answered_at(syncing).thumbnail(),
-        Chapter::text().refers_to("log").at(syncing),
+        Chapter::text().refers_to("receipts log").opening(&[idle.clone(), idle.clone(), idle.marking(&[1, 2, 3])]),
+        Chapter::choices(&[Condition::Term { node: 0, from: 2 }])
+            .refers_to("receipts log")
+            .opening(&[arrived.marking(&[1, 2, 3]), arrived.at_client(1)])
+            .answer(&[heartbeat.stopping(), commit]),
+        Chapter::node(Condition::Entries { node: 0, count: 3 })
+            .refers_to("receipts entry-3")
+            .opening(&[syncing.at_client(1), syncing.clone()])
+            .answer(&[syncing.framing(&[1], 3)])
+            .thumbnail(),
+        Chapter::text().refers_to("receipts log").opening(&[syncing.marking(&[1])]),
     ];
     Played::safe(&[&run], chapters)
 }

@@ -1,34 +1,37 @@
-//! Why does a follower never catch up?
+//! A leader that compacts faster than it can send a snapshot (§7).
 
 mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::classic::ClassicMessage;
-use raftwerk::session::Condition::{NoMajority, Term};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(challenge::compacting(4, 1), seed, challenge::LAGGING)?;
-    let before = run.linger();
+    let restarted = run.moment();
     let is_sending = |run: &Script| matches!(run.message(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
     run.until("InstallSnapshot", is_sending)?;
-    let asked = run.linger();
-    run.until("an installed snapshot", |run| run.last_applied(3) > 4)?;
-    run.wait(600);
+    let sent = run.moment().marking(&[3]);
+    run.until("an installed snapshot", |run| run.last_applied(3) > 1)?;
+    let installed = run.decided(sent.position, 3, InstallSnapshot, RuleName::InstallSnapshot)?;
+    let needed = run.last_applied(3) + 1;
     run.until("another InstallSnapshot", is_sending)?;
+    let resent = run.moment();
     claim(run.leaders() == [1] && run.last_applied(3) + 4 < run.commit_index(1), "node 3 is still behind")?;
-    let end = run.linger();
+    let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: 0, from: 2 });
     let chapters = vec![
-        Chapter::text().refers_to("snapshot log").at(before),
-        Chapter::choices(&[committed(3, 24)]).highlighting(&[3]).refers_to("snapshot log").at(asked).answered_at(end),
-        Chapter::choices(&[NoMajority, Term { node: 0, from: 2 }])
-            .highlighting(&[1, 3])
+        Chapter::text().refers_to("snapshot log").opening(&[restarted.clone(), restarted.marking(&[3])]),
+        Chapter::choices(&[committed(3, 24)])
             .refers_to("snapshot log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[sent])
+            .answer(&[installed.stopping(), resent.marking(&[1])]),
+        Chapter::choices(&[lost_messages, new_leader])
+            .refers_to("snapshot log")
+            .opening(&[installed.marking(&[3])])
+            .answer(&[resent.framing(&[1, 3], needed)])
             .thumbnail(),
-        Chapter::text().refers_to("snapshot log").at(end),
+        Chapter::text().refers_to("snapshot log").opening(&[resent.marking(&[1])]),
     ];
     Played::safe(&[&run], chapters)
 }

@@ -65,25 +65,22 @@ fn play(seed: u64) -> Result<Played, String> {
 
     let chapters = vec![
         Chapter::choices(&[Condition::Value { node: 1, x: 5 }])
-            .highlighting(&[1])
             .refers_to("log machine >snapshot")
             .opening(&[full.clone(), full.clone(), full.framing(&[1], 5)])
             .answer(&[compacted.marking(&[1])])
             .exercise(challenge::uncommitted_tail),
         Chapter::choices(&[1, 5].map(|x| Condition::Value { node: 3, x }))
-            .highlighting(&[1, 3])
             .refers_to("snapshot machine lastApplied nextIndex <InstallSnapshot")
             .opening(&[returned.marking(&[3]), returned.marking(&[1]), sent.marking(&[1, 3])])
             .answer(&[installed.marking(&[3])])
             .thumbnail(),
-        Chapter::text().highlighting(&[3]).refers_to("snapshot entry-6").opening(&[
+        Chapter::text().refers_to("snapshot entry-6").opening(&[
             written.framing(&[1], 6),
             written.marking(&[1]),
             resumed,
         ]),
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 1 }])
             .in_run(1)
-            .highlighting(&[3])
             .refers_to("snapshot log")
             .opening(&[follower_compacted.clone(), follower_compacted.marking(&[2]), restarted.marking(&[3])])
             .answer(&[caught_up]),

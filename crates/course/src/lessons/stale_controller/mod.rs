@@ -1,34 +1,41 @@
-//! Why does Kafka have two active controllers?
+//! Without the quorum check, a broker keeps following a deposed leader (KAFKA-15489).
 
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::session::Condition::{Leaders, Spare};
 
 pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(challenge::controllers(false, 2_000), seed, challenge::ISOLATED_CONTROLLER)?;
-    let before = run.linger();
+    let blocked = run.moment();
     claim(run.leaders() == [1], "node 1 leads")?;
     run.wait(8_000);
+    let won = run.decided(blocked.position, ANY, Win, RuleName::MajorityVotes)?;
+    let stale = run.moment();
     let follows = run.session.sim().status(id(4)).and_then(|status| status.leader);
     claim(run.leaders().len() == 2 && follows == Some(id(1)), "the broker follows the deposed leader")?;
-    let end = run.linger();
+    run.until("the broker's next Fetch", |run| !run.flights(4, 1).is_empty())?;
+    let fetch = run.moment().marking(&[4]);
+    run.until("its response", |run| !run.flights(1, 4).is_empty())?;
+    let response = run.moment().marking(&[1]);
+    let (crash, old_leader, nothing_new) = (Condition::Spare(0), leads(1), committed(4, 1));
     let chapters = vec![
-        Chapter::text().refers_to("membership log").at(before),
-        Chapter::choices(&[0, 1, 2].map(Leaders))
-            .highlighting(&[1])
+        Chapter::text().refers_to("membership log").opening(&[
+            blocked.clone(),
+            blocked.marking(&[1]),
+            blocked.marking(&[4]),
+        ]),
+        Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
             .refers_to("membership log")
-            .at(before)
-            .answered_at(end),
-        Chapter::choices(&[Spare(0), leads(1), committed(4, 1)])
-            .highlighting(&[4])
+            .opening(&[blocked.marking(&[2, 3])])
+            .answer(&[won.clone(), stale.marking(&[1])]),
+        Chapter::choices(&[crash, old_leader, nothing_new])
             .refers_to("membership log")
-            .at(end)
-            .answered_at(end)
+            .opening(&[stale.framing(&[won.nodes[0], 4], 2)])
+            .answer(&[fetch, response.clone()])
             .thumbnail(),
-        Chapter::text().refers_to("membership log").at(end),
+        Chapter::text().refers_to("membership log").opening(&[response.marking(&[4])]),
     ];
     Played::safe(&[&run], chapters)
 }

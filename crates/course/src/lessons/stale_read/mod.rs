@@ -7,7 +7,7 @@ use raftwerk::lesson::challenge::Check;
 use raftwerk::raft::classic::Reads;
 use raftwerk::session::Condition::{Copies, Leaders, Spare, Value};
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5).replaced_by("leader-reads");
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::prepared(challenge::reading(Reads::Index, false, 2_000), seed, challenge::DEPOSED)?;

@@ -48,11 +48,7 @@ fn play(seed: u64) -> Result<Played, String> {
         jump.decided(won.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     let opening = [before.marking(&[4, 5]), changed.framing(&[3, 4, 5], 2), changed.marking(&[1, 2])];
-    let first = Chapter::choices(&[Condition::Broken])
-        .highlighting(&[3, 1])
-        .refers_to("voters partition")
-        .opening(&opening)
-        .answer(&answer);
+    let first = Chapter::choices(&[Condition::Broken]).refers_to("voters partition").opening(&opening).answer(&answer);
 
     let mut single = cluster(seed);
     let [before, changed] = change_voters(&mut single, MemberChange::Add, &[4])?;
@@ -64,7 +60,6 @@ fn play(seed: u64) -> Result<Played, String> {
     ];
     let second = Chapter::choices(&[Condition::Broken])
         .in_run(1)
-        .highlighting(&[3, 1])
         .refers_to("voters partition without-change_after_own_entry")
         .opening(&[before, changed.marking(&[4])])
         .answer(&answer)

@@ -1,4 +1,4 @@
-//! What if two nodes start elections at once?
+//! A split vote, and the random timeouts that resolve it (§5.2).
 
 mod challenge;
 
@@ -10,25 +10,26 @@ fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::new(4, seed, Timeouts::Natural);
     run.force_timeout(1);
     run.force_timeout(2);
-    let both = run.linger();
+    let both = run.moment();
+    run.linger();
     run.deliver(1, 3)?;
     run.deliver(2, 4)?;
     run.await_all_messages();
-    let tie = run.linger();
-    claim((run.votes(1), run.votes(2)) == (vec![1, 3], vec![2, 4]), "two against two")?;
-    claim(run.leaders().is_empty(), "term 1 has no leader")?;
-    run.until("a leader", |run| !run.leaders().is_empty())?;
-    claim(run.term(run.leaders()[0]) == 2, "the first to wake leads term 2")?;
-    let led = run.linger();
-    run.wait(500);
-    let chapters = vec![
-        Chapter::choices(&[Condition::Leaders(0), Condition::Leaders(1), Condition::Leaders(2)])
-            .highlighting(&[1, 2])
-            .refers_to("votes <RequestVote")
-            .at(both)
-            .answered_at(tie),
-        Chapter::node(leads(0)).refers_to("<timers").at(tie).answered_at(led),
-        Chapter::text().at(led),
-    ];
-    Played::safe(&[&run], chapters)
+    let split = run.moment();
+    claim((run.votes(1), run.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
+    let rejection = run.decided(both.position, 3, RejectVote, RuleName::OneVote)?;
+    let first = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
+        .refers_to("votes <RequestVote")
+        .opening(&[both.marking(&[1, 2]), both.marking(&[3, 4])])
+        .answer(&[rejection.stopping(), split.marking(&[1, 2])]);
+
+    let (candidate, timeout) = run.await_candidate()?;
+    let won = run.await_win(candidate)?;
+    claim(run.term(candidate) == 2, "the second election succeeds")?;
+    let second = Chapter::node(leads(0))
+        .refers_to("<timers")
+        .opening(&[split.marking(&[1, 2, 3, 4]), split])
+        .answer(&[timeout, won.clone()]);
+    let third = Chapter::text().opening(&[won.marking(&[candidate]), won.marking(&[])]);
+    Played::safe(&[&run], vec![first, second, third])
 }

@@ -22,7 +22,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let answer = [run.decided(asking.position, 3, Win, RuleName::MajorityVotes)?, both.marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
-            .highlighting(&[3])
             .refers_to("partition <votes")
             .opening(&[split.clone(), split.marking(&[1, 2]), asking.marking(&[3])])
             .answer(&answer),
@@ -40,7 +39,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let answer = [run.decided(written.position, 3, Commit, RuleName::OwnTerm)?, landed.framing(&[1, 2], 1)];
     chapters.push(
         Chapter::choices(&[committed(1, 0), committed(3, 0)])
-            .highlighting(&[1, 3])
             .refers_to("partition log")
             .opening(&[both.marking(&[1, 3]), both, written.framing(&[1, 3], 1)])
             .answer(&answer)
@@ -54,7 +52,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.linger();
     claim(run.leaders() == [3] && run.nodes().all(|node| run.log(node) == [2]), "one log is left")?;
     let deposed = run.decided(healed.position, 1, StepDown, RuleName::HigherTerm)?;
-    chapters.push(Chapter::text().highlighting(&[1]).refers_to("log").opening(&[
+    chapters.push(Chapter::text().refers_to("log").opening(&[
         healed.clone(),
         healed,
         deposed.stopping(),

@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
+pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5).replaced_by("kraft-resignation");
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 2);

@@ -35,7 +35,6 @@ fn play(seed: u64) -> Result<Played, String> {
         wiped.decided(asking.position, 3, Win, RuleName::MajorityVotes)?,
     ];
     let first = Chapter::choices(&[1, 2].map(Condition::Leaders))
-        .highlighting(&[2])
         .refers_to("votedFor")
         .opening(&[vote.clone(), vote.marking(&[]), restarted, asking.marking(&[3])])
         .answer(&answer);
@@ -45,7 +44,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let rejection = intact.decided(asking.position, 2, RejectVote, RuleName::OneVote)?;
     let second = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .in_run(1)
-        .highlighting(&[2])
         .refers_to("votedFor")
         .opening(&[restarted, asking.marking(&[2])])
         .answer(&[rejection]);

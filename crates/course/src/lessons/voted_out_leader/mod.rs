@@ -1,62 +1,80 @@
-//! Can a deposed leader still commit an entry?
+//! A replaced leader can still commit, unless a voter of its successor rejects it (§5.1).
 
 mod challenge;
 
 use crate::prelude::*;
+use raftwerk::sim::FlightName;
 
 pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(5);
 
-/// The write is on nodes 1 and 2, and the message to node 3 is stuck.
-fn stuck(seed: u64) -> Result<(Script, raftwerk::sim::FlightName), String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
+/// The write is on nodes 1 and 2. Returns the held request for node 3.
+fn delay_request(run: &mut Script) -> Result<FlightName, String> {
     run.force_timeout(1);
     run.await_all_messages();
     run.partition(&[&[1, 2, 3], &[4], &[5]]);
     run.write(1, 1);
-    let name = run.hold(1, 3)?;
+    let request = run.hold(1, 3)?;
     run.await_all_messages();
-    claim(run.commit_index(1) == 0 && run.log(2).len() == 1, "it is on two nodes")?;
-    Ok((run, name))
+    claim(run.commit_index(1) == 0 && run.log(2).len() == 1, "the entry is on two nodes")?;
+    Ok(request)
 }
 
 fn play(seed: u64) -> Result<Played, String> {
-    let (mut run, name) = stuck(seed)?;
+    let mut run = Script::new(5, seed, Timeouts::Forced);
+    let request = delay_request(&mut run)?;
+    let delayed = run.moment();
     run.partition(&[&[2, 4, 5], &[1, 3]]);
     run.force_timeout(2);
-    run.until("node 2 leads", |run| run.role(2) == Some(RoleKind::Leader))?;
-    let elected = run.linger();
-    run.release(name);
-    let freed = run.linger();
-    run.until("node 1 finishes its write", |run| run.commit_index(1) == 1)?;
-    claim(run.leaders() == [1, 2] && run.term(1) == 1, "while node 2 leads term 2")?;
-    let done = run.linger();
+    let elected = run.await_win(2)?;
+    let mut chapters = vec![Chapter::text().refers_to("entry-1 held").opening(&[
+        delayed.framing(&[1, 2], 1),
+        delayed.marking(&[1]),
+        elected,
+    ])];
+
+    run.linger();
+    run.release(request);
+    let released = run.moment();
+    run.until("node 1's commit", |run| run.commit_index(1) == 1)?;
+    claim(run.leaders() == [1, 2] && run.term(1) == 1, "node 2 leads term 2 meanwhile")?;
+    let commit = run.decided(released.position, 1, Commit, RuleName::OwnTerm)?;
+    chapters.push(
+        Chapter::choices(&[committed(1, 0)])
+            .refers_to("entry-1")
+            .opening(&[released.marking(&[1, 3]), released.marking(&[3])])
+            .answer(&[run.decided(released.position, 3, Append, RuleName::Consistency)?.stopping(), commit.clone()]),
+    );
+    chapters.push(
+        Chapter::choices(&[Condition::Broken])
+            .refers_to("entry-1")
+            .opening(&[commit.marking(&[1])])
+            .answer(&[commit.framing(&[1, 2], 1)]),
+    );
+
     run.await_all_messages();
     run.heal();
     run.write(2, 2);
     run.await_heartbeat_round();
-    claim(run.nodes().all(|node| run.log(node) == [1, 2]), "all have both")?;
-    let end = run.linger();
-    let (mut again, name) = stuck(seed)?;
-    again.partition(&[&[3, 4, 5], &[1, 2]]);
-    again.force_timeout(4);
-    again.until("node 4 leads", |run| run.role(4) == Some(RoleKind::Leader))?;
-    again.release(name);
-    let shut = again.linger();
-    again.await_all_messages();
-    let refused = again.linger();
-    claim(again.commit_index(1) == 0 && again.log(3).is_empty(), "node 3 does not take it")?;
+    claim(run.nodes().all(|node| run.log(node) == [1, 2]), "every node has both entries")?;
+    chapters.push(
+        Chapter::text().refers_to("log").opening(&[commit.marking(&[2]), run.moment().framing(&[1, 2, 3, 4, 5], 1)]),
+    );
 
-    let chapters = vec![
-        Chapter::text().highlighting(&[2]).refers_to("entry-1 held").at(elected),
-        Chapter::choices(&[committed(1, 0)]).highlighting(&[1, 3]).refers_to("entry-1").at(freed).answered_at(done),
-        Chapter::choices(&[Condition::Broken]).refers_to("entry-1").at(done).answered_at(done),
-        Chapter::text().highlighting(&[2]).refers_to("log").at(end),
+    let mut fenced = Script::new(5, seed, Timeouts::Forced);
+    let request = delay_request(&mut fenced)?;
+    fenced.partition(&[&[3, 4, 5], &[1, 2]]);
+    fenced.force_timeout(4);
+    let elected = fenced.await_win(4)?;
+    fenced.release(request);
+    let released = fenced.moment();
+    fenced.await_all_messages();
+    claim(fenced.commit_index(1) == 0 && fenced.log(3).is_empty(), "node 3 does not store the entry")?;
+    chapters.push(
         Chapter::choices(&[committed(1, 0)])
             .in_run(1)
-            .highlighting(&[3])
             .refers_to("log")
-            .at(shut)
-            .answered_at(refused),
-    ];
-    Played::safe(&[&run, &again], chapters)
+            .opening(&[elected, released.marking(&[3])])
+            .answer(&[fenced.decided(released.position, 3, RejectRequest, RuleName::LeaderTerm)?]),
+    );
+    Played::safe(&[&run, &fenced], chapters)
 }

@@ -19,17 +19,17 @@ fn run(seed: u64, groups: &[&[Step]]) -> Result<Script, String> {
     Ok(run)
 }
 
-/// Runs a pair to the same time, at which the first run must have an event. Returns the position of the first run.
-fn meet(first: &mut Script, second: &mut Script) -> u64 {
+/// Runs a pair to the same time, at which the first run must have an event. Returns that moment of the first run.
+fn meet(first: &mut Script, second: &mut Script) -> Beat {
     second.wait(first.session.playhead_us().saturating_sub(second.session.playhead_us()) / 1_000);
-    first.session.position()
+    first.moment()
 }
 
 fn play(seed: u64) -> Result<Played, String> {
     const ALONE: Step = Partition(&[&[2, 3, 4, 5], &[1]]);
     const WITH_3: Step = Partition(&[&[2, 4, 5], &[1, 3]]);
 
-    let start = run(seed, &[])?.session.position();
+    let start = run(seed, &[])?.moment();
     let (mut crashed, mut isolated) = (run(seed, &[&[Crash(1)]])?, run(seed, &[&[ALONE]])?);
     crashed.await_timeout(3)?;
     let silence = meet(&mut crashed, &mut isolated);
@@ -69,17 +69,29 @@ fn play(seed: u64) -> Result<Played, String> {
     claim([&no_response, &no_request].iter().all(is_settled), "every log has the entry once")?;
 
     let chapters = vec![
-        Chapter::text().refers_to("as-3").at(start),
-        Chapter::authored().refers_to("as-3 pair").at(silence).answered_at(silence).thumbnail(),
+        Chapter::text().refers_to("as-3").opening(&[start.clone(), start.clone(), start.marking(&[3])]),
+        Chapter::authored()
+            .refers_to("as-3 pair")
+            .opening(&[silence.marking(&[3]), silence.marking(&[3])])
+            .answer(&[silence.marking(&[1])])
+            .thumbnail(),
         Chapter::authored()
             .in_run(2)
             .refers_to("as-3 pair log")
-            .at(stored)
-            .answered_at(stored)
+            .opening(&[stored.clone(), stored.clone(), stored.framing(&[3], 1)])
+            .answer(&[stored.framing(&[1, 5], 1)])
             .exercise(challenge::unannounced_commit),
-        Chapter::authored().in_run(4).refers_to("as-1 pair log").at(leading).answered_at(leading),
-        Chapter::authored().in_run(6).refers_to("as-1 pair log").at(waiting).answered_at(waiting),
-        Chapter::text().in_run(6).refers_to("pair log").at(resent),
+        Chapter::authored()
+            .in_run(4)
+            .refers_to("as-1 pair log")
+            .opening(&[leading.marking(&[1]), leading.framing(&[1], 1)])
+            .answer(&[leading.marking(&[3])]),
+        Chapter::authored()
+            .in_run(6)
+            .refers_to("as-1 pair log")
+            .opening(&[waiting.marking(&[1]), waiting.framing(&[1], 1)])
+            .answer(&[waiting.marking(&[2, 3, 4, 5])]),
+        Chapter::text().in_run(6).refers_to("pair log").opening(&[resent.framing(&[1, 2, 3, 4, 5], 1)]),
     ];
     Played::safe(&[&crashed, &isolated, &lost, &kept, &deposed, &current, &no_response, &no_request], chapters)
 }

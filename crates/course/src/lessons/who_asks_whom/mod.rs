@@ -6,12 +6,27 @@ use crate::prelude::*;
 
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(6);
 
+/// Holds the next Fetch of each node, and releases them together, so that one picture shows them all.
+fn align_fetches(run: &mut Script) -> Claim {
+    let sender = |run: &Script| (2..=5).find(|&node| !run.flights(node, 1).is_empty());
+    let mut held = Vec::new();
+    while held.len() < 4 {
+        run.until("a Fetch", |run| sender(run).is_some())?;
+        held.push(run.hold(sender(run).ok_or("a Fetch is in flight")?, 1)?);
+    }
+    for fetch in held {
+        run.release(fetch);
+    }
+    Ok(())
+}
+
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = Script::controllers(seed, 2);
     claim(run.leaders() == [1], "node 1 leads")?;
+    align_fetches(&mut run)?;
     let calm = run.moment();
     let opening = [calm.marking(&[1]), calm.marking(&[2, 3, 4, 5]), calm.marking(&[1, 2, 3]), calm.marking(&[4, 5])];
-    let mut chapters = vec![Chapter::text().highlighting(&[1]).refers_to("membership").opening(&opening)];
+    let mut chapters = vec![Chapter::text().refers_to("membership").opening(&opening)];
 
     run.pause(2);
     run.pause(3);
@@ -23,7 +38,6 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(run.commit_index(1) == 1, "it is not committed")?;
     chapters.push(
         Chapter::choices(&[committed(0, 1)])
-            .highlighting(&[2, 3])
             .refers_to("membership log")
             .opening(&[paused.marking(&[2, 3]), replicated.framing(&[1, 4, 5], 2)])
             .answer(&[run.moment().framing(&[1], 2)]),
@@ -39,7 +53,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let commit = run.decided(stored.position, 1, Commit, RuleName::OwnEpoch)?;
     chapters.push(
         Chapter::node(committed(0, 1))
-            .highlighting(&[2])
             .refers_to("log fetchOffset")
             .opening(&[stored])
             .answer(std::slice::from_ref(&commit)),

@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(5).first_seed(7);
+pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(5).seeds(&[7]);
 
 /// Runs until a node times out, and returns it.
 fn next_candidate(run: &mut Script) -> Result<u8, String> {

@@ -35,7 +35,6 @@ fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
         run,
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
             .in_run(1)
-            .highlighting(&[1, 2])
             .refers_to("log machine")
             .opening(&opening)
             .answer(&[confirmed.framing(&[3], 1).stopping(), second_commit]),
@@ -57,7 +56,6 @@ fn play(seed: u64) -> Result<Played, String> {
         [run.decided(0, ANY, GrantVote, RuleName::UpToDate)?, run.decided(0, 1, Win, RuleName::MajorityVotes)?];
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
-            .highlighting(&[1])
             .refers_to("votes machine")
             .opening(&[start.clone(), start.marking(&[2, 3]), candidate.clone(), candidate])
             .answer(&answer),
@@ -91,7 +89,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let applied = run.decided(heartbeat.position, 2, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
-            .highlighting(&[2])
             .refers_to("machine lastApplied <heartbeat")
             .opening(&[committed.marking(&[2, 3]), heartbeat.marking(&[1])])
             .answer(&[applied]),
@@ -105,7 +102,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let deposed = run.decided(challenged.position, 1, StepDown, RuleName::HigherTerm)?;
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
-            .highlighting(&[1])
             .refers_to("machine <RequestVote")
             .opening(&[calm.clone(), calm.clone(), calm.marking(&[1]), challenged.marking(&[2])])
             .answer(&[deposed]),

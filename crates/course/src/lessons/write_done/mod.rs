@@ -16,7 +16,7 @@ fn play(seed: u64) -> Result<Played, String> {
     }
     run.add_client(Writes::Set);
     let calm = run.moment();
-    let mut chapters = vec![Chapter::text().highlighting(&[4, 5]).refers_to("client receipts delay").opening(&[
+    let mut chapters = vec![Chapter::text().refers_to("client receipts delay").opening(&[
         calm.at_client(1),
         calm.clone(),
         calm.marking(&[1]),
@@ -37,7 +37,6 @@ fn play(seed: u64) -> Result<Played, String> {
     ];
     chapters.push(
         Chapter::choices(&[1, 2, 3, 5].map(|count| Condition::Copies { offset: 0, count }))
-            .highlighting(&[1])
             .refers_to("entry-1 client receipts <AppendEntries")
             .opening(&[written.framing(&[1], 1), written.marking(&[2, 3, 4, 5])])
             .answer(&answer)
@@ -56,7 +55,6 @@ fn play(seed: u64) -> Result<Played, String> {
     let told = run.decided(answered.position, ANY, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::text()
-            .highlighting(&[2, 3])
             .refers_to("entry-1 receipts commitIndex machine")
             .opening(&[told, run.moment().marking(&[2, 3, 4, 5])]),
     );

@@ -2,7 +2,7 @@
 
 use super::{Member, Sim};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
-use crate::raft::{AnyMessage, Replica, ReplicaId, TaskKind, Timer, TimerTable, UserRequest};
+use crate::raft::{AnyMessage, Fault, Replica, ReplicaId, TaskKind, Timer, TimerTable, UserRequest};
 use crate::sim::action::Action;
 use crate::sim::clients::{CLIENTS_MAX, ClientState, Want, Writes, client_id, client_number};
 use crate::sim::command::{Command, CommandError, EventName, Placed};
@@ -74,6 +74,10 @@ impl Sim {
                 self.restart_truncated(replica, offset.into());
                 Some(replica)
             }
+            Action::FailTask { replica, number } => {
+                self.fail_task(replica, number.into());
+                None
+            }
             Action::Reseed { seed } => {
                 self.network.reseed(seed.into(), self.now_us());
                 for (id, random) in (0..).map(ReplicaId).zip(&mut self.random) {
@@ -97,6 +101,8 @@ impl Sim {
         match *action {
             Action::Command(ref command) => self.check_command(at_us, command),
             Action::Reseed { .. } => Ok(()),
+            // Any task that can be cancelled can fail.
+            Action::FailTask { replica, number } => self.check_command(at_us, &Command::Cancel { replica, number }),
             Action::SetSyncInterval { replica, .. }
             | Action::SetDurations { replica, .. }
             | Action::StallDisk { replica, .. }
@@ -106,6 +112,16 @@ impl Sim {
                 self.raft_client(replica).map_or(Ok(()), |_| Err(CommandError::IsUp(replica)))
             }
         }
+    }
+
+    /// The driver finds the fault when the task has run. A busy node cannot run a task out of turn.
+    fn fail_task(&mut self, id: ReplicaId, number: u64) {
+        if let Some(work) = self.busy(id) {
+            return self.note(id, ExtendedNote::NodeBusy { work: work.kind });
+        }
+        self.scratch.effects.fault = Some(Fault::ExecutorFull);
+        self.run_task(id, Some(number));
+        self.scratch.effects.fault = None;
     }
 
     fn node_exists(&self, id: ReplicaId) -> Result<(), CommandError> {

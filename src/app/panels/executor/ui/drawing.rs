@@ -1,6 +1,6 @@
 //! Lanes as a drawing, with the lifelines and arrows of the sequence diagram.
 
-use super::task::{cancellation, class};
+use super::task::{TaskButtons, class};
 use crate::app::panels::executor::view::geometry::{
     AXIS_HEIGHT, Arrow, BUTTON_WIDTH, CARD_HEIGHT, FONT_SIZE, Layout, Placed,
 };
@@ -10,7 +10,6 @@ use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::run::model::effect::Effect;
 use crate::raft::ReplicaSet;
 use yew::prelude::*;
 
@@ -22,8 +21,7 @@ pub struct Drawing<'a> {
     /// The nodes whose names are highlighted.
     pub marked: ReplicaSet,
     pub rem: f64,
-    /// With this, each waiting task has a button that cancels it.
-    pub on: Option<&'a Callback<Effect>>,
+    pub buttons: Option<TaskButtons<'a>>,
 }
 
 impl Drawing<'_> {
@@ -47,7 +45,7 @@ impl Drawing<'_> {
         html! {
             <>
                 { phase(lane.phase, (left * self.rem, y * self.rem), size.0 * self.rem) }
-                if self.marked.contains(lane.id) {
+                if self.marked.contains(lane.id) && !self.layout.cards.iter().any(|placed| placed.card.is_marked) {
                     { self.rect("marked-lane", (left / 2.0 - 0.125, y), (left - 0.25, CARD_HEIGHT)) }
                 }
                 { for name }
@@ -75,12 +73,13 @@ impl Drawing<'_> {
     }
 
     fn button(&self, placed: &Placed<'_>) -> Option<Html> {
-        let (name, onclick) = cancellation(&self.lanes[placed.lane], placed.card, self.on)?;
+        let buttons = self.buttons?;
+        let (name, onclick) = buttons.of(&self.lanes[placed.lane], placed.card)?;
         let centre = (placed.centre.0 + (placed.width - BUTTON_WIDTH) / 2.0, placed.centre.1);
         Some(html! {
             <g class={classes!("cancel", (placed.card.state == State::Due).then_some("due"))} role="button" tabindex="0" aria-label={name} {onclick}>
                 { self.rect("", centre, (BUTTON_WIDTH, CARD_HEIGHT)) }
-                <g aria-hidden="true">{ self.text("", centre, "×") }</g>
+                <g aria-hidden="true">{ self.text("", centre, buttons.symbol()) }</g>
             </g>
         })
     }

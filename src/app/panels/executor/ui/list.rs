@@ -1,33 +1,38 @@
 //! Lanes as lists that run from top to bottom, for narrow panels and screen readers.
 
-use super::task::{cancellation, class};
-use crate::app::panels::executor::view::lanes::{Card, Lane};
-use crate::app::stage::run::model::effect::Effect;
+use super::task::{TaskButtons, class};
+use crate::app::panels::executor::view::lanes::{Card, Lane, Message};
+use crate::label;
 use yew::prelude::*;
 
-fn item(lane: &Lane, card: &Card, on: Option<&Callback<Effect>>) -> Html {
-    let received = card.received.iter().map(|it| ("received", it));
-    let messages = received.chain(card.sent.iter().map(|it| ("sent", it)));
+fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
+    let received = card.received.iter().map(|message| ("received", message));
+    let messages = received.chain(card.sent.iter().map(|message| ("sent", message)));
     html! {
         <li class={class(card)}>
             <b>{ card.name.clone() }</b>{ " " }<span>{ card.detail.clone() }</span>
-            if let Some((name, onclick)) = cancellation(lane, card, on) {
-                <button type="button" aria-label={name} {onclick} />
+            if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.of(lane, card) {
+                <button type="button" aria-label={name} data-symbol={buttons.symbol()} {onclick} />
             }
-            { for messages.map(|(class, it)| html! { <p {class}>{ it.caption.clone() }</p> }) }
+            { for messages.map(|(class, message)| html! { <p {class}>{ message.caption.clone() }</p> }) }
         </li>
     }
 }
 
-/// `clock` is the caption of the clock. With `on`, each waiting task has a button that cancels it.
-pub fn list(lane: &Lane, clock: &str, on: Option<&Callback<Effect>>) -> Html {
+/// `clock` is the caption of the clock. `flights` are the messages in flight, each with its arrival time.
+pub fn list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
+    let incoming = flights.iter().filter(|(_, Message { id: (_, to, _), .. })| *to == lane.id);
+    let in_flight = |(_, message): &(u64, Message)| {
+        html! { <li class="in-flight">{ label!("executor-in-flight", message = message.caption.clone()) }</li> }
+    };
     html! {
         <div class="lane">
             <p class="lane-name"><b>{ lane.name.clone() }</b>{ " · " }{ lane.subtitle.clone() }</p>
             <ol>
-                { for lane.past.iter().map(|card| item(lane, card, on)) }
+                { for lane.past.iter().map(|card| item(lane, card, buttons)) }
                 <li class="mock-clock">{ clock.to_owned() }</li>
-                { for lane.future.iter().map(|card| item(lane, card, on)) }
+                { for incoming.map(in_flight) }
+                { for lane.future.iter().map(|card| item(lane, card, buttons)) }
             </ol>
             <p>{ lane.notes.join(" · ") }</p>
         </div>

@@ -2,6 +2,7 @@
 
 use super::drawing::Drawing;
 use super::list::list;
+use super::task::TaskButtons;
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
@@ -47,6 +48,19 @@ fn moves(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> Html {
     }
 }
 
+/// Scrolls a list so that the card that a lesson names, or else the start of the queue, is in its middle.
+fn reveal_marked_card(diagram: &NodeRef) {
+    let Some(panel) = diagram.cast::<web_sys::Element>() else { return };
+    let find = |selector| panel.query_selector(selector).ok().flatten();
+    if let Some(card) =
+        find(".lanes :is(.marked, .failed)").or_else(|| find(":not(.designs) > .lanes .mock-clock ~ .task"))
+    {
+        let [card_box, panel_box] = [&card, &panel].map(web_sys::Element::get_bounding_client_rect);
+        let offset = card_box.top().midpoint(card_box.bottom()) - panel_box.top().midpoint(panel_box.bottom());
+        panel.scroll_by_with_x_and_y(0.0, offset);
+    }
+}
+
 #[component]
 pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     let ExecutorProps { picture, is_lesson, referenced, size, rem, is_slide, on, .. } = props;
@@ -54,6 +68,20 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     use_effect_with(*referenced, {
         let selection = selection.setter();
         move |_| selection.set(None)
+    });
+    let fails = use_state_eq(|| false);
+    let toggle_failing = {
+        let fails = fails.clone();
+        Callback::from(move |_| fails.set(!*fails))
+    };
+    let diagram = use_node_ref();
+    use_effect_with(picture.clone(), {
+        let (diagram, is_lesson) = (diagram.clone(), *is_lesson);
+        move |_| {
+            if is_lesson {
+                reveal_marked_card(&diagram);
+            }
+        }
     });
     let unit = if *is_slide { slide_unit(size.0, *rem) } else { *rem };
     let (size, compares) = ((size.0 / unit, size.1 / unit), picture.subject == Subject::Designs);
@@ -69,24 +97,26 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
         if is_thread { "executor-real-clock" } else { "executor-clock" },
         time = language().time(picture.now_us)
     );
-    let cancel = (!is_lesson).then_some(on);
+    let buttons = (!is_lesson).then_some(TaskButtons { fails: *fails, on });
     let drawing = (size.0 >= WIDTH_MIN).then(|| {
         let layout = if shows_all {
-            Layout::of_cluster(lanes, &picture.flights, size, cancel.is_some())
+            Layout::of_cluster(lanes, &picture.flights, size, buttons.is_some())
         } else {
-            Layout::of_details(lanes, size, cancel.is_some())
+            Layout::of_details(lanes, size, buttons.is_some())
         };
         let future = label!(if is_thread { "executor-no-tasks" } else { "executor-future" });
         let axis = [label!("executor-past"), clock.clone(), future];
         let marked = if shows_all { *referenced } else { ReplicaSet::default() };
-        Drawing { lanes, layout, axis, marked, rem: unit, on: cancel }.view()
+        Drawing { lanes, layout, axis, marked, rem: unit, buttons }.view()
     });
+    let flights = if compares { &[] } else { picture.flights.as_slice() };
     let is_drawn = drawing.is_some();
     html! {
         <>
             <div class="buttons small executor-tools">
                 if !is_thread { { moves(props) } }
                 if !is_lesson {
+                    <button type="button" aria-pressed={fails.to_string()} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</button>
                     { tab(label!("executor-compare"), compares, if compares { Pane::Executor } else { Pane::Modes }, on) }
                 }
                 if !shows_all {
@@ -97,10 +127,10 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
             if let Some(warning) = &picture.warning {
                 <p role="status">{ warning.clone() }</p>
             }
-            <div class="diagram executors" tabindex="0" role="group" aria-label={label!("executor")}>
+            <div ref={diagram} class={classes!("diagram", "executors", (compares && *is_lesson).then_some("designs"))} tabindex="0" role="group" aria-label={label!("executor")}>
                 { drawing }
                 <div class={if is_drawn { "spoken" } else { "lanes" }}>
-                    { for lanes.iter().map(|lane| list(lane, &clock, cancel.filter(|_| !is_drawn))) }
+                    { for lanes.iter().map(|lane| list(lane, &clock, flights, buttons.filter(|_| !is_drawn))) }
                 </div>
             </div>
         </>

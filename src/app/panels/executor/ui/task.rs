@@ -4,23 +4,43 @@ use crate::app::common::ui::controls::send;
 use crate::app::panels::executor::view::lanes::{Card, Lane, State};
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
-use crate::sim::Command;
+use crate::sim::{Action, Command};
 use yew::prelude::*;
 
-pub const fn class(card: &Card) -> &'static str {
-    match card.state {
-        State::Ran => "task ran",
-        State::Running => "task working",
-        State::Due => "task due",
-        State::Scheduled => "task scheduled",
-        State::Rescheduled => "task scheduled again",
-        State::Cancelled => "task cancelled",
-    }
+pub fn class(card: &Card) -> Classes {
+    let state = match card.state {
+        State::Ran => "ran",
+        State::Failed => "failed",
+        State::Running => "working",
+        State::Due => "due",
+        State::Scheduled | State::Rescheduled => "scheduled",
+        State::Cancelled => "cancelled",
+    };
+    classes!("task", state, card.is_marked.then_some("marked"))
 }
 
-/// The name and the action of the button that cancels a task; `None` if it cannot be cancelled.
-pub fn cancellation(lane: &Lane, card: &Card, on: Option<&Callback<Effect>>) -> Option<(String, Callback<MouseEvent>)> {
-    let number = u32::try_from(card.number.filter(|_| lane.can_cancel)?).ok()?;
-    let name = label!("executor-cancel", task = card.name.clone(), lane = lane.name.clone());
-    Some((name, send(Effect::perform([Command::Cancel { replica: lane.id, number }]), on?)))
+/// What the button on each waiting task does.
+#[derive(Clone, Copy)]
+pub struct TaskButtons<'a> {
+    /// Whether it makes the task fail, instead of cancelling it.
+    pub fails: bool,
+    pub on: &'a Callback<Effect>,
+}
+
+impl TaskButtons<'_> {
+    pub const fn symbol(self) -> &'static str {
+        if self.fails { "!" } else { "×" }
+    }
+
+    /// The name and the action of a task's button; `None` if it has none.
+    pub fn of(self, lane: &Lane, card: &Card) -> Option<(String, Callback<MouseEvent>)> {
+        let (replica, number) = (lane.id, u32::try_from(card.number.filter(|_| lane.can_cancel)?).ok()?);
+        let (name, action) = if self.fails {
+            ("executor-fail", Action::FailTask { replica, number })
+        } else {
+            ("executor-cancel", Command::Cancel { replica, number }.into())
+        };
+        let name = label!(name, task = card.name.clone(), lane = lane.name.clone());
+        Some((name, send(Effect::perform([action]), self.on)))
+    }
 }

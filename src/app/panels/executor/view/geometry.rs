@@ -100,12 +100,17 @@ impl<'a> Layout<'a> {
         Self { clock: layout.clock_position(), ..layout }
     }
 
-    /// The clock stays in its place, unless the longest queue needs more room.
+    /// The clock stays in its place, unless the longest queue needs more room. A marked card is always in view.
     fn clock_position(&self) -> f64 {
         let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.width(lane, card) + GAP).sum::<f64>();
         let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);
         let at_share = |share: f64| self.left + share * (self.size.0 - self.left);
-        (self.size.0 - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN))
+        let since_marked = |lane: usize| {
+            let cards = self.lanes[lane].past.iter().skip_while(|card| !card.is_marked);
+            cards.map(|card| self.width(lane, card) + GAP).sum::<f64>()
+        };
+        let needed = self.left + (0..self.lanes.len()).map(since_marked).fold(0.0, f64::max) + GAP;
+        (self.size.0 - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(needed)
     }
 
     /// The lanes of all nodes, with the arrows between them.

@@ -7,13 +7,15 @@ use crate::app::common::view::disk_work::duration;
 use crate::app::common::view::rpc::{MessageId, Namer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{AnyKind, Ended, Form, MessageSummary, ReplicaId, RoleKind, TaskKind};
+use crate::raft::{AnyKind, Ended, Fault, Form, MessageSummary, ReplicaId, RoleKind, TaskKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, What};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     Ran,
+    /// It ended with a fault, which stopped the node.
+    Failed,
     /// Its work blocks the executor.
     Running,
     Due,
@@ -46,11 +48,13 @@ pub struct Card {
     pub order: u64,
     pub received: Option<Message>,
     pub sent: Vec<Message>,
+    /// Whether the current sentence of a lesson is about it.
+    pub is_marked: bool,
 }
 
 impl Card {
     pub const fn new(name: String, detail: String, state: State, order: u64) -> Self {
-        Self { name, detail, state, number: None, order, received: None, sent: Vec::new() }
+        Self { name, detail, state, number: None, order, received: None, sent: Vec::new(), is_marked: false }
     }
 }
 
@@ -75,6 +79,16 @@ impl Lane {
     pub fn waiting(&self) -> impl DoubleEndedIterator<Item = &Card> {
         self.future.iter().filter(|card| card.state != State::Cancelled)
     }
+}
+
+/// What each of the three events of Kafka's proposal does.
+fn purpose(kind: TaskKind) -> Option<String> {
+    Some(label!(match kind {
+        TaskKind::PollState => "executor-purpose-state",
+        TaskKind::Message(_) => "executor-purpose-message",
+        TaskKind::PollListeners => "executor-purpose-listeners",
+        _ => return None,
+    }))
 }
 
 /// Reads the lanes of one executor mode.
@@ -124,13 +138,19 @@ impl<'a> LaneReader<'a> {
                 }
                 What::Task { kind, .. } => {
                     let name = task_name(self.session, kind, trace);
-                    let mut card = Card::new(name, language().time(event.at_us), State::Ran, order);
+                    let detail = purpose(kind).unwrap_or_else(|| language().time(event.at_us));
+                    let mut card = Card::new(name, detail, State::Ran, order);
                     card.received =
                         delivered.take_if(|it| kind == TaskKind::Poll || kind == TaskKind::Message(it.id.0));
                     if let Some(message) = card.received.as_ref().filter(|_| kind != TaskKind::Poll) {
                         card.name.clone_from(&message.name);
                     }
                     cards.push(card);
+                }
+                What::Failed(..) => {
+                    if let Some(card) = cards.last_mut() {
+                        (card.state, card.detail) = (State::Failed, label!("executor-failed"));
+                    }
                 }
                 What::Sent { to, number, summary, .. } => {
                     if let Some(card) = cards.last_mut() {
@@ -152,7 +172,7 @@ impl<'a> LaneReader<'a> {
         } else if self.mode.form == Form::OnePoll {
             (State::Scheduled, label!("executor-waits-until", time = time))
         } else if node.queues.cancelled.iter().any(|it| it.name == task.name) {
-            (State::Rescheduled, time)
+            (State::Rescheduled, label!("executor-moved", time = time))
         } else {
             (State::Scheduled, time)
         };
@@ -180,13 +200,15 @@ impl<'a> LaneReader<'a> {
     fn notes(&self, node: &NodeExecutor) -> Vec<String> {
         let sim = self.session.sim();
         let end = match sim.ended(node.id) {
-            Some(Ended::Completed) => Some("executor-shutdown-completed"),
-            Some(Ended::TimedOut) => Some("executor-shutdown-timed-out"),
-            None => sim.fault(node.id).map(|_| "executor-fault"),
+            Some(Ended::Completed) => Some(label!("executor-shutdown-completed")),
+            Some(Ended::TimedOut) => Some(label!("executor-shutdown-timed-out")),
+            None => sim.fault(node.id).map(|failure| {
+                label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
+            }),
         };
         let has_message_queue = self.mode.form == Form::OnePoll && !node.is_stopped;
         let notes = [
-            end.map(|id| label!(id)),
+            end,
             has_message_queue.then(|| label!("executor-messages", count = node.queued_messages)),
             node.background_sync.as_ref().map(|it| label!("executor-background", work = it.text.clone())),
             (node.withheld > 0).then(|| label!("executor-withheld", count = node.withheld)),

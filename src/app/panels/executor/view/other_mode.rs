@@ -6,7 +6,7 @@
 use super::queues::{Executors, Mode};
 use crate::raft::Form;
 use crate::session::Session;
-use crate::sim::{Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, What};
+use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, What};
 
 /// The longest run that is mirrored, in events. Stepping back replays the mirror from the start.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -57,11 +57,19 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
     }
 }
 
+/// Task numbers mean nothing in the other mode, so there the node's next task fails.
+fn counterpart(sim: &Sim, action: Action) -> Option<Action> {
+    let Action::FailTask { replica, .. } = action else { return Some(action) };
+    let &(_, number, _) = sim.raft_client(replica)?.queue().first()?;
+    Some(Action::FailTask { replica, number: number.try_into().ok()? })
+}
+
 /// Runs the counterpart of a step.
 fn follow_step(sim: &mut Sim, step: StepTrace<'_>, tasks: u32, trace: &mut Vec<TraceEvent>) {
     if let Some((action, at_us)) = step.action().zip(step.at_us()) {
         while sim.next_due_us() < at_us && sim.step() {}
-        if sim.perform(Placed::manual(sim.steps(), at_us, action)).is_ok() {
+        let counterpart = counterpart(sim, action);
+        if counterpart.is_some_and(|action| sim.perform(Placed::manual(sim.steps(), at_us, action)).is_ok()) {
             trace.extend_from_slice(sim.last_step());
         }
     } else if let Some(cause) = step.events.first() {

@@ -1,13 +1,14 @@
 //! Chooses the lanes of the executor picture: those of the nodes, or those of one node under each design.
 
-use super::lanes::{Lane, LaneReader, Message};
+use super::lanes::{Card, Lane, LaneReader, Message};
 use super::polling_thread::illustrate;
-use super::queues::{Mode, NodeExecutor};
+use super::queues::{Mode, NodeExecutor, task_name};
 use crate::executor::NEVER;
 use crate::label;
-use crate::raft::{Form, ReplicaSet};
+use crate::lesson::beat::TaskMark;
+use crate::raft::{Form, ReplicaSet, TaskKind, Timer, TimerKind};
 use crate::session::Session;
-use crate::sim::TraceEvent;
+use crate::sim::{TraceEvent, What};
 
 /// How many events supply the tasks that have run. No screen has room for more.
 const PAST_EVENTS: usize = 6;
@@ -44,11 +45,40 @@ fn design_name(form: Form) -> String {
     label!(if form == Form::OnePoll { "executor-poll" } else { "executor-separate" })
 }
 
-/// The index of the node that a lesson refers to, or else of one that is blocked by work or has just run a task.
-fn followed(mode: &Mode, referenced: ReplicaSet) -> usize {
-    let rank =
-        |it: &NodeExecutor| (!referenced.contains(it.id), it.busy.is_none(), it.is_stopped, it.queues.ran.is_empty());
+/// What the text of a lesson or the selection points at.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Focus {
+    pub nodes: ReplicaSet,
+    pub task: Option<TaskMark>,
+}
+
+/// The index of a node in focus, or else of one whose task has just failed, that is blocked by work, or that has just
+/// run a task.
+fn followed(mode: &Mode, focus: Focus) -> usize {
+    let has_failed = |id| mode.trace.iter().any(|event| event.replica == id && matches!(event.what, What::Failed(..)));
+    let rank = |node: &NodeExecutor| {
+        let is_in_focus = focus.nodes.contains(node.id);
+        (!is_in_focus, !has_failed(node.id), node.busy.is_none(), node.is_stopped, node.queues.ran.is_empty())
+    };
     (0..mode.nodes.len()).min_by_key(|&index| rank(&mode.nodes[index])).unwrap_or(0)
+}
+
+/// Marks the card that a lesson's sentence names.
+fn mark(session: &Session, lane: &mut Lane, task: TaskMark) {
+    let is_of = |kind| move |card: &&mut Card| card.name == task_name(session, kind, &[]);
+    let timer = |kind| is_of(TaskKind::Timer(Timer::new(kind)));
+    let (mut latest_first, mut waiting) = (lane.past.iter_mut().rev(), lane.future.iter_mut());
+    let card = match task {
+        TaskMark::WaitingPoll => waiting.next(),
+        TaskMark::Message => latest_first.find(|card| card.received.is_some()),
+        TaskMark::PollState => latest_first.find(is_of(TaskKind::PollState)),
+        TaskMark::PollListeners => latest_first.find(is_of(TaskKind::PollListeners)),
+        TaskMark::FetchTimeout => waiting.chain(latest_first).find(timer(TimerKind::Fetch)),
+        TaskMark::ShutdownTimeout => latest_first.chain(waiting).find(timer(TimerKind::Shutdown)),
+    };
+    if let Some(card) = card {
+        card.is_marked = true;
+    }
 }
 
 /// The lanes of one node under the designs, in the order in which each would replace the previous one.
@@ -74,7 +104,7 @@ fn designs(session: &Session, modes: &[Mode], index: usize) -> Vec<Lane> {
 
 impl Picture {
     /// `modes` starts with the run's own mode.
-    pub fn new(session: &Session, modes: &[Mode], subject: Subject, referenced: ReplicaSet) -> Self {
+    pub fn new(session: &Session, modes: &[Mode], subject: Subject, focus: Focus) -> Self {
         let (own, here) = (&modes[0], session.begun());
         let recent = session.recent().rev().skip_while(|&(step, _)| step > here);
         let mut traces: Vec<&[TraceEvent]> = recent.take(PAST_EVENTS).map(|(_, trace)| trace).collect();
@@ -82,7 +112,11 @@ impl Picture {
         let reader = LaneReader::new(session, own);
         let lane = |node: &NodeExecutor, traces: &[&[TraceEvent]]| {
             let lane = reader.lane(node, traces);
-            if subject == Subject::Threads { illustrate(&lane) } else { lane }
+            let mut lane = if subject == Subject::Threads { illustrate(&lane) } else { lane };
+            if let Some(task) = focus.task.filter(|_| focus.nodes.contains(node.id)) {
+                mark(session, &mut lane, task);
+            }
+            lane
         };
         let detail = |(index, node): (usize, &NodeExecutor)| {
             if subject == Subject::Designs {
@@ -99,7 +133,7 @@ impl Picture {
             nodes: own.nodes.iter().map(|node| lane(node, &traces)).collect(),
             details: own.nodes.iter().enumerate().map(detail).collect(),
             flights: reader.flights(),
-            followed: followed(own, referenced),
+            followed: followed(own, focus),
             warning: None,
         }
     }

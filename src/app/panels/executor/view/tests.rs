@@ -1,13 +1,13 @@
 use super::geometry::Layout;
 use super::lanes::{Card, State};
 use super::other_mode::Mirror;
-use super::picture::{Picture, Subject};
+use super::picture::{Focus, Picture, Subject};
 use super::queues::Mode;
 use crate::app::common::view::replay::Transition;
 use crate::raft::{Family, Form, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Command, Stream, What, scale};
+use crate::sim::{Action, Command, Stream, What, scale};
 
 const STAGE: (f64, f64) = (60.0, 24.0);
 
@@ -23,7 +23,7 @@ fn picture(session: &Session, subject: Subject) -> Picture {
     if subject == Subject::Designs {
         modes.push(Mirror::new(session).other_mode(session).unwrap().0);
     }
-    Picture::new(session, &modes, subject, ReplicaSet::default())
+    Picture::new(session, &modes, subject, Focus::default())
 }
 
 /// Calls `check` after each action of seeded random runs, in both protocols and both executor modes.
@@ -133,4 +133,59 @@ fn the_comparison_shows_one_message_under_all_three_designs() {
         let can_cancel: Vec<_> = lanes.iter().map(|lane| lane.can_cancel).collect();
         assert_eq!(can_cancel, [false, form == Form::OnePoll, form == Form::SeparateEvents]);
     }
+}
+
+#[test]
+fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
+    let count = std::cell::Cell::new(0);
+    random_runs(|session, before, context| {
+        let Some(lane) = before.nodes.iter().find(|lane| lane.can_cancel).filter(|_| session.position() % 10 == 0)
+        else {
+            return;
+        };
+        for number in lane.waiting().filter_map(|card| card.number) {
+            let mut run = session.detached();
+            run.perform(Action::FailTask { replica: lane.id, number: number.try_into().unwrap() }).expect(context);
+            let reopened = Session::from_run(Run::from_link(&run.run().to_link()).unwrap().unwrap()).unwrap();
+            assert!(reopened.sim().fault(lane.id).is_some() && reopened.sim().replica(lane.id).is_none(), "{context}");
+            let after = picture(&reopened, Subject::Executors);
+            let failed = &after.nodes[after.followed];
+            assert_eq!((failed.id, failed.past.last().unwrap().state), (lane.id, State::Failed), "{context}");
+            assert_eq!(failed.waiting().count(), 0, "{context}");
+            count.set(count.get() + 1);
+        }
+    });
+    assert!(count.get() > 100);
+}
+
+#[test]
+fn every_card_that_a_lesson_names_is_in_the_picture() {
+    let read = |path| std::fs::read_to_string(path).unwrap();
+    let mut count = 0;
+    for unit in crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap() {
+        for (variant, chapters) in unit.lesson.variants.iter().zip(&unit.beats) {
+            for (chapter, beats) in unit.lesson.chapters.iter().zip(chapters) {
+                for beat in beats.opening.iter().chain(&beats.answer).filter(|beat| beat.task.is_some()) {
+                    let session = variant.at(chapter, beat.position).unwrap();
+                    let before = Transition::last(&session).map(|last| last.before);
+                    let modes = [Mode::new(&session, session.sim(), before.as_ref(), session.last_step())];
+                    let focus = Focus { nodes: ReplicaSet::only(ReplicaId(beat.nodes[0] - 1)), task: beat.task };
+                    let picture = Picture::new(&session, &modes, Subject::Executors, focus);
+                    let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
+                    let context = format!("{}, seed {}: {beat:?}", unit.lesson.name, variant.seed);
+                    assert_eq!(layout.cards.iter().filter(|placed| placed.card.is_marked).count(), 1, "{context}");
+                    assert!(
+                        picture.details[picture.followed][0]
+                            .past
+                            .iter()
+                            .chain(&picture.details[picture.followed][0].future)
+                            .any(|card| card.is_marked),
+                        "{context}"
+                    );
+                    count += 1;
+                }
+            }
+        }
+    }
+    assert!(count > 0);
 }

@@ -6,7 +6,7 @@ use crate::app::common::view::wording;
 use crate::app::panels::events::view::preview::previews;
 use crate::app::panels::events::view::rows::{NextEvent, next_events};
 use crate::app::panels::executor::model::ModeComparison;
-use crate::app::panels::executor::view::picture::{Picture, Subject};
+use crate::app::panels::executor::view::picture::{Focus, Picture, Subject};
 use crate::app::panels::executor::view::queues::Mode;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::outcomes::model::Sampling;
@@ -25,6 +25,7 @@ use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
+use crate::raft::ReplicaSet;
 use crate::session::Session;
 use crate::sim::Sim;
 use std::rc::Rc;
@@ -90,7 +91,12 @@ fn executor_picture(
     } else {
         Subject::Executors
     };
-    Picture { warning: warning.clone(), ..Picture::new(session, modes, subject, references.nodes) }
+    let nodes = match run.protocol.selected() {
+        Some(Chosen::Node(id)) if references.nodes.is_empty() => ReplicaSet::only(id),
+        _ => references.nodes,
+    };
+    let focus = Focus { nodes, task: references.task };
+    Picture { warning: warning.clone(), ..Picture::new(session, modes, subject, focus) }
 }
 
 impl Contents {
@@ -111,10 +117,10 @@ impl Contents {
         // The rules of the last event would say whether it has committed an entry.
         let last = last.filter(|_| run.withheld() != Withheld::Commits);
         let before = last.as_ref().map(|last| &last.before);
-        // The known future would reveal the answer to an open question.
+        // The known future would reveal the answer to an open question, or the event of a later beat.
         let is_asking = run.is_asking();
         let diagram = || {
-            let past = is_asking.then(|| session.detached());
+            let past = (is_asking || run.school.unfinished_passage().is_some()).then(|| session.detached());
             sequence(past.as_ref().unwrap_or(session), run.protocol.event_count(widths.diagram), run.look.hidden)
         };
         let sequence = shows(Pane::Sequence).then(|| Rc::new(diagram()));

@@ -237,7 +237,7 @@ impl Panels<'_> {
             (Pane::States, Contents { states: Some(states), .. }) => html! {
                 <>
                     if !is_lesson { { choice(&[("states-list", Pane::Rules), ("states-diagram", pane)]) } }
-                    { diagram(states) }
+                    { diagram(states, !is_lesson) }
                 </>
             },
             (Pane::Election | Pane::Entries | Pane::Safety | Pane::Statistics, _) => {

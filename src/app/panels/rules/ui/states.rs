@@ -48,7 +48,18 @@ fn state(State { name, at, nodes, .. }: &State) -> Html {
     }
 }
 
-pub fn diagram(StateDiagram { states, edges, taken, caption }: &StateDiagram) -> Html {
+/// The condition of every arrow, for readers who cannot point at one.
+fn conditions(StateDiagram { states, edges, .. }: &StateDiagram) -> Html {
+    let name = |role| states.iter().find(|state| Some(state.role) == role).map(|state| state.name.to_owned());
+    let item = |edge: &Edge| {
+        let (from, to) = (name(edge.from).unwrap_or_else(|| label!("states-any")), name(Some(edge.to))?);
+        Some(html! { <li><b>{ format!("{from} → {to}") }</b>{ " · " }{ label!(edge.condition) }</li> })
+    };
+    html! { <details><summary>{ label!("states-conditions") }</summary><ul>{ for edges.iter().filter_map(item) }</ul></details> }
+}
+
+pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
+    let StateDiagram { states, edges, taken, caption } = content;
     let place = |role| states.iter().find(|state| state.role == role).map(|state| state.at);
     let edge = |edge: &Edge| {
         let (from, half) = edge.from.and_then(place).map_or((ANY_STATE, HALF_LABEL), |at| (at, HALF_BOX));
@@ -70,6 +81,7 @@ pub fn diagram(StateDiagram { states, edges, taken, caption }: &StateDiagram) ->
                 { for states.iter().map(state) }
             </svg>
             <p>{ caption.clone() }</p>
+            if lists_conditions { { conditions(content) } }
         </div>
     }
 }

@@ -37,7 +37,9 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
 pub fn fields(step: &Step, units: &[Unit], on_edit: &Callback<Step>) -> Html {
     let unit = unit_of(step, units);
     let unknown = unit.is_none().then(|| (step.lesson.clone(), plain(&step.lesson, 60)));
-    let known = includable(units).map(|it| (it.lesson.name.clone(), it.words.title.clone()));
+    let known = includable(units)
+        .filter(|unit| unit.is_listed() || unit.lesson.name == step.lesson)
+        .map(|unit| (unit.lesson.name.clone(), unit.words.title.clone()));
     let (names, titles): (Vec<_>, Vec<_>) = known.chain(unknown).unzip();
     let selected = names.iter().position(|name| *name == step.lesson).unwrap_or(0);
     let on_change = on_edit.reform(move |index: usize| Step::of_lesson(&names[index]));

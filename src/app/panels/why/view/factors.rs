@@ -122,7 +122,7 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
         (Action::Command(Command::Partition { groups }), _) => {
             return tr!("cause-partition", sides = sides(session, groups));
         }
-        (_, Kind::Crash) => return tr!("cause-crash", node = language().who(action.place())),
+        (Action::Command(_), Kind::Crash) => return tr!("cause-crash", node = language().who(action.place())),
         (Action::RestartFromBackup { replica }, _) => return tr!("cause-restored", node = language().who(replica)),
         (Action::RestartTruncated { replica, .. }, _) => {
             return tr!("cause-restarted-damaged", node = language().who(replica));

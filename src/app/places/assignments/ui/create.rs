@@ -54,7 +54,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
                 <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::OFFERED.map(count) }</fieldset>
                 <details class="assignment-challenges">
                     <summary>{ format!("{} ({})", label!("assignment-challenges"), form.challenges.len()) }</summary>
-                    { for units.iter().filter(|unit| unit.challenge.is_some()).map(challenge) }
+                    { for units.iter().filter(|unit| unit.challenge.is_some() && unit.is_listed()).map(challenge) }
                 </details>
                 if let Some(error) = Assignment::new(&form.counts, &form.challenges, 0).err().filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>

@@ -203,7 +203,12 @@ impl Search {
 
     /// Questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
-        for (index, Unit { lesson, words, story, follow_ups, answers, .. }) in units.iter().enumerate() {
+        for (index, unit) in units.iter().enumerate() {
+            if !unit.is_listed() {
+                self.scopes.push(Vec::new());
+                continue;
+            }
+            let Unit { lesson, words, story, follow_ups, answers, .. } = unit;
             let text = |(chapter, own): (usize, &ChapterWords)| {
                 let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|it| &it.words);
                 [own]

@@ -117,7 +117,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             </li>
         }
     };
-    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path);
+    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path && unit.is_listed());
     let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">

@@ -7,6 +7,8 @@ use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::protocol_view::model::panels::run_table;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
+use crate::app::stage::chapter::model::card::card as chapter_card;
+use crate::app::stage::chapter::model::content::{BeatText, Card};
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::node_table::view::columns::{Room, State};
 use crate::app::stage::node_table::view::table::{Mark, NodeTable};
@@ -14,6 +16,8 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
+use crate::lesson::story::Activity;
+use crate::lesson::unit::Unit;
 use crate::lesson::{Guess, LessonStart, Stage};
 
 const NO: Effect = Effect::Lesson(SchoolMsg::Guess(Guess::Choice(1)));
@@ -66,8 +70,8 @@ fn beats_follow_at_reading_speed_and_the_question_comes_last() {
         visit.send(PageMsg::Tick(50.0));
         shown_ms[index] += 50;
     }
-    // The first beat has 19 words. The second has 13, and a callout with 19.
-    assert!((4_700..5_200).contains(&shown_ms[0]) && (8_000..9_000).contains(&shown_ms[1]), "{shown_ms:?}");
+    // The first beat has 19 words. The second first plays to its event, and has 13 words and a callout with 19.
+    assert!((4_700..5_200).contains(&shown_ms[0]) && (9_500..10_500).contains(&shown_ms[1]), "{shown_ms:?}");
     assert_eq!(visit.card().question.unwrap(), "Will node 5 win now?");
     assert_eq!(visit.card().beat.unwrap().earlier.len(), 2);
 }
@@ -227,4 +231,49 @@ fn an_embedded_lesson_waits_at_its_first_beat() {
     for (url, is_going) in [("?lesson=log-repair", true), ("?embed&lesson=log-repair", false)] {
         assert_eq!(BrowserTab::open(url).page().time.is_going(), is_going, "{url}");
     }
+}
+
+/// Plays a lesson or the story frame by frame, and checks that no sentence is on display before its beat's event.
+fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&BrowserTab) -> Card) -> usize {
+    let mut frames_ahead = 0;
+    while let Some(course) = tab.page().school.course().filter(|it| it.graded_attempt().is_none() && !it.is_over()) {
+        let position = tab.page().session().unwrap().position();
+        let awaited = tab.page().school.unfinished_passage().filter(|passage| position < passage.beat().position);
+        let Some(passage) = awaited else {
+            let msg = match course.story().map(|place| &place.chapter.activity) {
+                Some(Activity::Repair { trials, .. }) if course.has_question() => {
+                    SchoolMsg::Guess(Guess::Choice(trials.iter().position(|trial| trial.flaw.is_none()).unwrap()))
+                }
+                _ => SchoolMsg::Next,
+            };
+            tab.send(Effect::Lesson(msg));
+            continue;
+        };
+        let BeatText { before, marked, after, .. } = card(&tab).beat.unwrap();
+        let shown = [before.plain(&[]), marked.clone(), after.plain(&[])].concat();
+        let own = passage.sentences().pop().unwrap().replace('*', "");
+        assert!(shown != own && marked.is_empty(), "{}: {shown}", course.name());
+        assert!(tab.page().context().references().unwrap().nodes.is_empty(), "{}: {own}", course.name());
+        frames_ahead += 1;
+        tab.send(if tab.page().time.is_going() {
+            PageMsg::Tick(250.0)
+        } else {
+            Effect::Lesson(SchoolMsg::Next).into()
+        });
+    }
+    frames_ahead
+}
+
+#[test]
+fn a_sentence_and_its_marks_appear_only_when_the_run_has_reached_their_event() {
+    let story = BrowserTab::open("?lesson=invent-raft");
+    assert!(check_order_of_events_and_sentences(story, super::story::card) > 100);
+    let lessons = crate::seeds::sample(UNITS.iter().filter(|unit| !unit.beats.is_empty()));
+    let check = |unit: &Unit| {
+        let tab = BrowserTab::open(&format!("?lesson={}", unit.lesson.name));
+        check_order_of_events_and_sentences(tab, |tab| {
+            chapter_card(tab.page().context(), &tab.page().narration().unwrap()).unwrap()
+        })
+    };
+    assert!(lessons.into_iter().map(check).sum::<usize>() > 100);
 }

@@ -46,6 +46,7 @@ fn authored_answers_are_marked() {
             let mut visit = Visit::new("");
             visit.begin("what-a-node-knows", chapter, 0);
             visit.play(answer(choice));
+            visit.send(Effect::SkipBeats);
             assert_eq!(
                 visit.page.school.course().unwrap().outcome(),
                 (Some(Guess::Choice(correct)), choice == correct)

@@ -58,7 +58,7 @@ impl BrowserTab {
 
 #[test]
 fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lessons_themselves() {
-    let lessons = || UNITS.iter().filter(|it| !it.lesson.chapters.is_empty());
+    let lessons = || UNITS.iter().filter(|it| !it.lesson.chapters.is_empty() && it.is_listed());
     let url = link(lessons().map(|it| Step::of_lesson(&it.lesson.name)).collect::<Vec<_>>());
     assert!(url.len() < 700, "{}", url.len());
     let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=why-consensus&answers=off"));
@@ -79,9 +79,9 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
     lecture.turn(true);
     assert!(lecture.playing().is_over());
     for mut tab in [lecture, alone] {
-        // The solution, the challenge and four chapters.
-        (0..6).for_each(|_| tab.turn(false));
-        assert_eq!(tab.playing().chapter(), Some(("stale-read", 4)));
+        // The solution, the challenge, and the six opening beats of its four chapters.
+        (0..8).for_each(|_| tab.turn(false));
+        assert_eq!(tab.playing().chapter(), Some(("snapshot-loop", 4)));
     }
 }
 

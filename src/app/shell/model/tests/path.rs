@@ -9,7 +9,7 @@ use crate::app::places::lessons::model::record::Status;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::lesson::challenge::Challenge;
@@ -45,6 +45,9 @@ impl Visit {
     }
 
     fn solve(&mut self, challenge: &Challenge) {
+        if challenge.setting > 0 {
+            self.play(Effect::Challenge(ChallengeMsg::Choose(challenge.setting)));
+        }
         let plans = Run::from_link(&challenge.runs[0]).unwrap().unwrap().plans;
         for &index in &challenge.solution {
             self.play(match plans[index].command {

@@ -150,6 +150,10 @@ fn each_right_repair_stops_at_a_callout_and_marks_its_rule_there() {
         let (before, choice) = (rule_count(&tab), it.sound_trial().unwrap());
         tab.play(Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice))));
         let clip = &it.trials()[choice];
+        // The run also waits at each definition.
+        for _ in clip.beats[..clip.deciding].iter().filter(|beat| beat.stops) {
+            next(&mut tab);
+        }
         assert_eq!(tab.page().session().unwrap().position(), clip.beats[clip.deciding].position, "{}", it.id);
         assert!(tab.page().callout.is_some() && rule_count(&tab) == before + 1, "{}", it.id);
     }

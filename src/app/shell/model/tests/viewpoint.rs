@@ -124,6 +124,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
             assert_eq!(runs.map(fact), [true, false], "{url}");
             assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
             assert_eq!(tab.page().scene.as_ref(), tab.page().scene_beside(), "{url}");
+            tab.send(Effect::SkipBeats);
             tab.play(Effect::Lesson(SchoolMsg::Next));
             assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
         }

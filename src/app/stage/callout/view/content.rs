@@ -4,7 +4,7 @@ use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs};
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording::{self, language};
-use crate::decision::{Decision, Outcome};
+use crate::decision::{Decision, Outcome, rejected_change};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -28,6 +28,9 @@ pub struct Callout {
 impl Callout {
     /// `None` if the last event decided nothing.
     pub fn last(session: &Session) -> Option<Self> {
+        if let Some(leader) = rejected_change(session.sim()) {
+            return Some(Self::change_rejection(session, leader));
+        }
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;
         let sequel = decision.sequel(session.sim()).and_then(|sequel| Self::of(session, &replay, &sequel));
@@ -43,6 +46,19 @@ impl Callout {
             callout.departure = replay.departure(session, callout.node);
         }
         Some(callout)
+    }
+
+    fn change_rejection(session: &Session, node: ReplicaId) -> Self {
+        Self {
+            node,
+            speaker: wording::node(session, node),
+            peer: None,
+            outcome: Outcome::RejectRequest,
+            first_result: None,
+            result: label!("callout-reject-change"),
+            reason: label!("callout-change-unfinished").into(),
+            departure: None,
+        }
     }
 
     /// Only the most significant decision of the last event, and its callout.

@@ -31,7 +31,7 @@ fn diverging_epoch(speaker: Speaker<'_>) -> Option<Reason> {
     let text = if epochs.theirs == epochs.own {
         label!("callout-longer-epoch", term = term, theirs = speaker.index(last), own = speaker.index(ends.own))
     } else {
-        label!("callout-unknown-epoch", term = term)
+        label!("callout-unknown-epoch", term = term, own = speaker.term(epochs.own), end = ends.own)
     };
     Some(speaker.comparing(text, last, epochs.theirs))
 }

@@ -11,11 +11,14 @@ use crate::session::Session;
 use crate::text::Sentence;
 
 fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
+    let Some(told) = passage.told_at(session.position()) else { return Some(BeatText::invitation()) };
+    // The picture has left an earlier beat, so nothing is marked.
+    let (is_marked, passage) = (told.index == passage.index, told);
     let mut earlier = passage.sentences();
     let current = earlier.pop()?;
     let number = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
-    let marked =
-        course.beat_words().marked.get(number).filter(|&phrase| current.contains(phrase)).cloned().unwrap_or_default();
+    let marked = course.beat_words().marked.get(number).filter(|&phrase| is_marked && current.contains(phrase));
+    let marked = marked.cloned().unwrap_or_default();
     let (before, after) = current.split_once(&marked)?;
     let known = [course.said_before(), earlier.clone()].concat();
     let [before, after] = [before, after].map(|text| language().with_arts(wording::words(session), &known, text));
@@ -33,9 +36,19 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
             Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(SchoolMsg::Next) },
             Button { style: Style::Secondary, text: skip, msg: Effect::SkipBeats },
         ];
-        let Card { title, number, progress, is_walkthrough, .. } = card;
+        let Card { title, number, progress, is_walkthrough, successor, .. } = card;
         let asked = passage.is_answer.then(|| course.words().asks.clone());
-        card = Card { title, number, progress, is_walkthrough, asked, buttons, button_set: "beats", ..Card::default() };
+        card = Card {
+            title,
+            number,
+            progress,
+            is_walkthrough,
+            successor,
+            asked,
+            buttons,
+            button_set: "beats",
+            ..Card::default()
+        };
     }
     let has_previous = passage.is_answer || passage.index > 0 || course.start().chapter > 0;
     if has_previous && card.buttons.iter().all(|button| button.style != Style::Back) {

@@ -159,6 +159,7 @@ impl LessonChapter<'_> {
                 let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
                 text.replace("{node}", &wording::plain(self.session, &node))
             }),
+            successor: course.notes().successor.clone().filter(|_| course.is_lesson() && course.place().0 == 0),
             source: match course.notes().source.as_slice() {
                 [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
                 _ => None,

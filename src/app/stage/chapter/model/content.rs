@@ -2,6 +2,7 @@
 
 use crate::app::common::model::path::NextStep;
 use crate::app::stage::run::model::effect::Effect;
+use crate::lesson::unit::Successor;
 use crate::text::Sentence;
 
 #[derive(Debug, Default)]
@@ -49,6 +50,8 @@ pub struct Card {
     pub limits: Option<String>,
     /// The name and the URL of the report that the lesson retells.
     pub source: Option<(String, String)>,
+    /// The lesson that has replaced this one in the list.
+    pub successor: Option<Successor>,
     /// The link to a run in which the rule is disabled.
     pub counterexample: Option<&'static str>,
     /// What follows a finished lesson.
@@ -68,6 +71,14 @@ pub struct BeatText {
     pub before: Sentence,
     pub marked: String,
     pub after: Sentence,
+}
+
+impl BeatText {
+    /// Stands in for the first sentence until the run has reached its event.
+    pub fn invitation() -> Self {
+        let after = crate::label!("lessons-watch").into();
+        Self { earlier: Vec::new(), before: Sentence::default(), marked: String::new(), after }
+    }
 }
 
 impl Card {

@@ -259,6 +259,7 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
     let is_observer = !is_voter;
     let word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => wording::words(session).observer,
+        None if sim.fault(id).is_some() => crate::text::fluent::constant(wording::tongue().code, "value-failed"),
         _ => language().condition(words, role, sim.ended(id)),
     };
     let votes = match (role, replica) {

@@ -199,11 +199,6 @@ impl Time {
         (self.goal, self.stands_ms) = (Some(Goal::EndOfPause), duration_ms);
     }
 
-    /// The real time that the last playback to a position has taken.
-    pub(crate) const fn watched_ms(&self) -> f64 {
-        self.watched_ms
-    }
-
     /// After an action, every kind of decision is news again, and a delivery by hand gets its callout.
     pub(crate) fn follow_action(&mut self, session: &Session) {
         self.look_first();

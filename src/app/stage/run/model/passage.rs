@@ -28,6 +28,14 @@ impl<'a> Passage<'a> {
         self.index + 1 == self.beats.len()
     }
 
+    /// The passage as far as it has happened at a position. While the run plays towards a beat, that is the beat before.
+    pub fn told_at(self, position: u64) -> Option<Self> {
+        if self.is_finished || position >= self.beat().position {
+            return Some(self);
+        }
+        Some(Self { index: self.index.checked_sub(1)?, ..self })
+    }
+
     /// The sentences up to the current one. The rule that ends a lesson is not a beat.
     pub fn sentences(self) -> Vec<&'a str> {
         let prose = self.text.split_once(&label!("lessons-rule")).map_or(self.text, |(prose, _)| prose);

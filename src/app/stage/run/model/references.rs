@@ -1,10 +1,12 @@
-//! The things that the text of each chapter refers to, from `references.json`. They decide which panel a
+//! The things that the text of each chapter refers to, as its script declares them in `references.json`. They decide which panel a
 //! lesson shows, and what is highlighted.
 
 use super::context::RunContext;
 use super::panes::Pane;
+use crate::lesson::beat::TaskMark;
 use crate::lesson::story::{Activity, Vocabulary};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::session::Session;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -36,6 +38,8 @@ static ALL: LazyLock<BTreeMap<&str, Vec<&str>>> =
 pub struct References {
     pub pane: Option<Pane>,
     pub nodes: ReplicaSet,
+    /// The card to mark in the executor lanes of those nodes.
+    pub task: Option<TaskMark>,
     pub variables: Vec<&'static str>,
     /// The positions in the log, counted as the protocol does.
     pub entries: Vec<u64>,
@@ -114,8 +118,13 @@ impl RunContext<'_> {
         let own = References::parse(if course.attempt().is_some() { exercise } else { chapter });
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
         let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
-        let numbers = self.school.passage().map_or(course.looks_at(), |passage| &passage.beat().nodes);
-        Some(References { pane, nodes: node_set(numbers), is_challenge: index + 1 == chapters.len(), ..own })
+        let position = self.session.map_or(0, Session::position);
+        let beat = self.school.passage().map(|passage| {
+            Some(passage.beat()).filter(|_| passage.told_at(position).is_some_and(|told| told.index == passage.index))
+        });
+        let numbers = beat.map_or(course.looks_at(), |reached| reached.map_or(&[], |beat| &beat.nodes));
+        let task = beat.flatten().and_then(|beat| beat.task);
+        Some(References { pane, nodes: node_set(numbers), task, is_challenge: index + 1 == chapters.len(), ..own })
     }
 }
 

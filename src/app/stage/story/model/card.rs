@@ -98,10 +98,16 @@ impl StoryChapter<'_> {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.place.text.says };
         // A new rule takes the share of the screen that the previous sentence has otherwise.
         let has_new_rule = invented_rules(self.run, self.place).iter().any(|rule| rule.is_new);
-        let earlier = passage.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
+        let text = |told: Passage<'_>| {
+            let earlier = told.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
+            let sentence = sentences.get(told.index)?;
+            // The picture has left an earlier beat, so nothing is marked.
+            Some(beat_text(&if told.index == passage.index { sentence.clone() } else { unmarked(sentence) }, earlier))
+        };
+        let told = self.run.session.and_then(|session| passage.told_at(session.position()));
         Card {
             headline: self.heading(),
-            beat: sentences.get(passage.index).map(|sentence| beat_text(sentence, earlier)),
+            beat: told.map_or_else(|| Some(BeatText::invitation()), text),
             buttons: [next()].into_iter().chain(self.run.time.is_going().then(|| self.play_pause())).collect(),
             ..Card::default()
         }

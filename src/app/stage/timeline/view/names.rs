@@ -73,6 +73,7 @@ fn action_name(action: Action) -> Option<Name> {
         Action::TakeBackup { .. } => "timeline-backup",
         Action::RestartFromBackup { .. } => "timeline-from-backup",
         Action::RestartTruncated { .. } => "timeline-damaged",
+        Action::FailTask { .. } => "timeline-task-failed",
         Action::Reseed { .. } => "timeline-seed",
         _ => return None,
     };

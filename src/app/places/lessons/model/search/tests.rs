@@ -70,7 +70,7 @@ fn a_quoted_sentence_opens_its_chapter() {
             let is_answer = |text: &str| unit.answers.iter().any(|it| it.answer == text);
             Some(hit.and_then(|it| it.sentence).is_some_and(|it| it.ends_with(quote) || is_answer(&it)))
         };
-        let all: Vec<_> = units.iter().enumerate().filter_map(is_found).collect();
+        let all: Vec<_> = units.iter().enumerate().filter(|(_, unit)| unit.is_listed()).filter_map(is_found).collect();
         assert!(10 * all.iter().filter(|&&it| it).count() > 8 * all.len(), "{code}: {all:?}");
     }
 }
@@ -117,13 +117,13 @@ fn a_sentence_that_need_not_hold_in_raft_says_where_it_comes_from() {
     let (search, _) = search("en");
     let changed = "From a run with a disabled or changed rule";
     for (sentence, origin) in [
-        ("This time, the followers acknowledge every heartbeat without running the consistency check.", changed),
+        ("This time, the followers have acknowledged the heartbeat without running the consistency check.", changed),
         ("Controller 1 cannot learn of the later epoch.", changed),
         (
             "The primary has crashed, but Alice’s $50 is safe on the backup.",
             "From an unfinished design that is not yet Raft",
         ),
-        ("Now the delayed request arrives, carrying only x = 2.", "From an example run"),
+        ("Now the delayed request approaches node 2, carrying only x = 2.", "From an example run"),
     ] {
         let shown = search.find(sentence).into_iter().filter_map(|it| it.sentence).find(|it| it.contains(sentence));
         assert_eq!(shown, Some(format!("{origin}: {sentence}")));
@@ -185,10 +185,10 @@ fn inflections_synonyms_typos_and_unfinished_words_match() {
     assert_eq!(terms("apply reply commit"), terms("applied replies committed"));
     let (search, units) = search("en");
     for (query, expected) in [
-        ("primary dies", "leader-dies"),
+        ("primary dies", "old-entry"),
         ("votedFor", "vote-on-disk"),
         ("split brain", "two-leaders"),
-        ("Figure 16", "figure-16"),
+        ("Figure 16", "timing"),
         ("byzatnine", "limit-byzantine"),
         ("bizantine", "limit-byzantine"),
         ("byzan", "limit-byzantine"),

@@ -1,4 +1,4 @@
-//! Plays a chapter beat by beat. The run plays to a beat's event, and stays there while the sentence is read.
+//! Plays a chapter beat by beat. The run plays to a beat's event, and only then shows its sentence.
 
 use super::RunControl;
 use crate::app::stage::playback::model::callouts::callout_ms;
@@ -60,19 +60,19 @@ impl RunControl<'_> {
             self.time.update(TimeMsg::PlayTo(position), session);
         } else {
             self.seek(position);
-            self.stay_at_beat(0.0);
+            self.stay_at_beat();
         }
     }
 
-    /// Waits for the rest of the reading time, or for the reader.
-    fn stay_at_beat(&mut self, elapsed_ms: f64) {
+    /// Waits for the reading time, or for the reader.
+    fn stay_at_beat(&mut self) {
         let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
         if passage.is_at_last_beat() && passage.ends_by_itself {
             self.show_chapter(false);
         } else if !(passage.is_at_last_beat() || passage.beat().stops || self.look.has_reduced_motion) {
-            let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms) - elapsed_ms;
+            let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
             let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
-            self.time.wait((sentence_ms.max(0.0) + callout_ms).max(MARKS_MS));
+            self.time.wait((sentence_ms + callout_ms).max(MARKS_MS));
         }
     }
 
@@ -83,8 +83,7 @@ impl RunControl<'_> {
             // The user has run to something else, such as the next election.
             self.school.follow_position(session);
         } else if has_just_arrived {
-            // A beginner cannot read and watch at once.
-            self.stay_at_beat(if self.time.never_hurries { 0.0 } else { self.time.watched_ms() });
+            self.stay_at_beat();
         } else {
             self.next_beat();
         }
@@ -96,7 +95,7 @@ impl RunControl<'_> {
         let position = passage.beat().position;
         if session.position() < position && self.time.is_going() {
             self.seek(position);
-            self.stay_at_beat(0.0);
+            self.stay_at_beat();
         } else if session.position() < position {
             self.play_beat(passage.index);
         } else if passage.is_at_last_beat() {

@@ -1,0 +1,29 @@
+//! Links and stored progress name a lesson, a variant, a chapter and a choice, so those keep their meaning.
+
+use super::challenges::units;
+use raftwerk::lesson::unit::Unit;
+use raftwerk::lesson::{Course, Guess, LessonStart};
+use raftwerk_course::files;
+
+/// The name of the lesson, the seed of the variant, and the correct answer of each chapter and of the challenge.
+fn line(unit: &Unit, variant: usize) -> String {
+    let course = Course::of_unit(unit.clone(), LessonStart { variant, ..LessonStart::default() }).unwrap();
+    let answer = |chapter| match course.answer(chapter) {
+        Some(Guess::Choice(index)) => format!("choice-{}", index + 1),
+        Some(Guess::Node(id)) => format!("node-{}", id.0 + 1),
+        _ => "-".to_owned(),
+    };
+    let answers: Vec<_> = (0..unit.step_count()).map(answer).collect();
+    format!("{} {} {}", unit.lesson.name, unit.lesson.variants[variant].seed, answers.join(" "))
+}
+
+#[test]
+fn every_released_lesson_keeps_its_variants_its_chapters_and_their_answers() {
+    let (all, released) = (units("en"), files::read("tests/golden/lessons-1.5.txt"));
+    let released: Vec<_> = released.lines().map(|line| (line.split(' ').next().unwrap(), line)).collect();
+    for variants in released.chunk_by(|(name, _), (next, _)| name == next) {
+        for (variant, &(name, expected)) in variants.iter().enumerate() {
+            assert_eq!(line(all.iter().find(|unit| unit.lesson.name == name).unwrap(), variant), expected);
+        }
+    }
+}

@@ -19,7 +19,7 @@ export const FOLDER = new URL("../../www/figures/", import.meta.url);
 export const LANGUAGES = ["en", "zh"];
 /** Narrow enough for the text of a figure to be legible on a phone. */
 export const SCREEN = { viewport: { width: 460, height: 1000 }, reducedMotion: "reduce" };
-const WIDE = { width: 800, height: 760 };
+const WIDE = { width: 940, height: 950 };
 
 /** @param {string} name */
 const read = (name) => JSON.parse(readFileSync(new URL(`../../lessons/${name}.json`, import.meta.url), "utf8"));

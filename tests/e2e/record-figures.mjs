@@ -22,7 +22,7 @@ async function trace() {
   };
   const figure = document.body.appendChild(create("svg", {}));
   let [height, width] = [GAP, innerWidth];
-  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend", ".state-diagram > *", ".diagram > svg"]) {
+  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend", ".state-diagram > svg", ".diagram > svg"]) {
     const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
     const row = figure.appendChild(create("g", {}, ...parts.flatMap(shapes)));
     for (const it of [...row.querySelectorAll("*")].reverse()) {
@@ -35,6 +35,7 @@ async function trace() {
     else row.remove();
   }
   figure.remove();
+  if (!figure.hasChildNodes()) throw new Error(`there is no picture at ${location.search}`);
   return { markup: new XMLSerializer().serializeToString(figure), width: Math.ceil(width), height: Math.ceil(height) };
 }
 

@@ -18,6 +18,10 @@ function background(element, style, box) {
   const { x, y, width, height } = box;
   if (element.matches(".next-index")) return [create("path", { d: `M${x} ${y}l${width} ${height / 2}l${-width} ${height / 2}z`, fill: style.backgroundColor })];
   if (element.matches(".compacted")) return [create("rect", { ...box, y: y + height / 2 - 2.5, height: 5, fill: style.color })];
+  if (element.matches(".unsynced")) {
+    const stripes = { d: `M${x} ${y + height / 2}h${width}`, stroke: style.borderTopColor, "stroke-width": height, "stroke-dasharray": "2 2" };
+    return [create("rect", { ...box, fill: style.backgroundColor, stroke: style.borderTopColor }), create("path", stripes)];
+  }
   const rx = Math.min(parseFloat(style.borderTopLeftRadius) || 0, height / 2);
   const shapes = style.backgroundColor === TRANSPARENT ? [] : [create("rect", { ...box, rx, fill: style.backgroundColor })];
   const border = element.matches(".unannounced") ? 3 : parseFloat(style.borderTopWidth);

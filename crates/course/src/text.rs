@@ -185,7 +185,7 @@ impl WrittenChapter {
         let shows = shows.map(|shows| shows.flatten(language, &mut marked)).transpose()?;
         if let Some(rule) = rule {
             let last = then.as_mut().unwrap_or(&mut says);
-            *last = [last.as_str(), &constant(language, "lessons-rule"), &rule].join(separator(language));
+            *last = [last.as_str(), constant(language, "lessons-rule"), &rule].join(separator(language));
         }
         let (choices, corrections): (Vec<_>, Vec<_>) =
             choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();

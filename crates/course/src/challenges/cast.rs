@@ -66,7 +66,7 @@ impl Cast {
             }
             Step::Write(node, value) => (*node, *value) = (self.node(*node), *value + u64::from(self.prefix)),
             Step::DropMessage(from, to) | Step::Duplicate(from, to) => {
-                (*from, *to) = (self.node(*from), self.node(*to))
+                (*from, *to) = (self.node(*from), self.node(*to));
             }
             Step::Partition(sides) => *sides = Vec::leak(sides.iter().map(|side| self.nodes(side)).collect()),
             Step::ChangeMembers(node, _, who) => (*node, *who) = (self.node(*node), self.nodes(who)),

@@ -21,7 +21,7 @@ pub fn design() -> Design {
         solution: &[ForceTimeout(3)],
         refers_to: "log",
         vary: Some(|design, case| {
-            design.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into()
+            design.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into();
         }),
         has_prefixes: false,
         ..on({

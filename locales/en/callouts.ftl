@@ -102,6 +102,7 @@ callout-always-truncates = Changed rule: I delete everything after the request, 
 callout-commit = I commit { $index }.
 callout-commit-anyway = Changed rule: committing { $index }.
 callout-no-commit = I cannot commit { $index }.
+callout-commit-unknown = I do not know yet that { $index } is committed.
 callout-replicated = I count { $have } of { $all } replicas, a majority, and it is from my { $own }.
 callout-too-few-replicas = I count { $have } of { $all } replicas so far, and a majority is { $need }.
 callout-earlier-term = It has { $have } of { $all } replicas, but is from { $term }, not my { $own }.

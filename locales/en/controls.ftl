@@ -329,6 +329,17 @@ lessons-outages = Real outages
 lessons-outages-about = Published failures, simplified. Find the cause, then apply the fix.
 lessons-completed = completed
 lessons-seen = seen
+lessons-skipped = { $count ->
+    [one] One chapter repeats the story, and was skipped.
+   *[other] { $count } chapters repeat the story, and were skipped.
+  }
+lessons-outline = Outline of the argument
+lessons-outline-short = Outline
+lessons-outline-empty = The steps that you choose appear here.
+lessons-run-score = { $correct } of { $total } correct
+near-miss-latest = The read returned { $value }, which is still the latest committed value.
+near-miss-concurrent = The read returned { $value }, but it began before the write of { $latest } was committed, so that is allowed.
+near-miss-terms = There are several leaders, but each has a term of its own, which is allowed.
 lessons-solved = solved
 lessons-solved-count = { $solved } of { $count } challenges solved
 lessons-missed = Questions to review

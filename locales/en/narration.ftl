@@ -294,6 +294,7 @@ viewpoint-prospective = { $node } asks for pre-votes.
 viewpoint-follows = { $node } believes that { $leader } leads { $term }.
 viewpoint-no-leader = { $node } follows no leader in { $term }.
 table-unconfirmed = not known to be committed
+table-withheld = commit status hidden
 table-unknown = unknown
 table-omitted = left out
 viewpoint-left = Left run

@@ -75,7 +75,7 @@ raft-forwarded = { $node } is not the leader, so it forwards the request to { $t
 raft-asks-for-read-index = { $node } may be behind, so it requests a read index from { $to } before serving the read.
 raft-read-waits = { $node } delays the read until an entry from its current term is { GLOSSARY("committed", "committed") }.
 
-raft-why-election-restriction = A node votes only for a candidate whose log is at least as up-to-date as its own. The voter compares the terms of the last entries first, then the log lengths. This ensures that the winner has every committed entry.
+raft-why-election-restriction = A node votes only for a candidate whose log is at least as up-to-date as its own. The voter compares the terms of the last entries first, then the log lengths. This ensures that the winner has every entry committed in an earlier term.
 raft-why-leader-active = After hearing from a leader, a node grants no votes until the minimum election timeout has elapsed. This prevents a rejoining node from disrupting a healthy leader.
 raft-why-stale-term = Terms act as a logical clock. A node rejects or ignores messages from older terms, and becomes a follower when it sees a newer term.
 raft-why-one-vote = A node votes at most once per term. It persists votedFor before responding, so the vote survives a restart.

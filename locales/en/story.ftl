@@ -3,9 +3,10 @@
 ## The first screen
 
 welcome-title = See how Raft works
-welcome-about = Raft lets several servers agree on the same data, so that nothing is lost when one of them fails.
+welcome-about = Raft lets several servers agree on the same data, even when some fail.
 welcome-story = Invent Raft
 welcome-story-about = Start with one server, break it, and fix it. 25 minutes, no background needed.
+welcome-choice = Just watch, or build it yourself in 25 minutes.
 welcome-election = Step through an election
 welcome-sandbox = Open the sandbox
 welcome-replicating = A client writes, and the value spreads.
@@ -18,6 +19,15 @@ welcome-waiting = Raft waits, because it needs a majority of { $need } servers, 
 welcome-restart = Select a crashed server to restart it.
 welcome-pause = Pause
 welcome-play = Play
+election-start = Five servers, or nodes, need a leader. A node that waits too long for one times out.
+election-select-node = Select a node to time it out.
+election-candidate = Node { $node } is now a candidate in term { $term }. A term is a numbered election, in which the candidate votes for itself and asks the others.
+election-select-arrow = Select an arrow to deliver it, or a node to start a rival.
+election-deliver = Deliver the next message
+election-one-vote = A node has one vote in each term, and gives it to the first candidate that asks.
+election-majority = A candidate needs a majority, which is three of the five votes. It counts only those of its own term.
+election-won = Node { $node } has a majority, so it is the leader of term { $term }. Too few votes are left for any other node to win that term.
+election-split = No candidate has a majority, which is called a split vote. Another timeout starts a new term, with new votes.
 
 ## The card and the rules
 
@@ -44,7 +54,7 @@ story-earlier-rules = { $count ->
    *[other] { $count } earlier rules
     }
 story-suspended = (suspended)
-story-figure = Figure 2
+story-figure = How Figure 2 of the Raft paper states these rules
 story-prevents = Prevents: { $failure }
 
 ## The menu of a bidder
@@ -65,7 +75,8 @@ story-spare = spare
 story-archive = archive
 story-vote-in-memory = memory: voted for { $node }
 story-no-vote-in-memory = memory: no vote
-story-time-left = constant: { $seconds } s left
+story-time-left = { $seconds } s left
+story-constant-time-left = constant: { $seconds } s left
 story-random-time-left = random: { $seconds } s left
 story-arrow-copy = copy
 story-arrow-confirmed = confirmed
@@ -97,6 +108,7 @@ story-says-saved = { $price } is saved.
 story-says-commit = I commit everything up to { $price }.
 story-says-not-saved = { $price } is not saved yet.
 story-says-no-commit = I cannot commit { $price } yet.
+story-says-unaware = I do not know yet that { $price } is saved.
 story-says-on-disk = It is on my disk.
 story-says-no-wait = I have it, and I wait for no other server.
 story-says-copies = It is on { $have } of { $all } { $machines }, and I need { $need }.
@@ -129,3 +141,8 @@ story-says-timeout = My timer has expired, so I restart it and vote for myself.
 ## The list of lessons
 
 story-section = The story
+tour-title = Raft in three minutes
+tour-about = One run shows an election, a write, a crash and a partition. No background is needed.
+tour-offer = For an overview, watch Raft in three minutes.
+tour-story = Invent Raft yourself
+tour-sandbox = Open this run in the sandbox

@@ -99,6 +99,7 @@ callout-always-truncates = 规则已改：即使没有冲突，我也删除请�
 callout-commit = 我提交{ $index }。
 callout-commit-anyway = 规则已改：我仍然提交{ $index }。
 callout-no-commit = 我不能提交{ $index }。
+callout-commit-unknown = 我还不知道{ $index } 已经提交。
 callout-replicated = { $all } 个副本中已有 { $have } 个，达到多数派，且它属于我的{ $own }。
 callout-too-few-replicas = { $all } 个副本中只有 { $have } 个，多数派需要 { $need } 个。
 callout-earlier-term = { $all } 个副本中已有 { $have } 个，但它属于{ $term }，不是我的{ $own }。

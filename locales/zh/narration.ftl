@@ -215,6 +215,7 @@ viewpoint-prospective = { $node } 正在请求预投票。
 viewpoint-follows = { $node } 认为{ $leader } 是{ $term } 的领导者。
 viewpoint-no-leader = { $node } 在{ $term } 没有跟随任何领导者。
 table-unconfirmed = 尚不知是否已提交
+table-withheld = 提交状态已隐藏
 table-unknown = 未知
 table-omitted = 未保留
 viewpoint-left = 左侧运行

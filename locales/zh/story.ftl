@@ -6,6 +6,7 @@ welcome-title = 看懂 Raft
 welcome-about = Raft 让多台服务器就同一份数据达成一致，即使其中一台出故障，数据也不会丢失。
 welcome-story = 发明 Raft
 welcome-story-about = 从一台服务器开始，破坏它，再修复它。约 25 分钟，无需任何基础。
+welcome-choice = 只看一遍，或者用 25 分钟亲手把它造出来。
 welcome-election = 单步观察一次选举
 welcome-sandbox = 打开沙盒
 welcome-replicating = 客户端写入一个值，它随即传给其他服务器。
@@ -18,6 +19,15 @@ welcome-waiting = Raft 只能等待：它需要 { $need } 台服务器构成多�
 welcome-restart = 点击已崩溃的服务器，让它重启。
 welcome-pause = 暂停
 welcome-play = 播放
+election-start = 五台服务器（称为节点）需要一个领导者。节点等待太久就会超时。
+election-select-node = 点击一个节点，让它超时。
+election-candidate = 节点 { $node } 现在是任期 { $term } 的候选人。任期是带编号的选举，候选人先投给自己，再请求其他节点投票。
+election-select-arrow = 点击箭头送达消息，或点击节点让它参与竞争。
+election-deliver = 送达下一条消息
+election-one-vote = 每个节点在一个任期只有一票，投给最先请求的候选人。
+election-majority = 候选人需要多数派，也就是五票中的三票，而且只算本任期的选票。
+election-won = 节点 { $node } 得到了多数派，成为任期 { $term } 的领导者。剩下的选票不够其他节点赢得该任期。
+election-split = 没有候选人得到多数派，这称为选票瓜分。再次超时会开始新的任期，重新投票。
 
 ## The card and the rules
 
@@ -41,7 +51,7 @@ story-protocol = 你目前的协议
 story-new-rule = 规则 { $number }：{ $rule }
 story-earlier-rules = 之前的 { $count } 条规则
 story-suspended = （暂时失效）
-story-figure = 图 2
+story-figure = Raft 论文的图 2 如何表述这些规则
 story-prevents = 防止：{ $failure }
 
 ## The menu of a bidder
@@ -62,7 +72,8 @@ story-spare = 空闲机器
 story-archive = 存档
 story-vote-in-memory = 内存：投给了 { $node }
 story-no-vote-in-memory = 内存：没有投票
-story-time-left = 固定：还剩 { $seconds } 秒
+story-time-left = 还剩 { $seconds } 秒
+story-constant-time-left = 固定：还剩 { $seconds } 秒
 story-random-time-left = 随机：还剩 { $seconds } 秒
 story-arrow-copy = 副本
 story-arrow-confirmed = 已确认
@@ -94,6 +105,7 @@ story-says-saved = { $price } 已保存。
 story-says-commit = 我提交到 { $price } 为止的所有条目。
 story-says-not-saved = { $price } 还不算保存。
 story-says-no-commit = 我还不能提交 { $price }。
+story-says-unaware = 我还不知道 { $price } 已经保存。
 story-says-on-disk = 它在我的磁盘上。
 story-says-no-wait = 我存好了，不等其他服务器。
 story-says-copies = { $all } 个{ $machines }中有 { $have } 个存着它，我需要 { $need } 个。
@@ -126,3 +138,8 @@ story-says-timeout = 我的计时器走完了，重新计时，先投自己一�
 ## The list of lessons
 
 story-section = 故事
+tour-title = 三分钟看懂 Raft
+tour-about = 用一次运行展示选举、写入、崩溃和网络分区，无需任何基础。
+tour-offer = 想先看概览，请看“三分钟看懂 Raft”。
+tour-story = 亲手发明 Raft
+tour-sandbox = 在沙盒中打开这次运行

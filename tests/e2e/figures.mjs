@@ -34,14 +34,15 @@ const figure = (lesson, index, suffix, runs, result) => ({
 
 /**
  * Each figure of the story shows the deciding beat of a clip.
+ * @param {string} lesson
  * @param {{ id: string, clip: any, activity: any }} chapter
  * @param {number} index
  * @param {{ says: string[], shows: string[], trials: { shows: string[] }[] }} text
  * @returns {Figure[]}
  */
-function storyFigures({ clip, activity }, index, text) {
+function storyFigures(lesson, { clip, activity }, index, text) {
   /** @type {(suffix: string, shown: any, sentences: string[], play: string) => Figure} */
-  const deciding = (suffix, shown, sentences, play) => ({ ...figure("invent-raft", index, suffix, shown, sentences[shown.deciding].replaceAll("*", "")), play });
+  const deciding = (suffix, shown, sentences, play) => ({ ...figure(lesson, index, suffix, shown, sentences[shown.deciding].replaceAll("*", "")), play });
   if (activity === "watch") return [deciding("-result", clip, text.says, "opening")];
   if (activity.attack) return [deciding("-result", activity.attack.solution, text.shows, "answer")];
   if (activity.compare) return [deciding("", clip, text.says, "opening")];
@@ -79,9 +80,10 @@ function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, cha
  * @returns {Figure[]}
  */
 export function figures(language) {
-  const [story, lessons] = [read(`${language}-story`).chapters, read(language)];
+  const [story, tour, lessons] = [read(`${language}-story`).chapters, read(`${language}-tour`).chapters, read(language)];
   return [
-    ...read("story").flatMap((chapter, index) => storyFigures(chapter, index, story[chapter.id])),
+    ...read("story").flatMap((chapter, index) => storyFigures("invent-raft", chapter, index, story[chapter.id])),
+    ...read("tour").flatMap((chapter, index) => storyFigures("tour", chapter, index, tour[chapter.id])),
     ...read("all").filter(({ chapters }) => chapters).flatMap((lesson) => lessonFigures(lesson, lessons[lesson.name].chapters)),
   ];
 }
@@ -94,7 +96,7 @@ export async function showFigure(page, language, { name, lesson, chapter, play, 
   await page.setViewportSize(isWide ? WIDE : SCREEN.viewport);
   await page.evaluate(() => localStorage.clear());
   await page.goto(new URL(`?lesson=${lesson}&chapter=${chapter}&lang=${language}${play ? `&play=${play}` : ""}`, page.url()).href);
-  await page.locator(".lesson .says").first().waitFor();
+  await page.locator(".lesson .says").first().waitFor({ timeout: 60_000 });
   // A lesson ignores keys just after a change.
   await pass(page, 400);
   const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|直接看(问题|结果))$/ });

@@ -333,7 +333,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   const next = last.page.locator(".lesson a.primary");
   await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
   await next.click();
-  await last.page.locator(".page:has(.node-table) .lesson").getByText(words["two-of-three-gone"].title).waitFor();
+  await last.page.locator(".page:has(.node-table) .lesson").getByText(words.restart.title).waitFor();
   await last.done();
 });
 

@@ -83,7 +83,7 @@ const PICTURES = {
     await deliverWithResponse(page, 1, 3);
     await selectArrow(page, 2, 3);
   }, { clip: { x: 0, y: 56, width: 782, height: 510 } }],
-  "lecture": [teaching.link("the lecture").replace("#", "&step=12#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
+  "lecture": [teaching.link("the lecture").replace("#", "&step=13#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
   "grades": [teaching.link("the homework"), async (page) => {
     const result = await answerHomework(page);
     await page.goto(`${page.url()}&collect`);

@@ -53,8 +53,7 @@ test("W04 an embed stays an embed", async (t) => {
 });
 
 test("W07 the answer of a first visit survives a reload", async (t) => {
-  const page = await visit(t, "", { lessons: true });
-  await page.getByRole("link", { name: "Step through an election" }).click();
+  const page = await visit(t, "?lesson=who-leads", { lessons: true });
   await page.getByRole("button", { name: "Skip to the question" }).click();
   await page.locator("[data-node='2']").click();
   await skipBeats(page);

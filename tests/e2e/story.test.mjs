@@ -69,7 +69,8 @@ test("the first screen shows a commit, a crash by one click and an election, in 
     lines.forEach((line) => read.add(line));
     return lines.some((line) => line.includes(text));
   }, 20);
-  assert.ok(await page.locator("a:visible, button:visible").count() <= 14);
+  assert.ok(await page.locator("a:visible, button:visible").count() <= 15);
+  assert.ok((await page.locator(".welcome-text, .demo-caption").allInnerTexts()).join(" ").split(/\s+/).length < 70);
   await watchFor("has saved the value");
   await page.getByRole("button", { name: "Node 1, leader" }).click();
   await watchFor("the value has survived");
@@ -82,6 +83,32 @@ test("the first screen shows a commit, a crash by one click and an election, in 
   await button(page, "Open the sandbox").click();
   await page.locator(".page").getByRole("button", { name: /^Node 1, crashed/ }).waitFor();
 });
+
+test("the second click times out a node, and each vote is delivered by its arrow or by keyboard", async (t) => {
+  const page = await visit(t, "", { ...LAPTOP, lessons: true });
+  await button(page, "Step through an election").click();
+  await page.locator('[data-node="3"]').click();
+  await page.getByRole("button", { name: /from Node 3 to Node 5/ }).press("Enter");
+  await page.locator(".callout").getByText("Node 5:").waitFor();
+  for (let message = 0; message < 3; message += 1) await button(page, "Deliver the next message").press("Enter");
+  await page.getByText("it is the leader of term 1").waitFor();
+  await button(page, "Open this run in the sandbox").click();
+  await page.locator(".page").getByRole("button", { name: /^Node 3, leader/ }).waitFor();
+});
+
+for (const [language, query, options] of [["en", "", PHONE], ["zh", "", PHONE], ["en", "&embed", { viewport: { width: 800, height: 580 } }]]) {
+  test(`every beat of the tour is in view: ${language}${query}`, async (t) => {
+    const page = await visit(t, `?lesson=tour&lang=${language}${query}`, { ...options, reducedMotion: "reduce" });
+    const end = page.locator(".lesson a.primary");
+    await page.locator(".lesson .says").waitFor();
+    while (!await end.isVisible()) {
+      await pass(page, 400);
+      await page.locator(".lesson button.primary").click();
+      assert.deepEqual(await outOfView(page), []);
+    }
+    assert.match(await end.getAttribute("href"), /lesson=invent-raft/);
+  });
+}
 
 test("a click on the leader before the wasm has loaded crashes it", async (t) => {
   let release;
@@ -141,7 +168,8 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
       await press(".lesson .do > button");
     }
     assert.deepEqual(problems, []);
-    await press(".story-figure a");
+    await press(".story-figure summary");
+    await press(".story-figure details a");
     await page.locator(".lesson").getByText(text.chapters[text.figure[0].rules[0].chapter].says[0]).waitFor();
   });
 }

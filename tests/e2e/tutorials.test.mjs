@@ -21,7 +21,7 @@ const [election, teaching, lab] = ["election", "class", "lab"].map((name) => man
 /** Presses Page Down until the lecture ends, and returns each card. @param {Page} page */
 async function present(page) {
   const cards = [];
-  await page.locator(".lesson").getByText("Why do replicas need consensus?").waitFor();
+  await page.locator(".lesson").getByRole("heading", { name: "Raft in 50 minutes", exact: true }).waitFor();
   for (;;) {
     const text = (await page.locator(".lesson").textContent()).replace(/\s+/g, " ");
     if (text === cards.at(-1)?.text) return cards;

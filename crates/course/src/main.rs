@@ -6,7 +6,7 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     match generate::lessons() {
         Ok(lessons) => {
-            for (name, content) in lessons.into_iter().chain(demos::generate()).chain([story::generate()]) {
+            for (name, content) in lessons.into_iter().chain(demos::generate()).chain(story::generate()) {
                 files::write(name, &content);
             }
             ExitCode::SUCCESS

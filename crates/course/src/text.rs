@@ -2,7 +2,7 @@
 
 use crate::files;
 use raftwerk::lesson::beat::sentences;
-use raftwerk::lesson::unit::Successor;
+use raftwerk::lesson::unit::{OutlineLine, Successor};
 use raftwerk::text::fluent::constant;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -17,6 +17,8 @@ struct WrittenLesson {
     #[serde(default)]
     found_by: String,
     source: Option<Source>,
+    #[serde(default)]
+    outline: Vec<OutlineLine>,
     #[serde(default)]
     chapter: BTreeMap<usize, WrittenChapter>,
     challenge: Option<ChallengeText>,
@@ -64,6 +66,8 @@ struct Choice {
     /// Absent for the correct choice.
     #[serde(default)]
     wrong: String,
+    /// Its place from 1, if the choices are to be put in order.
+    position: Option<usize>,
 }
 
 #[derive(Deserialize, Serialize)]
@@ -103,6 +107,8 @@ pub struct LessonText {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub successor: Option<Successor>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub outline: Vec<OutlineLine>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub chapters: Vec<ChapterText>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub challenge: Option<ChallengeText>,
@@ -119,6 +125,8 @@ pub struct ChapterText {
     choices: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     wrong: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    order: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     shows: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -156,6 +164,15 @@ fn beat(written: &str) -> Result<(String, String), String> {
     }
 }
 
+/// The indexes of the choices by their positions. Empty if they have none.
+fn order(choices: &[Choice]) -> Result<Vec<usize>, String> {
+    if choices.iter().all(|choice| choice.position.is_none()) {
+        return Ok(Vec::new());
+    }
+    let index_of = |position| choices.iter().position(|choice| choice.position == Some(position));
+    (1..=choices.len()).map(|position| index_of(position).ok_or(format!("no choice has position {position}"))).collect()
+}
+
 impl Prose {
     fn beats(&self) -> &[String] {
         if let Self::Beats(sentences) = self { sentences } else { &[] }
@@ -187,17 +204,18 @@ impl WrittenChapter {
             let last = then.as_mut().unwrap_or(&mut says);
             *last = [last.as_str(), constant(language, "lessons-rule"), &rule].join(separator(language));
         }
+        let order = order(&choices)?;
         let (choices, corrections): (Vec<_>, Vec<_>) =
             choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();
         let wrong = corrections.into_iter().chain(wrong).collect();
         let why = why.map(|why| why.convert(language).map(Box::new)).transpose()?;
-        Ok(ChapterText { says, asks, choices, wrong, shows, marked, definitions, then, button, why, exercise })
+        Ok(ChapterText { says, asks, choices, wrong, order, shows, marked, definitions, then, button, why, exercise })
     }
 }
 
 impl WrittenLesson {
     fn convert(self, language: &str) -> Result<LessonText, String> {
-        let Self { title, section, found_by, source, chapter, challenge, answers } = self;
+        let Self { title, section, found_by, source, outline, chapter, challenge, answers } = self;
         if !chapter.keys().copied().eq(1..=chapter.len()) {
             return Err("number the chapters from 1, without a gap".to_owned());
         }
@@ -206,7 +224,7 @@ impl WrittenLesson {
         };
         let chapters = chapter.into_iter().map(convert).collect::<Result<_, _>>()?;
         let source = source.map(|Source { name, url }| [name, url]);
-        Ok(LessonText { title, section, found_by, source, successor: None, chapters, challenge, answers })
+        Ok(LessonText { title, section, found_by, source, successor: None, outline, chapters, challenge, answers })
     }
 }
 

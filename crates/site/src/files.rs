@@ -20,7 +20,9 @@ pub(crate) const LINKED_LESSONS: &str = "lessons/linked/";
 pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     match name.split('/').collect::<Vec<_>>()[..] {
         ["locales", language, _] => Some(language),
-        ["lessons", file] => file.strip_suffix(".json").map(|stem| stem.trim_end_matches("-story")),
+        ["lessons", file] => {
+            file.strip_suffix(".json").map(|stem| stem.trim_end_matches("-story").trim_end_matches("-tour"))
+        }
         ["recorder.go" | "hunter.js" | "log-worker.js"] => Some(name),
         _ => None,
     }

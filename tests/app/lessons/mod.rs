@@ -10,6 +10,8 @@ mod released;
 mod story;
 
 use raftwerk::explain::{Headline, Write};
+use raftwerk::lesson::beat::Beats;
+use raftwerk::lesson::unit::{self, Unit};
 use raftwerk::lesson::{self, ChapterWords, Course, Guess, Lesson, LessonStart, Question, Words};
 use raftwerk::raft::ReplicaSet;
 use raftwerk::scenario::link;
@@ -19,8 +21,9 @@ use raftwerk::view::draw::long;
 use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 
-/// The most words of a chapter; what follows an answer is counted apart.
+/// The most words on display at once.
 const WORDS_MAX: usize = 55;
+const BEATS_SHOWN: usize = 3;
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
 fn check_answers(lesson: &Lesson, words: &Words) {
@@ -59,11 +62,22 @@ fn check_answers(lesson: &Lesson, words: &Words) {
     }
 }
 
-fn check_words(lesson: &Lesson, words: &Words) {
+/// The opening of a chapter, in the parts that are on display together.
+fn openings(said: &ChapterWords, has_beats: bool) -> Vec<String> {
+    let (beats, rule) = said.says.split_once("Rule:").unwrap_or((&said.says, ""));
+    let all = lesson::beat::sentences(beats);
+    let shown = if has_beats { all.len().min(BEATS_SHOWN) } else { all.len() };
+    let mut parts: Vec<_> = all.windows(shown).map(|sentences| sentences.join(" ")).collect();
+    *parts.last_mut().unwrap() += &format!(" {} {rule}", said.asks);
+    parts
+}
+
+fn check_words(lesson: &Lesson, words: &Words, beats: &[Beats]) {
     assert_eq!(lesson.chapters.len(), words.chapters.len(), "{}: as many texts as chapters", lesson.name);
     for (place, (chapter, said)) in lesson.chapters.iter().zip(&words.chapters).enumerate() {
         let what = format!("{}, chapter {}", lesson.name, place + 1);
-        for text in [format!("{} {}", said.says, said.asks), said.then.clone()] {
+        let has_beats = beats.get(place).is_some_and(|beats| !beats.opening.is_empty());
+        for text in openings(said, has_beats).into_iter().chain([said.then.clone()]) {
             let count = text.split_whitespace().count();
             assert!(count <= WORDS_MAX, "{what}: {count} words");
         }
@@ -104,10 +118,6 @@ fn words(code: &str) -> BTreeMap<String, Words> {
     serde_json::from_str(&files::read(format!("lessons/{code}.json"))).unwrap()
 }
 
-fn all_lessons() -> Vec<(Lesson, Words)> {
-    lesson::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("every lesson has text")
-}
-
 #[test]
 fn every_claim_holds_and_the_generated_files_are_current() {
     for (name, content) in generate::lessons().unwrap().into_iter().chain(demos::generate()) {
@@ -117,7 +127,9 @@ fn every_claim_holds_and_the_generated_files_are_current() {
 
 #[test]
 fn every_lesson_fits_its_text_and_can_be_completed() {
-    for (lesson, words) in all_lessons() {
+    for Unit { lesson, words, beats, .. } in
+        unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).unwrap()
+    {
         if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.fragment(&words)).unwrap() {
             assert!(walkthrough.steps.iter().map(|step| &step.note).eq(words.chapters.iter().map(|it| &it.says)));
             continue;
@@ -127,7 +139,7 @@ fn every_lesson_fits_its_text_and_can_be_completed() {
             assert_eq!(words.title, record.title, "lessons/en.json, {}", lesson.name);
             continue;
         }
-        check_words(&lesson, &words);
+        check_words(&lesson, &words, beats.first().map_or(&[], Vec::as_slice));
         check_answers(&lesson, &words);
         check_course(&lesson, &words);
     }

@@ -10,7 +10,12 @@ use raftwerk_course::files;
 use std::collections::BTreeSet;
 
 pub fn story(code: &str) -> Story {
-    Story::read(&files::read("lessons/story.json"), &files::read(format!("lessons/{code}-story.json"))).unwrap()
+    Story::read("invent-raft", &files::read("lessons/story.json"), &files::read(format!("lessons/{code}-story.json")))
+        .unwrap()
+}
+
+fn tour(code: &str) -> Story {
+    Story::read("tour", &files::read("lessons/tour.json"), &files::read(format!("lessons/{code}-tour.json"))).unwrap()
 }
 
 fn end(clip: &Clip) -> Session {
@@ -23,8 +28,9 @@ fn ever_holds(flaw: Flaw, clip: &Clip) -> bool {
 
 #[test]
 fn the_committed_runs_match_their_scripts() {
-    let (name, content) = raftwerk_course::story::generate();
-    files::check(name, &content);
+    for (name, content) in raftwerk_course::story::generate() {
+        files::check(name, &content);
+    }
 }
 
 #[test]
@@ -183,7 +189,7 @@ fn told_clips(story: &Story) -> Vec<(&str, &Clip, &[String])> {
 #[test]
 fn each_beat_has_one_sentence_of_at_most_25_words_and_marks_what_it_highlights() {
     for language in &raftwerk::text::TONGUES {
-        for (id, clip, texts) in told_clips(&story(language.code)) {
+        for (id, clip, texts) in [story(language.code), tour(language.code)].iter().flat_map(told_clips) {
             assert_eq!(clip.beats.len(), texts.len(), "{id}");
             for (beat, text) in clip.beats.iter().zip(texts) {
                 assert_eq!(sentences(&format!("{text} {text}")).len(), 2, "{text}");
@@ -241,6 +247,47 @@ fn reading_order(story: &Story, errs: bool) -> Vec<String> {
 fn no_term_is_used_before_it_is_introduced() {
     for (code, errs) in raftwerk::text::TONGUES.iter().flat_map(|it| [(it.code, false), (it.code, true)]) {
         let errors = super::glossary::used_too_early(code, &reading_order(&story(code), errs), DEFINITIONS);
+        assert!(errors.is_empty(), "{errors:#?}");
+    }
+}
+
+#[test]
+fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
+    let mut checked = 0;
+    for (id, clip, _) in [story("en"), tour("en")].iter().flat_map(told_clips) {
+        for session in clip.beats.iter().map(|beat| clip.at(beat.position).unwrap()) {
+            let (sim, protocol) = (session.sim(), &session.base().protocol);
+            let needed = protocol.committers(protocol.voters(sim.replicas())).majority();
+            for receipt in receipts(&session).into_iter().filter(|receipt| receipt.status == Status::Saved) {
+                let copies = sim.ids().filter(|&node| values(sim, node).any(|value| value == receipt.bid.value));
+                assert!(copies.count() >= needed as usize, "{id}: {}", describe(&session));
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 100);
+}
+
+#[test]
+fn the_tour_explains_each_term_where_it_first_uses_it() {
+    let definitions = [
+        "Raft calls the servers nodes, and lets one, the leader, order the bids for the others, its followers",
+        "becomes a candidate in a numbered election",
+        "Every node may vote",
+        "a majority, which is more than half",
+        "copy this entry into their own logs, at the same position, or index",
+        "A write is safe, or committed",
+        "steps down to be a follower",
+        "由其中一个（领导者）为其余节点（跟随者）",
+        "它成为候选人，发起一次带编号的选举",
+        "每个节点都可以投票",
+        "多数派，也就是过半的节点",
+        "把这个条目复制到",
+        "称为已提交",
+        "退位成为跟随者",
+    ];
+    for code in raftwerk::text::TONGUES.iter().map(|language| language.code) {
+        let errors = super::glossary::used_too_early(code, &reading_order(&tour(code), false), &definitions);
         assert!(errors.is_empty(), "{errors:#?}");
     }
 }

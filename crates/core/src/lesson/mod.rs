@@ -26,7 +26,7 @@ use crate::scenario::Run;
 use crate::session::{Condition, Session};
 pub use course::{Course, Guess, Stage};
 #[doc(hidden)]
-pub use course::{Origin, StoryPlace};
+pub use course::{Ordering, Origin, StoryPlace};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -3,6 +3,14 @@
 /// The step that is a practice run. All others are the names of lessons.
 pub const PLAY_A_NODE: &str = "play-a-node";
 
+/// The seed of that run. It is as short as any, and starts with a vote and then an append without a conflict.
+pub const NODE_SEED: u64 = 1_515;
+
+/// The chapters that only repeat the story, counted from 1.
+pub(super) const REPEATED_CHAPTERS: [(&str, usize); 3] = [("who-leads", 4), ("who-leads", 5), ("what-a-node-knows", 2)];
+/// The chapters whose exercise has the same solution as the challenge that follows it.
+pub(super) const REPEATED_EXERCISES: [(&str, usize); 1] = [("no-answer", 3)];
+
 pub const STEPS: [&str; 10] = [
     super::story::NAME,
     "who-leads",

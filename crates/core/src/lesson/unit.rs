@@ -50,6 +50,23 @@ pub struct FollowUp {
     pub words: ChapterWords,
     /// Why each choice is wrong; empty for the correct one.
     pub wrong: Vec<String>,
+    /// If the choices are to be put in order, their indexes in that order. `wrong` then says why one cannot come yet.
+    #[serde(default)]
+    pub order: Vec<usize>,
+}
+
+/// A line in the outline of a lesson's argument.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OutlineLine {
+    /// The first and the last chapter that examine it, from 1.
+    pub chapters: [usize; 2],
+    /// The text until those chapters are finished.
+    pub question: String,
+    pub result: String,
+    /// Whether it is a case of the last line before it that is none.
+    #[serde(default)]
+    pub is_case: bool,
 }
 
 /// A small challenge between two chapters, which is not graded.
@@ -73,6 +90,7 @@ pub struct Notes {
     pub section: String,
     /// Set for a lesson that is no longer listed. Its links and results remain valid.
     pub successor: Option<Successor>,
+    pub outline: Vec<OutlineLine>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -242,7 +260,8 @@ pub fn all(lessons: &str, words: &str) -> Option<Vec<Unit>> {
 /// The file that holds one lesson in one language, as the site builder writes it.
 #[derive(Deserialize)]
 struct LessonFile {
-    is_story: bool,
+    /// The id of the story or the tour.
+    story: Option<String>,
     /// The lesson's part of the shared files, as JSON.
     runs: String,
     text: String,
@@ -252,8 +271,11 @@ struct LessonFile {
 #[doc(hidden)]
 #[must_use]
 pub fn single(file: &str) -> Option<Unit> {
-    let LessonFile { is_story, runs, text } = serde_json::from_str(file).ok()?;
-    if is_story { Story::read(&runs, &text).map(Unit::from) } else { all(&runs, &text)?.pop() }
+    let LessonFile { story, runs, text } = serde_json::from_str(file).ok()?;
+    match story {
+        Some(name) => Story::read(&name, &runs, &text).map(Unit::from),
+        None => all(&runs, &text)?.pop(),
+    }
 }
 
 /// The lesson of a first visit, which is part of the page.

@@ -81,6 +81,12 @@ impl Cue {
         self
     }
 
+    /// The article shows this beat, but the run does not wait.
+    pub const fn illustrated(mut self) -> Self {
+        self.is_deciding = true;
+        self
+    }
+
     /// The sentence introduces a term, so the run waits for the reader.
     pub const fn defining(mut self) -> Self {
         self.beat.stops = true;

@@ -77,6 +77,12 @@ impl Protocol {
         }
     }
 
+    pub fn script(&self, seed: u64) -> Script {
+        let mut run = self.run.clone();
+        run.seed = seed;
+        Script::of(run)
+    }
+
     fn start(&self, setup: &[Step]) -> Script {
         let mut run = Script::of(self.run.clone());
         run.take(setup).expect("a possible setup");
@@ -84,7 +90,7 @@ impl Protocol {
     }
 
     /// The clip that starts at the current position of a run.
-    fn told(&self, session: &Session, cues: &[Cue]) -> Clip {
+    pub fn told(&self, session: &Session, cues: &[Cue]) -> Clip {
         let (run, start) = (plain(&session.run().rewound().to_link()), session.position());
         let vocabulary = self.vocabulary;
         let clip = Clip { run, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };

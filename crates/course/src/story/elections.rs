@@ -1,7 +1,7 @@
 //! Parts 5 and 6: terms, votes and timeouts.
 
 use super::copies::ISOLATE_FIRST;
-use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Restarted, Saved, TimesOut};
+use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Restarted, Saved, Stored, TimesOut};
 use super::cues::{at, still};
 use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, repair, watch};
 use crate::challenges::design::Design;
@@ -54,8 +54,9 @@ pub fn free_voting() -> Vec<Chapter> {
         ],
     );
     let both_bid = [Write(2, 1), PAUSE, Write(1, 2)];
-    let split_brain =
-        design.clip(TWO_CANDIDATES, &both_bid, &[at(Saved(1)).about(Bob), at(Saved(2)).about(Alice), still()]);
+    // Alice's bid is shown before its answer. Node 3 would confirm it without storing it, as it has an entry there.
+    let cues = [at(Saved(1)).about(Bob), at(Stored(1, 2)).about(Alice), still().marking(&[3])];
+    let split_brain = design.clip(TWO_CANDIDATES, &both_bid, &cues);
     let unanimous = design.quorums(3, 2).clip(
         &[],
         TWO_CANDIDATES,

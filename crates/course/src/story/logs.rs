@@ -139,7 +139,15 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     );
     let goal = vec![Check::Refusal("up-to-date".into())];
     let retest = Design { goal, settles: false, ..electing_the_third(&compared, one_behind(), solution) };
-    let opening = aftermath(&attack, &[still().framing(&[2], 2), still()]);
+    let cues = [
+        at(Stored(3, 3)).framing(&[2, 3], 2).about(Bob),
+        at(Stored(2, 3)).framing(&[2], 2).about(Alice),
+        still().marking(&[2]),
+        still(),
+    ];
+    // The leader crashes before node 2 learns of the commit. Otherwise node 2 would stop rather than lose the entry.
+    let unannounced = [FIRST_BID, &[Crash(3), Write(1, 2), PAUSE], STALE_CANDIDATE].concat();
+    let opening = design.clip(&unannounced, &[PAUSE, Write(3, 3)], &cues).failing(Erased);
     let repair = repair("compare", opening, [by_length.failing(Erased), by_both, by_term.failing(Erased)], retest);
     let term_first = compared.clip(
         long_log(),

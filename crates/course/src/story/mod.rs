@@ -1,4 +1,4 @@
-//! The runs of *Invent Raft*. See `docs/maintaining/story.md`.
+//! The runs of *Invent Raft* and of the tour. See `docs/maintaining/story.md`.
 
 mod copies;
 mod cues;
@@ -6,12 +6,20 @@ mod design;
 mod elections;
 mod logs;
 mod raft;
+mod tour;
 
 use raftwerk::lesson::story::Chapter;
 
-/// The path and the content of the generated file.
-pub fn generate() -> (String, String) {
-    let parts = [
+fn file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {
+    let in_part = |(part, chapters): (usize, Vec<Chapter>)| chapters.into_iter().map(move |it| Chapter { part, ..it });
+    let chapters = parts.into_iter().enumerate().flat_map(in_part);
+    let lines: Vec<_> = chapters.map(|chapter| serde_json::to_string(&chapter).expect("plain data")).collect();
+    (format!("lessons/{name}.json"), format!("[\n{}\n]\n", lines.join(",\n")))
+}
+
+/// The path and the content of each generated file.
+pub fn generate() -> [(String, String); 2] {
+    let story = [
         copies::one_server(),
         copies::backup(),
         copies::waiting_for_both(),
@@ -23,8 +31,5 @@ pub fn generate() -> (String, String) {
         logs::counting_copies(),
         raft::raft(),
     ];
-    let chapters =
-        parts.into_iter().enumerate().flat_map(|(part, all)| all.into_iter().map(move |it| Chapter { part, ..it }));
-    let lines: Vec<_> = chapters.map(|chapter| serde_json::to_string(&chapter).expect("plain data")).collect();
-    ("lessons/story.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n")))
+    [file("story", story), file("tour", tour::parts())]
 }

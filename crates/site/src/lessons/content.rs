@@ -28,7 +28,14 @@ pub(super) struct LessonText {
     /// Set for a lesson that is no longer listed.
     pub successor: Option<Successor>,
     pub chapters: Vec<Chapter>,
+    pub outline: Vec<OutlineLine>,
     pub answers: Vec<Answer>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct OutlineLine {
+    pub result: String,
+    pub is_case: bool,
 }
 
 #[derive(Deserialize)]
@@ -51,6 +58,8 @@ pub(super) struct Chapter {
     pub asks: String,
     pub choices: Vec<String>,
     pub wrong: Vec<String>,
+    /// The indexes of the choices, if they are to be put in order.
+    pub order: Vec<usize>,
     pub button: String,
     pub shows: String,
     pub then: String,
@@ -84,6 +93,7 @@ pub(super) struct StoryText {
     pub parts: Vec<String>,
     pub chapters: BTreeMap<String, Episode>,
     /// The boxes of Figure 2.
+    #[serde(default)]
     pub figure: Vec<RuleBox>,
 }
 
@@ -109,12 +119,28 @@ pub(super) struct Figure {
     pub play: Option<String>,
 }
 
+/// The story or the tour.
+pub(super) struct Story {
+    pub name: &'static str,
+    /// The paths of its runs and of its text.
+    pub files: [String; 2],
+    pub chapters: Vec<StoryChapter>,
+    pub text: StoryText,
+}
+
+impl Story {
+    fn read(root: &Path, name: &'static str, stem: &str, language: &str) -> Result<Self> {
+        let (runs, text) = (format!("lessons/{stem}.json"), format!("lessons/{language}-{stem}.json"));
+        Ok(Self { name, chapters: read_json(root, &runs)?, text: read_json(root, &text)?, files: [runs, text] })
+    }
+}
+
 pub(super) struct Content {
     pub language: String,
     /// Without the scenarios.
     pub lessons: Vec<(Lesson, LessonText)>,
-    pub story: Vec<StoryChapter>,
-    pub story_text: StoryText,
+    pub story: Story,
+    pub tour: Story,
     pub figures: BTreeMap<String, Figure>,
     /// The Fluent messages that fit on one line.
     labels: BTreeMap<String, String>,
@@ -139,8 +165,8 @@ impl Content {
         Ok(Self {
             language: language.into(),
             lessons: lessons.filter(|(lesson, text)| lesson.minutes.is_some() && !text.chapters.is_empty()).collect(),
-            story: read_json(root, "lessons/story.json")?,
-            story_text: read_json(root, &format!("lessons/{language}-story.json"))?,
+            story: Story::read(root, "invent-raft", "story", language)?,
+            tour: Story::read(root, "tour", "tour", language)?,
             figures: if root.join(&figures).exists() { read_json(root, &figures)? } else { BTreeMap::new() },
             labels,
         })

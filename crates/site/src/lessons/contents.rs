@@ -2,7 +2,6 @@
 
 use super::content::Content;
 use super::markup::{element, link};
-use super::story;
 use crate::pages::escape;
 
 pub(super) const INDEX: &str = "index";
@@ -33,8 +32,12 @@ fn list(content: &Content, path: usize, current: &str) -> String {
 pub(super) fn index(content: &Content) -> String {
     let section = |heading, about| element("h2", content.label(heading)) + &element("p", content.label(about));
     let mut html = element("h1", content.label("reading-title")) + &element("p", content.label("welcome-about"));
-    html += &section("story-section", "welcome-story-about");
-    html += &format!("<p class=\"controls\">{}</p>\n", page_link(story::NAME, &content.story_text.title, INDEX));
+    let stories =
+        [(&content.tour, "tour-title", "tour-about"), (&content.story, "story-section", "welcome-story-about")];
+    for (story, heading, about) in stories {
+        html += &section(heading, about);
+        html += &format!("<p class=\"controls\">{}</p>\n", page_link(story.name, &story.text.title, INDEX));
+    }
     html.extend(SECTIONS.map(|(path, heading, about)| section(heading, about) + &list(content, path, INDEX)));
     html
 }
@@ -49,8 +52,8 @@ pub(super) fn navigation(content: &Content, languages: &[Content], current: &str
     html += &link("../../manual/index.html", content.label("manual-title"));
     html += &page_link(INDEX, content.label("reading-all-lessons"), current);
     if let Some((path, heading, _)) = SECTIONS.into_iter().find(|section| Some(section.0) == path) {
-        html += &(element("h2", content.label("story-section"))
-            + &page_link(story::NAME, &content.story_text.title, current));
+        html += &element("h2", content.label("story-section"));
+        html.extend([&content.tour, &content.story].map(|story| page_link(story.name, &story.text.title, current)));
         html += &(element("h2", content.label(heading)) + &list(content, path, current));
     }
     html

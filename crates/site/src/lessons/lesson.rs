@@ -1,7 +1,7 @@
 //! The page of one lesson.
 
-use super::content::{Chapter, Content, Lesson, LessonText, Successor};
-use super::markup::{Place, element, folded, link, question};
+use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
+use super::markup::{Place, element, folded, link, prose, question};
 use crate::pages::escape;
 
 /// A paragraph, and the rule with which it may end.
@@ -13,7 +13,7 @@ fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
 /// A question that asks why, with the reason against each wrong choice.
 fn follow_up(content: &Content, why: &Chapter) -> String {
     let mut answer = text_and_rule(content, &why.then).concat();
-    for (choice, reason) in why.choices.iter().zip(&why.wrong) {
+    for (choice, reason) in why.choices.iter().zip(&why.wrong).filter(|_| why.order.is_empty()) {
         let mark = if reason.is_empty() { "✓" } else { "✗" };
         answer += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
     }
@@ -40,6 +40,19 @@ fn chapter(place: Place<'_>, chapter: &Chapter) -> String {
     place.section(&html)
 }
 
+fn outline(content: &Content, lines: &[OutlineLine]) -> String {
+    if lines.is_empty() {
+        return String::new();
+    }
+    let item = |group: &[OutlineLine]| {
+        let cases: String = group[1..].iter().map(|case| element("li", &case.result)).collect();
+        let cases = if cases.is_empty() { cases } else { format!("<ul>\n{cases}</ul>") };
+        format!("<li>{}{cases}</li>\n", prose(&group[0].result))
+    };
+    let items: String = lines.chunk_by(|_, next| next.is_case).map(item).collect();
+    format!("{}<ol>\n{items}</ol>\n", element("h2", content.label("lessons-outline")))
+}
+
 pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> String {
     let place = |chapter| Place { content, lesson: &lesson.name, chapter };
     let mut html =
@@ -49,6 +62,7 @@ pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> 
         html += &format!("<p>{notice} {}</p>\n", link(&format!("{name}.html"), title));
     }
     html.extend(text.chapters.iter().zip(1..).map(|(words, number)| chapter(place(number), words)));
+    html += &outline(content, &text.outline);
     if let Some((name, url)) = &text.source {
         html += &format!("<p>{}</p>\n", link(url, name));
     }

@@ -2,8 +2,7 @@
 //!
 //! The file also has what `www/opening.js` shows in the meantime. That script gets the titles, so that they need no request.
 
-use super::content::{Content, read_json};
-use super::story;
+use super::content::{Content, Story, read_json};
 use crate::files::{LINKED_LESSONS, Site, hash};
 use anyhow::{Context, Result};
 use serde::Serialize;
@@ -14,7 +13,7 @@ use std::path::Path;
 /// `raftwerk::lesson::unit::single` reads the first three fields.
 #[derive(Serialize)]
 struct LessonFile {
-    is_story: bool,
+    story: Option<&'static str>,
     runs: String,
     text: String,
     /// The path of the lesson's reading page, if it has one.
@@ -57,22 +56,22 @@ fn article(content: &Content, lesson: &str) -> String {
     format!("read/{}/{lesson}.html", content.language)
 }
 
-fn story_file(root: &Path, content: &Content) -> Result<LessonFile> {
+fn story_file(root: &Path, content: &Content, story: &Story) -> Result<LessonFile> {
     let compact = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
-    let mut chapters = Vec::new();
-    for (chapter, number) in content.story.iter().zip(1..) {
-        let episode = content.story_text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
+    let ([runs, text], mut chapters) = (&story.files, Vec::new());
+    for (chapter, number) in story.chapters.iter().zip(1..) {
+        let episode = story.text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
         chapters.push(Preview {
             title: episode.title.clone(),
             sentence: episode.says.first().map(|sentence| sentence.replace('*', "")).unwrap_or_default(),
-            still: still(content, story::NAME, number),
+            still: still(content, story.name, number),
         });
     }
     Ok(LessonFile {
-        is_story: true,
-        runs: compact("lessons/story.json")?,
-        text: compact(&format!("lessons/{}-story.json", content.language))?,
-        article: Some(article(content, story::NAME)),
+        story: Some(story.name),
+        runs: compact(runs)?,
+        text: compact(text)?,
+        article: Some(article(content, story.name)),
         chapters,
     })
 }
@@ -85,7 +84,7 @@ fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> Les
         still: still(content, name, number),
     });
     LessonFile {
-        is_story: false,
+        story: None,
         runs: json!([runs]).to_string(),
         text: json!({ name: text }).to_string(),
         article: readable.map(|_| article(content, name)),
@@ -105,7 +104,9 @@ impl Site {
                 titles.entry(content.language.clone()).or_default().insert(name.to_owned(), title);
                 Ok(())
             };
-            add(story::NAME, content.story_text.title.clone().into(), story_file(root, &content)?)?;
+            for story in [&content.story, &content.tour] {
+                add(story.name, story.text.title.clone().into(), story_file(root, &content, story)?)?;
+            }
             for runs in &all_runs {
                 let name = runs["name"].as_str().context("a lesson has no name")?;
                 add(name, texts[name]["title"].clone(), lesson_file(&content, name, runs, &texts[name]))?;
@@ -128,8 +129,8 @@ mod tests {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         for language in ["en", "zh"] {
             let content = Content::read(&root, language).unwrap();
-            let story = story_file(&root, &content).unwrap();
-            for (preview, chapter) in story.chapters.iter().zip(&content.story) {
+            let story = story_file(&root, &content, &content.story).unwrap();
+            for (preview, chapter) in story.chapters.iter().zip(&content.story.chapters) {
                 let has_answer = ["attack", "repair"].iter().any(|kind| chapter.activity.get(kind).is_some());
                 assert!(!preview.sentence.is_empty(), "{}", chapter.id);
                 assert!(!has_answer || preview.still.is_none(), "{}", chapter.id);

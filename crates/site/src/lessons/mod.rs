@@ -55,13 +55,9 @@ impl Site {
             content.label("welcome-about"),
             contents::index(content),
         );
-        add(
-            story::NAME,
-            Some(0),
-            &content.story_text.title,
-            content.label("welcome-story-about"),
-            story::article(content)?,
-        );
+        let (story, tour) = (&content.story, &content.tour);
+        add(story.name, Some(0), &story.text.title, content.label("welcome-story-about"), story::article(content)?);
+        add(tour.name, Some(0), &tour.text.title, content.label("tour-about"), story::tour(content)?);
         for (it, text) in &content.lessons {
             add(&it.name, Some(it.path), &text.title, &text.chapters[0].says, lesson::article(content, it, text));
         }

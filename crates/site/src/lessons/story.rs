@@ -1,12 +1,10 @@
-//! The story as one article that reads straight through. Only the wrong repairs are folded, and the tasks are omitted.
+//! The story or the tour as one article. Only the wrong repairs are folded, and the tasks are omitted.
 
-use super::content::{Content, Episode, StoryChapter};
+use super::content::{Content, Episode, Story, StoryChapter};
 use super::markup::{Place, element, folded, link, prose};
 use crate::pages::escape;
 use anyhow::{Context, Result};
 use serde_json::Value;
-
-pub(super) const NAME: &str = "invent-raft";
 
 fn sentences(place: Place<'_>, beats: &[String]) -> String {
     let separator = if place.content.language == "zh" { "" } else { " " };
@@ -48,10 +46,10 @@ fn chapter(place: Place<'_>, words: &Episode, activity: &Value, rule: &str) -> S
 
 fn figure_2(content: &Content) -> Result<String> {
     let mut html = String::new();
-    for rule_box in &content.story_text.figure {
+    for rule_box in &content.story.text.figure {
         html += &format!("<div>{}<ul>\n", element("h4", &rule_box.title));
         for rule in &rule_box.rules {
-            let index = content.story.iter().position(|it| it.id == rule.chapter);
+            let index = content.story.chapters.iter().position(|it| it.id == rule.chapter);
             let index = index.with_context(|| format!("the story has no chapter {}", rule.chapter))?;
             let failure = format!("{} {}", content.label("reading-prevents"), rule.prevents);
             html +=
@@ -59,16 +57,15 @@ fn figure_2(content: &Content) -> Result<String> {
         }
         html += "</ul></div>\n";
     }
-    Ok(format!("<div class=\"rule-boxes\">\n{html}</div>\n"))
+    Ok(element("h3", content.label("story-figure")) + &format!("<div class=\"rule-boxes\">\n{html}</div>\n"))
 }
 
-pub(super) fn article(content: &Content) -> Result<String> {
-    let (text, place) = (&content.story_text, |chapter| Place { content, lesson: NAME, chapter });
-    let mut html =
-        place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label("reading-story-note"));
+fn chapters(content: &Content, Story { name, chapters, text, .. }: &Story, note: &str) -> Result<String> {
+    let place = |chapter| Place { content, lesson: name, chapter };
+    let mut html = place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label(note));
     let (mut parts, mut rules) = (0, 0);
-    for (StoryChapter { id, part, activity }, number) in content.story.iter().zip(1..) {
-        let words = text.chapters.get(id).with_context(|| format!("chapter {id} of the story has no text"))?;
+    for (StoryChapter { id, part, activity }, number) in chapters.iter().zip(1..) {
+        let words = text.chapters.get(id).with_context(|| format!("chapter {id} of {name} has no text"))?;
         if let Some(name) = text.parts.get(parts).filter(|_| *part == parts) {
             parts += 1;
             html += &element("h2", &format!("{parts}. {name}"));
@@ -80,10 +77,25 @@ pub(super) fn article(content: &Content) -> Result<String> {
         });
         html += &chapter(place(number), words, activity, &rule.unwrap_or_default());
     }
-    html += &figure_2(content)?;
-    if let Some((first, _)) = content.lessons.first() {
-        let next = link(&format!("{}.html", first.name), content.label("lessons-next-lesson"));
-        html += &format!("<p class=\"controls\">{next}</p>\n");
-    }
     Ok(html)
+}
+
+fn next_page(name: &str, text: &str) -> String {
+    format!("<p class=\"controls\">{}</p>\n", link(&format!("{name}.html"), text))
+}
+
+fn rules(Story { chapters, text, .. }: &Story) -> String {
+    let items = chapters.iter().filter_map(|chapter| Some(element("li", &text.chapters.get(&chapter.id)?.rule)));
+    format!("<ol>\n{}</ol>\n", items.collect::<String>())
+}
+
+pub(super) fn article(content: &Content) -> Result<String> {
+    let story = &content.story;
+    let mut html = chapters(content, story, "reading-story-note")? + &rules(story) + &figure_2(content)?;
+    html.extend(content.lessons.first().map(|(first, _)| next_page(&first.name, content.label("lessons-next-lesson"))));
+    Ok(html)
+}
+
+pub(super) fn tour(content: &Content) -> Result<String> {
+    Ok(chapters(content, &content.tour, "tour-about")? + &next_page(content.story.name, content.label("tour-story")))
 }

@@ -1,7 +1,8 @@
 //! Where a lesson leads: along the path, or else to the next lesson of its list.
 
 use super::route::{Route, Screen, Subject};
-use crate::lesson::{Course, path};
+use crate::label;
+use crate::lesson::{Course, path, story};
 use crate::practice::Kind;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,10 +33,22 @@ impl NextStep {
         Self::after_step(course.name()).filter(|_| !course.start().has_class).or_else(listed)
     }
 
+    /// The text of a link to it.
+    pub fn invitation(&self) -> String {
+        match self {
+            Self::Lesson(name) if name == story::NAME => label!("tour-story"),
+            Self::Lesson(_) | Self::PlayNode => label!("lessons-next-lesson"),
+            Self::PathEnd => label!("lessons-see-summary"),
+        }
+    }
+
     pub fn route(&self, current: &Route) -> Route {
         match self {
             Self::Lesson(name) => current.to_lesson(name),
-            Self::PlayNode => current.to(Subject::Practice([("practice", Kind::Node.name())].into_iter().collect())),
+            Self::PlayNode => {
+                let parameters = [("practice", Kind::Node.name().to_owned()), ("seed", path::NODE_SEED.to_string())];
+                current.to(Subject::Practice(parameters.into_iter().collect()))
+            }
             Self::PathEnd => Route { screen: Some(Screen::PathEnd), ..current.to(Subject::Sandbox) },
         }
     }

@@ -6,8 +6,9 @@ use crate::app::places::lessons::model::bookmark::{Resumption, resumes};
 use crate::app::places::lessons::model::groups;
 use crate::app::places::lessons::model::progress::LessonProgress;
 use crate::app::places::lessons::model::record::{hand_in, update_record};
+use crate::app::stage::run::model::course::finished;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, LessonStart};
+use crate::lesson::{Course, Guess, LessonStart, story};
 use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
@@ -20,6 +21,9 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
     page.control().begin_unit(unit, start);
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored.restore_answers(course);
+        if finished(outside).iter().any(|name| name == story::NAME) {
+            course.skip_repeats();
+        }
         let continues = resumed.is_some() || start.chapter > 0 && !start.has_class;
         let chosen = groups::load(course, outside).filter(|_| continues);
         course.restore_groups(chosen.unwrap_or_default());

@@ -53,7 +53,7 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
     let source = page.source();
     if let Some(card) = source.card(narration) {
-        let assignment = card.ended_challenge.as_ref().and_then(|lesson| assigned(lesson, &Browser));
+        let assignment = card.lesson.as_ref().and_then(|lesson| assigned(lesson, &Browser));
         let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }

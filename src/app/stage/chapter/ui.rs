@@ -1,10 +1,10 @@
 //! Draws a chapter with its question, for lessons, walkthroughs, scenarios and shared links.
 
-use crate::app::common::model::path::NextStep;
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::ui::sentence::says;
 use crate::app::stage::chapter::model::content::{BeatText, Button, Card, Choice, Style, Verdict};
+use crate::app::stage::chapter::model::outline::{Line, LineState};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::ui::PanelContext;
@@ -55,7 +55,8 @@ fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &Panel
     }
 }
 
-/// `definition` explains the glossary term that the user selected. `assignment` is the URL to return to from a challenge.
+/// `definition` explains the glossary term that the user selected. `assignment` is the URL of the homework that has
+/// the lesson's challenge.
 pub fn show_card(
     card: &Card,
     definition: Option<String>,
@@ -93,6 +94,7 @@ pub fn show_card(
                 if let Some(successor) = &card.successor {
                     <p class="note">{ label!("lessons-successor") }{ " " }<a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a></p>
                 }
+                if let Some(skipped) = &card.skipped { <p class="note skipped">{ skipped.clone() }</p> }
                 if let Some(premise) = &card.premise {
                     <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
                 }
@@ -134,14 +136,15 @@ pub fn show_card(
                 <p class={classes!("choices", card.has_long_choices.then_some("long"))}>{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
             }
             <p class="do">
-                if let Some(href) = assignment {
+                if let Some(href) = assignment.clone().filter(|_| card.has_ended_challenge) {
                     <a class="button primary" {href}>{ label!("assignment-return") }</a>
                 } else if let Some(next) = &card.next_lesson {
-                    <a class="button primary" href={address::of_step(next)}>
-                        { if *next == NextStep::PathEnd { label!("lessons-see-summary") } else { label!("lessons-next-lesson") } }
-                    </a>
+                    <a class="button primary" href={address::of_step(next)}>{ next.invitation() }</a>
                 }
                 if !others.is_empty() { <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</> }
+                if let Some(href) = assignment.filter(|_| !card.has_ended_challenge) {
+                    <a class="text-button" {href}>{ label!("assignment-return") }</a>
+                }
                 if let Some((name, url)) = card.source.clone() {
                     <a class="text-button" href={url} target="_blank" rel="noopener noreferrer">{ name }</a>
                 }
@@ -155,6 +158,26 @@ pub fn show_card(
                     </button>
                 }
             </p>
+        </section>
+    }
+}
+
+/// The outline of an argument. A small screen has no room for it, and gets a copy that opens over the picture.
+pub fn show_outline(lines: &[Line<'_>]) -> Html {
+    let line = |Line { text, state, is_case }: &Line<'_>| {
+        let class = classes!((*state == LineState::Established).then_some("established"), is_case.then_some("case"));
+        html! { <li {class} aria-current={(*state == LineState::Current).then_some("step")}>{ text.replace(" = ", "\u{a0}=\u{a0}") }</li> }
+    };
+    let list = html! {
+        <ol class="card">
+            { for lines.iter().map(line) }
+            if lines.is_empty() { <li>{ label!("lessons-outline-empty") }</li> }
+        </ol>
+    };
+    html! {
+        <section class="outline" aria-label={label!("lessons-outline")}>
+            { list.clone() }
+            <details><summary>{ label!("lessons-outline-short") }</summary>{ list }</details>
         </section>
     }
 }

@@ -18,6 +18,7 @@ pub fn story_classes(run: RunContext<'_>) -> Classes {
     let Some(place) = run.story() else { return Classes::new() };
     classes!(
         "story",
+        place.story.is_tour().then_some("tour"),
         (place.clip.vocabulary < Vocabulary::Terms).then_some("before-terms"),
         (place.chapter.activity == Activity::Summary).then_some("summary"),
     )
@@ -48,18 +49,27 @@ fn rules(run: RunContext<'_>, place: StoryPlace<'_>) -> Html {
     }
 }
 
-fn figure(story: &Story) -> Html {
+/// All of the student's rules, and folded below them, the paper's version.
+fn summary(story: &Story) -> Html {
+    let own_rule = |(index, chapter)| {
+        let text = story.text_of(chapter).rule.clone()?;
+        Some(html! { <li><a href={chapter_url(index)}>{ text }</a></li> })
+    };
     let rule = |rule: &FigureRule| {
         let href = story.chapters.iter().position(|chapter| chapter.id == rule.chapter).map(chapter_url);
         html! { <li>{ rule.text.clone() }{ " " }<a {href}>{ label!("story-prevents", failure = rule.prevents.as_str()) }</a></li> }
     };
     html! {
-        <section class="story-figure" aria-label={label!("story-figure")}>
-            <div>
-                { for story.text.figure.iter().map(|it| html! {
-                    <div class="card"><h2>{ it.title.clone() }</h2><ul>{ for it.rules.iter().map(rule) }</ul></div>
-                }) }
-            </div>
+        <section class="story-figure" aria-label={label!("story-protocol")}>
+            <ol class="card">{ for story.chapters.iter().enumerate().filter_map(own_rule) }</ol>
+            <details>
+                <summary>{ label!("story-figure") }</summary>
+                <div>
+                    { for story.text.figure.iter().map(|it| html! {
+                        <div class="card"><h2>{ it.title.clone() }</h2><ul>{ for it.rules.iter().map(rule) }</ul></div>
+                    }) }
+                </div>
+            </details>
         </section>
     }
 }
@@ -67,8 +77,9 @@ fn figure(story: &Story) -> Html {
 pub fn story_regions(run: RunContext<'_>) -> Option<Html> {
     let place = run.story()?;
     match place.chapter.activity {
+        _ if place.story.is_tour() => None,
         Activity::Compare(_) => None,
-        Activity::Summary => Some(figure(place.story)),
+        Activity::Summary => Some(summary(place.story)),
         _ => Some(rules(run, place)),
     }
 }

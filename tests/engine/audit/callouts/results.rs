@@ -17,6 +17,17 @@ fn denies(event: &Event<'_>, node: u64) -> bool {
     event.responds(node, Verdict::Refused) || is_silent && event.got(|request| number(request.from) == node)
 }
 
+fn awaits_commit(event: &Event<'_>, values: &[u64]) -> bool {
+    let applied = event.after.replica(event.callout.node).map(|replica| replica.listener().next_offset());
+    event.is().role == RoleKind::Leader && event.is().committed.max(applied) <= Some(event.offset(values[0]))
+}
+
+/// Whether any leader has committed the entry that this node has at the index.
+fn was_committed(event: &Event<'_>, values: &[u64]) -> bool {
+    let committed = event.after.ever_committed(event.offset(values[0]));
+    committed.is_some_and(|entry| event.term_at(event.after, values[0]) == Some(entry.epoch.into()))
+}
+
 fn commits(event: &Event<'_>, values: &[u64]) -> bool {
     event.is().committed == Some(event.offset(values[0]) + 1) && event.was().committed < event.is().committed
 }
@@ -99,9 +110,9 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Changed rule: committing index {n}.", |event, values| {
         commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
     }),
-    ("I cannot commit index {n}.", |event, values| {
-        let applied = event.after.replica(event.callout.node).map(|replica| replica.listener().next_offset());
-        event.is().role == RoleKind::Leader && event.is().committed.max(applied) <= Some(event.offset(values[0]))
+    ("I cannot commit index {n}.", |event, values| awaits_commit(event, values) && !was_committed(event, values)),
+    ("I do not know yet that index {n} is committed.", |event, values| {
+        awaits_commit(event, values) && was_committed(event, values)
     }),
     ("I mark index {n} as committed.", |event, values| commits(event, values) && event.is().role != RoleKind::Leader),
 ];

@@ -1,6 +1,6 @@
 //! The steps of a course that are challenges.
 
-use super::step::{Prompt, Step};
+use super::step::Prompt;
 use super::{Course, Guess, Stage};
 use crate::lesson::challenge::{Attempt, Help, Outcome};
 use crate::session::Session;
@@ -62,13 +62,13 @@ impl Course {
 
     #[doc(hidden)]
     pub fn precedes_challenge(&self) -> bool {
-        !self.precedes_follow_up() && self.steps.get(self.index + 1).is_some_and(Step::is_challenge)
+        !self.precedes_follow_up() && self.steps_ahead().next().is_some_and(|index| self.steps[index].is_challenge())
     }
 
     /// Whether the current step is finished, and only challenges follow it.
     #[doc(hidden)]
     pub fn is_read(&self) -> bool {
-        self.is_step_finished() && self.steps[self.index + 1..].iter().all(Step::is_challenge)
+        self.is_step_finished() && self.steps_ahead().all(|index| self.steps[index].is_challenge())
     }
 
     /// Judges the open challenge. Returns true if the attempt has just ended.

@@ -1,16 +1,17 @@
 //! What follows a chapter: a question that asks why, or an exercise. Links and stored progress count chapters, so it has no number.
 
 use super::step::{Prompt, Step};
-use super::{Course, Guess, Stage};
+use super::{Course, Guess, Ordering, Stage};
 use crate::lesson::ChapterWords;
 use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
 impl Step {
-    pub(super) fn add_follow_up(&mut self, FollowUp { mut words, wrong }: FollowUp) {
+    pub(super) fn add_follow_up(&mut self, FollowUp { mut words, wrong, order }: FollowUp) {
         // The button announces the next chapter, so it comes last.
         words.button = std::mem::take(&mut self.words.button);
-        let (position, prompt) = (self.answer_position.unwrap_or(self.position), Prompt::authored(&wrong));
+        let position = self.answer_position.unwrap_or(self.position);
+        let prompt = if order.is_empty() { Prompt::authored(&wrong) } else { Prompt::Order(order) };
         self.follow_up = Some(Box::new(Self { position, words, corrections: wrong, prompt, ..self.clone() }));
     }
 
@@ -18,7 +19,7 @@ impl Step {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
             words: ChapterWords { button: std::mem::take(&mut self.words.button), ..words.as_chapter() },
-            notes: Notes { challenge: words, ..Notes::default() },
+            notes: Notes { challenge: words, outline: self.notes.outline.clone(), ..Notes::default() },
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant))),
             ..Self::default()
         }));
@@ -34,7 +35,12 @@ impl Course {
     /// In the story, a follow-up is optional, so it does not count.
     #[doc(hidden)]
     pub fn precedes_follow_up(&self) -> bool {
-        self.current().follow_up.as_ref().is_some_and(|step| step.story.is_none())
+        self.current().follow_up.as_ref().is_some_and(|step| step.story.is_none()) && !self.skips_follow_up()
+    }
+
+    #[doc(hidden)]
+    pub fn precedes_exercise(&self) -> bool {
+        self.precedes_follow_up() && self.current().follow_up.as_deref().is_some_and(Step::is_challenge)
     }
 
     /// Moves to the current chapter's follow-up. Returns false if none is ahead.
@@ -43,6 +49,7 @@ impl Course {
         let is_ahead = self.current().follow_up.is_some();
         if is_ahead {
             (self.is_at_follow_up, self.stage) = (true, Stage::Told);
+            self.ordering = Ordering::default();
         }
         is_ahead
     }
@@ -65,7 +72,7 @@ impl Course {
 
     #[doc(hidden)]
     pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
-        let question = self.steps[chapter].follow_up.as_ref().filter(|step| !step.is_challenge());
+        let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.answer(None).is_some());
         question.is_some_and(|step| step.given.is_some() && step.given != step.answer(None))
     }
 

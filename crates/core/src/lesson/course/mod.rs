@@ -4,12 +4,15 @@ mod challenge;
 mod follow_up;
 mod groups;
 mod lost_write;
+mod ordering;
 mod parts;
+mod repeats;
 mod selection;
 mod sources;
 mod step;
 mod story;
 
+pub use ordering::Ordering;
 pub use step::Guess;
 pub use step::Origin;
 pub use story::StoryPlace;
@@ -62,6 +65,9 @@ pub struct Course {
     /// The groups that the student has chosen, and their run.
     majorities: Majorities,
     demonstration: Option<Demonstration>,
+    ordering: Ordering,
+    skips_repeats: bool,
+    skipped_chapters: usize,
 }
 
 impl Course {
@@ -127,6 +133,9 @@ impl Course {
     /// Why the answer on display is wrong.
     #[doc(hidden)]
     pub fn correction(&self) -> Option<&str> {
+        if let Some(ordering) = self.ordering() {
+            return self.current().corrections.get(ordering.mistake?).map(String::as_str);
+        }
         let index = match self.stage {
             Stage::Shown(Guess::Choice(index)) => index,
             Stage::Shown(Guess::Node(_)) => 0,
@@ -379,7 +388,8 @@ impl Course {
 
     /// Records the student's answer. The run can then play to the correct one.
     pub fn guess(&mut self, guess: Guess) {
-        if self.is_open() || self.waits_for_class() {
+        let is_placed = matches!(guess, Guess::Choice(choice) if self.place_next(choice));
+        if !is_placed && self.is_open() || self.waits_for_class() {
             self.stage = Stage::Guessed(guess);
             self.current_mut().given = Some(guess);
         }
@@ -402,24 +412,24 @@ impl Course {
         if self.precedes_follow_up() && self.enter_follow_up() {
             return true;
         }
-        let has_next = self.index + 1 < self.steps.len();
-        if has_next {
-            self.go_to(self.index + 1);
-        }
-        has_next
+        let Some(next) = self.steps_ahead().next() else { return false };
+        let skipped = next - self.index - 1;
+        self.go_to(next);
+        self.skipped_chapters = skipped;
+        true
     }
 
     /// Moves to a step, or to the last one.
     #[doc(hidden)]
     pub fn go_to(&mut self, index: usize) {
         (self.index, self.stage) = (index.min(self.steps.len() - 1), Stage::Told);
-        self.is_at_follow_up = false;
+        (self.is_at_follow_up, self.skipped_chapters) = (false, 0);
     }
 
     /// Returns to the question, or to the previous chapter.
     pub fn go_back(&mut self) {
         if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
-            self.index = self.index.saturating_sub(1);
+            self.go_to(self.index.saturating_sub(1));
         }
         self.stage = Stage::Told;
     }

@@ -1,7 +1,7 @@
 //! Converts a lesson or the goal of a link into steps.
 
 use super::step::{Origin, Prompt, Step};
-use super::{Course, Source, Stage};
+use super::{Course, Ordering, Source, Stage};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Majorities;
 use crate::lesson::unit::Unit;
@@ -31,6 +31,9 @@ impl Course {
             has_class,
             majorities: Majorities::default(),
             demonstration: None,
+            ordering: Ordering::default(),
+            skips_repeats: false,
+            skipped_chapters: 0,
         })
     }
 

@@ -41,6 +41,8 @@ pub(super) enum Prompt {
     Challenge(Box<Attempt>),
     /// Select the nodes of a majority.
     Group(Group),
+    /// Select the choices with these indexes, one after the other.
+    Order(Vec<usize>),
 }
 
 impl Prompt {
@@ -135,7 +137,8 @@ impl Step {
             (_, Prompt::Read) => false,
             (Guess::Node(id), Prompt::Node(_)) => replay(&self.run, 0).is_some_and(|it| id.0 < it.sim().replicas()),
             (Guess::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => index < self.words.choices.len(),
-            (Guess::Did, Prompt::Task(_) | Prompt::Challenge(_) | Prompt::Group(_)) | (Guess::ShowMe, _) => true,
+            (Guess::Did, Prompt::Task(_) | Prompt::Challenge(_) | Prompt::Group(_) | Prompt::Order(_))
+            | (Guess::ShowMe, _) => true,
             _ => false,
         }
     }

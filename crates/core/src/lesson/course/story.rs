@@ -7,7 +7,7 @@ use super::{Course, Guess, Stage};
 use crate::lesson::ChapterWords;
 use crate::lesson::beat::{Beat, BeatWords, Beats};
 use crate::lesson::challenge::{Attempt, Challenge};
-use crate::lesson::story::{self, Activity, Chapter, ChapterText, Clip, Story, prose};
+use crate::lesson::story::{Activity, Chapter, ChapterText, Clip, Story, prose};
 use std::sync::Arc;
 
 /// The student's place in the story.
@@ -48,7 +48,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
     let words = |shows: &[String]| BeatWords { shows: prose(shows), marked: Vec::new(), ends_with_result: true };
     let trials = chapter.trials().iter().zip(&text.trials);
     let mut step = Step {
-        origin: Origin::Chapter(story::NAME.to_owned(), index),
+        origin: Origin::Chapter(story.name.to_owned(), index),
         story: Some(story.clone()),
         run: opening.run.clone(),
         next_run: if let Activity::Compare(other) = &chapter.activity { other.run.clone() } else { String::new() },
@@ -75,6 +75,14 @@ pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
 }
 
 impl Course {
+    /// Whether the next chapter follows without a click.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn continues_by_itself(&self) -> bool {
+        let is_tour = |step: &Step| step.story.as_ref().is_some_and(|story| story.is_tour());
+        is_tour(self.current()) && self.steps.get(self.index + 1).is_some_and(is_tour)
+    }
+
     /// Whether the step invites experiments, and has no solution to show.
     #[doc(hidden)]
     #[must_use]

@@ -2,6 +2,8 @@
 //!
 //! Every design is Raft with some rules disabled or changed. `crates/course/src/story` generates the runs in
 //! `lessons/story.json`, and the text is in `lessons/<language>-story.json`.
+//!
+//! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It has one run, and plays by itself.
 
 mod bidder;
 mod flaw;
@@ -25,9 +27,8 @@ use serde::{Deserialize, Serialize};
 
 /// The id of the story among the lessons.
 pub const NAME: &str = "invent-raft";
-const MINUTES: u8 = 25;
-/// The lesson that follows the story.
-const NEXT: &str = "who-leads";
+/// The id of the tour.
+pub const TOUR: &str = "tour";
 
 /// The latest idea that has been introduced. The page shows none of the later ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -124,6 +125,8 @@ impl Chapter {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
+    /// [`NAME`] or [`TOUR`].
+    pub name: &'static str,
     pub chapters: Vec<Chapter>,
     pub text: Text,
 }
@@ -131,14 +134,20 @@ pub struct Story {
 impl Story {
     /// `None` if a file is damaged, or the two do not match.
     #[must_use]
-    pub fn read(chapters: &str, text: &str) -> Option<Self> {
+    pub fn read(name: &str, chapters: &str, text: &str) -> Option<Self> {
+        let name = [NAME, TOUR].into_iter().find(|&known| known == name)?;
         let (chapters, text): (Vec<Chapter>, Text) =
             (serde_json::from_str(chapters).ok()?, serde_json::from_str(text).ok()?);
         let has_text = |chapter: &Chapter| {
             chapter.part < text.parts.len()
                 && text.chapters.get(&chapter.id).is_some_and(|it| it.trials.len() == chapter.trials().len())
         };
-        (!chapters.is_empty() && chapters.iter().all(has_text)).then_some(Self { chapters, text })
+        (!chapters.is_empty() && chapters.iter().all(has_text)).then_some(Self { name, chapters, text })
+    }
+
+    #[must_use]
+    pub fn is_tour(&self) -> bool {
+        self.name == TOUR
     }
 
     #[must_use]
@@ -154,12 +163,13 @@ impl Story {
 
     /// The story as a lesson that belongs to no section of the list.
     pub(super) fn as_lesson(&self) -> (Lesson, Words) {
+        let (minutes, next) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
         let lesson = Lesson {
-            name: NAME.to_owned(),
+            name: self.name.to_owned(),
             path: usize::MAX,
-            minutes: MINUTES,
+            minutes,
             still: self.chapters[0].clip.run.clone(),
-            next: NEXT.to_owned(),
+            next: next.to_owned(),
             chapters: vec![super::Chapter::default(); self.chapters.len()],
             variants: Vec::new(),
         };

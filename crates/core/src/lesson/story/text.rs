@@ -14,6 +14,7 @@ pub struct Text {
     /// The title of each part.
     pub parts: Vec<String>,
     pub chapters: BTreeMap<String, ChapterText>,
+    #[serde(default)]
     pub figure: Vec<FigureBox>,
 }
 

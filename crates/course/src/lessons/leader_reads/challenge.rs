@@ -17,7 +17,7 @@ pub fn design() -> Design {
         goal: vec![Is(Broken)],
         is_unsafe: true,
         solution: &[ForceTimeout(2), Write(2, 2), ClientRead],
-        refers_to: "machine client partition",
+        refers_to: "machine receipts partition",
         ..on(without(manual(3, |raft| raft.rules.no_op = true), "round_for_reads"))
     }
 }

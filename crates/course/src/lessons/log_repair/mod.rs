@@ -59,7 +59,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let mut chapters = vec![
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .refers_to("entry-4 nextIndex matchIndex")
-            .opening(&[won.marking(&[1, 2]), won.marking(&[2])])
+            .opening(&[won.framing(&[1, 2, 3], 1), won.marking(&[]), won.marking(&[1, 2]), won.marking(&[2])])
             .answer(&[won.framing(&[1], 4), missing]),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .refers_to("entry-2 entry-3 nextIndex matchIndex")

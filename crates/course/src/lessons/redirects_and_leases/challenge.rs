@@ -19,7 +19,7 @@ pub fn design() -> Design {
         failures: vec![not(leader(1))],
         is_unsafe: true,
         solution: &[SetClockRate(1, 25), Wait(24_000), Write(2, 2), ClientRead],
-        refers_to: "lease machine client",
+        refers_to: "lease machine receipts",
         ..on(manual(3, |raft| {
             (raft.election_min_ms, raft.election_max_ms) = (20_000, 25_000);
             (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true);

@@ -113,12 +113,16 @@ fn play(seed: u64) -> Result<Played, String> {
     later.await_all_messages();
     later.write(3, 8);
     later.await_all_messages();
+    later.await_heartbeat_round();
     let end = later.moment();
+    claim((2..=5).all(|node| later.value(node) == Some(8)), "the state machines agree")?;
     claim((2..=5).all(|node| later.log(node) == [1, 2, 3]), "every running node has x = 7")?;
-    chapters.push(Chapter::text().in_run(6).refers_to("entry-2 without-count_own_term").opening(&[
+    chapters.push(Chapter::text().in_run(6).refers_to("entry-1 entry-2 machine without-count_own_term").opening(&[
         end.framing(&[2, 3, 4, 5], 2),
+        end.marking(&[]).stopping(),
+        end.framing(&[2, 3, 4, 5], 1),
         end.marking(&[]),
-        end.marking(&[]),
+        end.marking(&[2, 3, 4, 5]),
     ]));
 
     Played::safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)

@@ -1,4 +1,4 @@
-//! Leader Completeness: a new leader's log holds every committed entry (Raft §5.4, figure 3).
+//! Leader Completeness: a leader's log has every entry committed in an earlier term (Raft §5.4, figure 3).
 
 use super::committed::{Committed, is_same};
 use super::property::{Property, Touched, Violation};

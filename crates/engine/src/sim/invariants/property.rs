@@ -11,7 +11,7 @@ pub enum Property {
     LeaderAppendOnly,
     /// Logs that have the same epoch at one offset are the same up to there.
     LogMatching,
-    /// A new leader's log holds every committed entry.
+    /// A leader's log has every entry that was committed in an earlier term.
     LeaderCompleteness,
     /// No two replicas commit different entries at one offset.
     StateMachineSafety,

@@ -12,6 +12,7 @@ use crate::app::places::assignments::model::solve::{Solve, SolveMsg};
 use crate::app::places::assignments::model::work::Work;
 use crate::app::places::assignments::ui::challenge::challenge_problem;
 use crate::app::places::practice::ui::exercise::exercise;
+use crate::app::places::practice::ui::feedback::next_button;
 use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
@@ -124,7 +125,8 @@ pub fn solve(state: &Solve, assignment: &Assignment, title: &str, units: &[Unit]
             return challenge_problem(work, index, caption, next, units, on);
         }
         let footer = html! { <p class="note">{ label!("assignment-first-answer") }</p> };
-        exercise(&work.attempts[index], caption, next, footer, &on.reform(SolveMsg::Answer))
+        let on = &on.reform(SolveMsg::Answer);
+        exercise(&work.attempts[index], caption, next_button(next, on), footer, on)
     };
     html! {
         <>

@@ -2,12 +2,11 @@
 
 use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::places::assignments::model::challenges;
-use crate::app::places::practice::model::Progress;
+use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::stage::run::model::course::finished;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart, Stage, path};
-use crate::practice::Kind;
 use crate::session::Session;
 use crate::text::Failure;
 
@@ -20,6 +19,8 @@ pub struct Record {
     solved: Vec<String>,
     /// Each as `lesson:chapter:variant`, counted from 0. A `?` after the chapter means its follow-up question.
     missed: Vec<String>,
+    /// The result of the practice step.
+    pub run_score: Option<RunScore>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,9 +37,9 @@ fn words(key: &str, outside: &dyn Outside) -> Vec<String> {
 impl Record {
     pub fn load(outside: &dyn Outside) -> Self {
         let mut seen = finished(outside);
-        let (_, answers) = Progress::default().totals(Kind::Node, outside);
-        seen.extend((answers > 0).then(|| path::PLAY_A_NODE.to_owned()));
-        Self { seen, solved: words(SOLVED, outside), missed: words(MISSED, outside) }
+        let run_score = RunScore::load(outside);
+        seen.extend(run_score.map(|_| path::PLAY_A_NODE.to_owned()));
+        Self { seen, solved: words(SOLVED, outside), missed: words(MISSED, outside), run_score }
     }
 
     pub fn status(&self, unit: &Unit) -> Status {

@@ -220,7 +220,7 @@ impl Search {
             };
             let texts: Vec<_> = words.chapters.iter().enumerate().map(text).collect();
             let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
-            if let Some(story) = story {
+            if let Some(story) = story.as_ref().filter(|story| !story.is_tour()) {
                 self.add_story(index, story, &chapters);
                 continue;
             }

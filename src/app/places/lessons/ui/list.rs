@@ -17,7 +17,7 @@ use crate::app::stage::saved_runs::ui::list::saved_runs;
 use crate::app::stage::still::ui::Still;
 use crate::label;
 use crate::lesson::LessonStart;
-use crate::lesson::story::Story;
+use crate::lesson::story::{self, Story};
 use crate::lesson::unit::{self, Unit};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -42,14 +42,15 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
 pub async fn load() -> Option<Units> {
     loop {
         let code = tongue().code;
-        let downloads =
-            ["all", "story", code, &format!("{code}-story")].map(|name| browser::load(&format!("lessons/{name}.json")));
-        let [lessons, story, words, story_text] = downloads;
-        let (lessons, story, words, story_text) = (lessons.await?, story.await?, words.await?, story_text.await?);
+        let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
+        let [lessons, words, story, story_text, tour, tour_text] =
+            names.map(|name| browser::load(&format!("lessons/{name}.json")));
+        let mut units = unit::all(&lessons.await?, &words.await?)?;
+        units.push(Story::read(story::NAME, &story.await?, &story_text.await?)?.into());
+        units.push(Story::read(story::TOUR, &tour.await?, &tour_text.await?)?.into());
         // The user may have changed the language during the download.
         if code == tongue().code {
-            let story = Story::read(&story, &story_text)?.into();
-            return Some(unit::all(&lessons, &words)?.into_iter().chain([story]).collect());
+            return Some(units.into_iter().collect());
         }
     }
 }
@@ -112,7 +113,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                         <Thumbnail moment={lesson.still.clone()} />
                     }
                     <b>{ words.title.clone() }</b>
-                    if !lesson.chapters.is_empty() { { path::details(Some(unit), record.status(unit)) } }
+                    if !lesson.chapters.is_empty() { { path::details(unit, record.status(unit)) } }
                 </a>
             </li>
         }

@@ -6,6 +6,7 @@ use crate::app::common::model::route::{Route, Screen, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::view::wording::language;
 use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::places::practice::model::{Request, name};
 use crate::app::stage::story::ui::chapter_url;
 use crate::label;
@@ -13,6 +14,8 @@ use crate::lesson::unit::Unit;
 use crate::lesson::{LessonStart, path, story};
 use crate::practice::Kind;
 use yew::prelude::*;
+
+const PRACTICE_MINUTES: u8 = 8;
 
 fn unit<'a>(all: &'a [Unit], step: &str) -> Option<&'a Unit> {
     all.iter().find(|unit| unit.lesson.name == step)
@@ -37,13 +40,23 @@ pub(super) fn chapter_link(unit: &Unit, start: LessonStart) -> String {
 }
 
 /// The duration of a lesson, and how far the student has come.
-pub(super) fn details(unit: Option<&Unit>, status: Status) -> Html {
-    let minutes = unit.map_or_else(|| label!("practice-title"), |unit| language().minutes(unit.lesson.minutes));
+pub(super) fn details(unit: &Unit, status: Status) -> Html {
     html! {
         <small>
-            { minutes }
+            { language().minutes(unit.lesson.minutes) }
             if status == Status::Seen { { " · " }{ label!("lessons-seen") } }
             if status == Status::Solved { { " · " }<span class="solved">{ label!("lessons-solved") }</span> }
+        </small>
+    }
+}
+
+fn practice_details(score: Option<RunScore>) -> Html {
+    html! {
+        <small>
+            { language().minutes(PRACTICE_MINUTES) }
+            if let Some(RunScore { correct, total }) = score {
+                { " · " }<span class="solved">{ label!("lessons-run-score", correct = correct, total = total) }</span>
+            }
         </small>
     }
 }
@@ -55,7 +68,7 @@ fn steps(names: &[&str], all: &[Unit], record: &Record) -> Html {
                 <a class="card" href={address::of_step(&NextStep::of_path(Some(step)))}>
                     <span class="lesson-number">{ number }</span>
                     <b>{ title(all, step) }</b>
-                    { details(unit(all, step), record.step_status(step)) }
+                    { unit(all, step).map_or_else(|| practice_details(record.run_score), |unit| details(unit, record.status(unit))) }
                 </a>
             </li>
         }
@@ -68,7 +81,7 @@ pub(super) fn section(all: &[Unit], record: &Record) -> Option<Html> {
     let part = |(index, title): (usize, &String)| html! { <li><a href={chapter_url(story.start_of(index))}>{ title.clone() }</a></li> };
     Some(html! {
         <section>
-            <div><h2>{ label!("lessons-path") }</h2><p class="note">{ label!("lessons-path-about") }</p></div>
+            <div><h2>{ label!("lessons-path") }</h2><p class="note">{ label!("lessons-path-about") }{ " " }<a href={address::of_lesson(story::TOUR)}>{ label!("tour-offer") }</a></p></div>
             <div>
                 { steps(&path::STEPS, all, record) }
                 <details class="elective story-parts">

@@ -2,11 +2,14 @@
 
 use super::draft::{Draft, Edit};
 use super::replay::{Replay, ReplayMsg};
+use crate::lesson::path;
 use crate::practice::{Field, Kind, Problem};
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug)]
 pub enum AnswerMsg {
+    /// Leaves the opening of the path's step.
+    Start,
     Edit(Edit),
     /// Confirms the current field. After the last one, the answer is graded.
     Submit,
@@ -38,6 +41,7 @@ pub struct Attempt {
     pub is_revealed: bool,
     /// Present after an election, and at the end of a run.
     pub replay: Option<Replay>,
+    has_started: bool,
 }
 
 impl Attempt {
@@ -50,7 +54,17 @@ impl Attempt {
             shows_errors: false,
             is_revealed: false,
             replay: None,
+            has_started: false,
         }
+    }
+
+    pub fn is_path_step(&self) -> bool {
+        (self.problem.kind, self.problem.seed) == (Kind::Node, path::NODE_SEED)
+    }
+
+    /// Whether the path's step has yet to introduce itself.
+    pub fn is_at_opening(&self) -> bool {
+        self.is_path_step() && !self.has_started && self.given.is_empty()
     }
 
     pub fn decision(&self) -> &Problem {
@@ -128,6 +142,7 @@ impl Attempt {
         let (problem, is_open) = (self.problem.clone(), self.answer().is_none());
         let decision = &problem.decisions()[self.index];
         match msg {
+            AnswerMsg::Start => self.has_started = true,
             AnswerMsg::Edit(edit) if is_open => self.draft.edit(edit),
             AnswerMsg::Submit if is_open => return self.confirm_field(decision),
             AnswerMsg::Back if is_open => {

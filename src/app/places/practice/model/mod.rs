@@ -12,6 +12,7 @@ pub mod prompt;
 pub mod replay;
 mod request;
 pub mod review;
+pub mod run_score;
 pub mod state;
 mod statement;
 

@@ -3,14 +3,14 @@
 use super::attempt::{AnswerMsg, Attempt};
 use super::progress::Progress;
 use super::request::Request;
+use super::run_score::RunScore;
 use crate::app::common::model::environment::Outside;
 use crate::app::common::model::route::Parameters;
+use crate::lesson::path;
 use crate::practice::{Kind, Problem};
 
 /// The per-tab item with the seed and the answers of the last run of *Play a node*.
 const TAB_RUN: &str = "practice-run.1";
-/// A learner's first run of *Play a node*. It is short, and starts with a vote for the only candidate.
-const FIRST_RUN_SEED: u64 = 324;
 
 #[derive(Clone, Debug)]
 pub enum PracticeMsg {
@@ -51,7 +51,7 @@ impl Practice {
                 || Kind::ALL.into_iter().any(|kind| self.progress.totals(kind, outside).1 > 0)
         };
         if kind == Kind::Node && !has_answered() {
-            return FIRST_RUN_SEED;
+            return path::NODE_SEED;
         }
         self.progress.next_seed(kind, entropy, outside)
     }
@@ -92,6 +92,7 @@ impl Practice {
                 if attempt.update(msg) {
                     self.progress.record_answer(attempt.decision(), attempt.answer()?, outside);
                     if attempt.problem.kind == Kind::Node {
+                        RunScore::record(attempt, outside);
                         outside.set_tab_item(
                             TAB_RUN,
                             &serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?,

@@ -1,6 +1,6 @@
 //! The controls of an open decision. They ask for one field at a time.
 
-use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::controls::send;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::prompt::{field_help, hint, numbers};
 use crate::app::places::practice::model::review::rule_name;
@@ -20,13 +20,16 @@ fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg
         Control::OneOf(all) => Some(all.clone()),
         _ => numbers(problem, field, &attempt.draft).map(|all| all.map(|it| (it, it.to_string())).collect::<Vec<_>>()),
     };
-    let option = |(it, text): (u64, String)| (text, value == [it], AnswerMsg::Edit(Edit::Choose(field, it)));
+    let option = |(option, text): (u64, String)| {
+        let onclick = (value != [option]).then(|| send(AnswerMsg::Edit(Edit::Choose(field, option)), on));
+        html! { <button type="button" class="button" aria-pressed={(value == [option]).to_string()} {onclick}>{ text }</button> }
+    };
     let is_missing = attempt.shows_errors && value.is_empty();
     html! {
         <div class={classes!("answer-field", is_missing.then_some("invalid"), (field == Field::Rule).then_some("long"), (field == Field::Log).then_some("spoken"))}>
             <span>{ name.clone() }</span>
             if let Some(options) = options {
-                { switch(name, options.into_iter().map(option), on) }
+                <div class="choices" role="group" aria-label={name}>{ for options.into_iter().map(option) }</div>
             } else {
                 // This field is answered in the picture.
                 <output aria-label={name}>{ input.describe(&value) }</output>
@@ -36,6 +39,11 @@ fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg
             }
         </div>
     }
+}
+
+/// No earlier step of the path has shown how a follower sets its commitIndex.
+fn first_run_help(attempt: &Attempt, field: Field) -> Option<String> {
+    (attempt.is_path_step() && field == Field::CommitIndex).then(|| label!("practice-help-follower-commit"))
 }
 
 pub fn controls(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
@@ -58,7 +66,7 @@ pub fn controls(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
             if !confirmed.is_empty() {
                 <p class="note confirmed">{ confirmed.join(" · ") }</p>
             }
-            if let Some(help) = field_help(problem, current) {
+            if let Some(help) = field_help(problem, current).or_else(|| first_run_help(attempt, current)) {
                 <p class="field-help">{ help }</p>
             }
             { for fields.iter().filter(|(it, _)| *it == current).map(|(it, input)| field(attempt, *it, input, on)) }

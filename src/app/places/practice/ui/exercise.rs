@@ -95,9 +95,31 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
     }
 }
 
-/// `caption` names the problem, `next` labels the button that leaves it, and `footer` follows the controls or the feedback.
-pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
-    let (problem, board, is_open) = (&attempt.problem, Board::of(attempt), attempt.answer().is_none());
+/// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the feedback.
+pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, on: &Callback<AnswerMsg>) -> Html {
+    let (board, is_open) = (Board::of(attempt), attempt.answer().is_none());
+    let response = html! {
+        <>
+            <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>
+            if let Some(link) = &board.link {
+                <p class="do note"><a href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</a></p>
+            }
+            { footer }
+        </>
+    };
+    let statement = statement(attempt, &board, caption);
+    stage(attempt, board, statement, response, on)
+}
+
+/// The pictures of a problem, between its statement and the response.
+pub(super) fn stage(
+    attempt: &Attempt,
+    board: Board,
+    statement: Html,
+    response: Html,
+    on: &Callback<AnswerMsg>,
+) -> Html {
+    let (problem, is_open) = (&attempt.problem, attempt.answer().is_none());
     let on_select = match &problem.question {
         Question::Election(election) if is_open => {
             let (crashed, on) = (election.crashed, on.clone());
@@ -117,18 +139,12 @@ pub fn exercise(attempt: &Attempt, caption: String, next: String, footer: Html, 
     let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
     html! {
         <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}>
-            { statement(attempt, &board, caption) }
+            { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
                 <Ring picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} is_asking={on_select.is_some()} on_select={on_select.clone()} />
             </div>
             { logs(board.logs, last_change, on) }
-            <div class="response">
-                <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>
-                if let Some(link) = &board.link {
-                    <p class="do note"><a href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</a></p>
-                }
-                { footer }
-            </div>
+            <div class="response">{ response }</div>
             <div class="reveal">{ for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &on.reform(AnswerMsg::Reveal))) }</div>
             { steps(attempt, on) }
         </main>

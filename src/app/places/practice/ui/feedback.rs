@@ -88,14 +88,14 @@ fn study(rule: &ProtocolRule) -> Html {
     }
 }
 
-pub fn feedback(attempt: &Attempt, next: String, on: &Callback<AnswerMsg>) -> Html {
+/// The button that leaves a problem.
+pub fn next_button(text: String, on: &Callback<AnswerMsg>) -> Html {
+    html! { <button type="button" class="button primary" onclick={once(AnswerMsg::Next, on)}>{ text }</button> }
+}
+
+pub fn feedback(attempt: &Attempt, next: Html, on: &Callback<AnswerMsg>) -> Html {
     let (decision, given, is_run) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
-    let (text, msg) = if is_run && attempt.replay.is_none() {
-        (label!("practice-continue"), AnswerMsg::Continue)
-    } else {
-        (next, AnswerMsg::Next)
-    };
     html! {
         <div class="feedback">
             if !is_run || attempt.replay.is_none() {
@@ -103,7 +103,13 @@ pub fn feedback(attempt: &Attempt, next: String, on: &Callback<AnswerMsg>) -> Ht
                 { solution(decision, given) }
                 { for missed_rules(decision, given).first().copied().map(study) }
             }
-            <p class="do"><button type="button" class="button primary" onclick={once(msg, on)}>{ text }</button></p>
+            <p class="do">
+                if is_run && attempt.replay.is_none() {
+                    <button type="button" class="button primary" onclick={once(AnswerMsg::Continue, on)}>{ label!("practice-continue") }</button>
+                } else {
+                    { next }
+                }
+            </p>
         </div>
     }
 }

@@ -7,6 +7,7 @@ pub mod exhibit;
 pub mod feedback;
 pub mod links;
 mod motion;
+mod path_step;
 pub mod screen;
 mod steps;
 pub mod worksheet;

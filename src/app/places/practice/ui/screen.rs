@@ -1,15 +1,14 @@
 //! A problem or a worksheet, below the switch between the kinds of problem.
 
 use super::exercise::exercise;
-use super::feedback::scores;
+use super::feedback::{next_button, scores};
 use super::links::link;
+use super::path_step::path_step;
 use super::worksheet::worksheet;
-use crate::app::common::model::path::NextStep;
-use crate::app::common::ui::{address, browser};
+use crate::app::common::ui::browser;
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::places::practice::model::{Request, name};
 use crate::label;
-use crate::lesson::path;
 use crate::practice::{Kind, Problem};
 use yew::prelude::*;
 
@@ -35,24 +34,17 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<Pr
     let Some(attempt) = state.attempt() else { return Html::default() };
     let Problem { kind, seed, .. } = *attempt.problem;
     let sheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
+    let (scores, on) = (attempt.answer().map(|_| scores(kind, &state.progress)), &on.reform(PracticeMsg::Answer));
+    if attempt.is_path_step() && !browser::is_embedded() {
+        return path_step(attempt, scores.unwrap_or_default(), on);
+    }
     let footer = html! {
         <>
-            { for attempt.answer().map(|_| scores(kind, &state.progress)) }
-            <p class="do note">
-                if let Some(next) = NextStep::after_step(path::PLAY_A_NODE).filter(|_| kind == Kind::Node && !browser::is_embedded()) {
-                    <a href={address::of_step(&next)}>{ label!("lessons-next-lesson") }</a>
-                }
-                if kind != Kind::Node {
-                    { link(label!("practice-make-worksheet"), sheet, false) }
-                }
-            </p>
+            { scores }
+            if kind != Kind::Node {
+                <p class="do note">{ link(label!("practice-make-worksheet"), sheet, false) }</p>
+            }
         </>
     };
-    exercise(
-        attempt,
-        label!("practice-number", seed = seed),
-        label!("practice-next"),
-        footer,
-        &on.reform(PracticeMsg::Answer),
-    )
+    exercise(attempt, label!("practice-number", seed = seed), next_button(label!("practice-next"), on), footer, on)
 }

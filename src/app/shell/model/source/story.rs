@@ -92,7 +92,7 @@ impl Source for StorySource<'_> {
         let Some(session) = session else { return self.base.badges(side) };
         let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.run.refers_to_votes());
         if let Some(scene) = self.shows_times().then(|| self.base.scene(side)).flatten() {
-            add_times(&mut badges, &scene, session);
+            add_times(&mut badges, &scene, session, self.vocabulary());
         }
         badges
     }

@@ -186,7 +186,7 @@ fn no_question_shows_a_callout_or_which_entries_conflict() {
 fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let mut visit = Visit::at_question("write-done", 2);
     let table = visit.table();
-    assert!(table.cells().all(|cell| matches!(cell.slot.state, State::Stored | State::Empty)));
+    assert!(table.cells().all(|cell| matches!(cell.slot.state, State::Withheld | State::Empty)));
     assert!(table.rows.iter().all(|row| row.trailing == table.rows[0].trailing));
     visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
     assert!(visit.table().cells().any(|cell| cell.slot.state == State::Committed));
@@ -194,14 +194,6 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let mut visit = Visit::at_question("no-answer", 0);
     visit.send(Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(node(1), 0)))));
     assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
-}
-
-#[test]
-fn stepping_past_an_open_question_shows_no_callout() {
-    let mut visit = Visit::at_question("old-entry", 1);
-    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
-    assert_eq!(visit.page.session().unwrap().position(), unit("old-entry").beats[0][1].answer[0].position);
-    assert_eq!(visit.page.callout, None);
 }
 
 #[test]

@@ -22,6 +22,7 @@ mod story;
 mod story_attacks;
 mod tab;
 mod toolbar;
+mod tour;
 mod viewpoint;
 mod why;
 use super::message::PageMsg;

@@ -3,17 +3,20 @@
 use super::Visit;
 use super::lessons::{UNITS, node, unit};
 use super::tab::BrowserTab;
+use crate::app::common::model::environment::{Outside, Slot};
 use crate::app::common::model::path::NextStep;
 use crate::app::common::model::route::{Route, Screen};
 use crate::app::places::lessons::model::record::Status;
 use crate::app::shell::model::page::Page;
+use crate::app::stage::chapter::model::outline::{LineState, outline};
 use crate::app::stage::cluster::model::actions::{Act, Chosen};
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::LookMsg;
 use crate::lesson::challenge::Challenge;
-use crate::lesson::{Guess, Stage, path};
+use crate::lesson::{Course, Guess, Stage, path};
 use crate::scenario::Run;
 use crate::sim::{Action, Command, Groups};
 
@@ -168,4 +171,107 @@ fn a_client_shows_what_it_was_told() {
     visit.begin("no-answer", 0, 0);
     assert_eq!(visit.receipts(), ["client 1, x = 1 no response yet", "client 2, x = 2 committed"]);
     assert_eq!(Visit::at_answer("leader-reads", 1).receipts(), ["client, read: x = 1 (stale)"]);
+}
+
+/// The chapters that a student sees, counted from 1, each with whether its follow-up is on display.
+fn chapters_seen(visit: &mut Visit, lesson: &str) -> Vec<(usize, bool)> {
+    visit.page.look.has_reduced_motion = true;
+    visit.begin(lesson, 0, 0);
+    let mut seen = Vec::new();
+    while visit.card().next_lesson.is_none() {
+        let course = visit.page.school.course().unwrap();
+        seen.push((course.place().0 + 1, course.is_at_follow_up()));
+        visit.play(NEXT);
+    }
+    seen.dedup();
+    seen
+}
+
+#[test]
+fn only_a_student_who_has_finished_the_story_skips_what_repeats_it() {
+    let mut student = Visit::new("");
+    student.browser.write(Slot::Lessons, "invent-raft");
+    let mut skipped = Vec::new();
+    for lesson in ["who-leads", "log-repair", "what-a-node-knows", "no-answer"] {
+        let (own, all) = (chapters_seen(&mut student, lesson), chapters_seen(&mut Visit::new(""), lesson));
+        skipped.push(all.into_iter().filter(|place| !own.contains(place)).collect::<Vec<_>>());
+        assert_ne!(student.record().step_status(lesson), Status::New);
+    }
+    assert_eq!(skipped, [vec![(4, false), (4, true), (5, false)], vec![], vec![(2, false)], vec![(3, true)]]);
+}
+
+#[test]
+fn the_outline_states_a_result_only_after_the_chapter_that_establishes_it() {
+    let mut visit = Visit::new("");
+    visit.page.look.has_reduced_motion = true;
+    visit.begin("safety-argument", 0, 0);
+    let mut results = Vec::new();
+    while visit.page.school.course().unwrap().ordering().is_none() {
+        let count =
+            outline(visit.page.context()).unwrap().iter().filter(|it| it.state == LineState::Established).count();
+        if results.last().is_none_or(|&(_, last)| last != count) {
+            assert!(count == 0 || !visit.page.school.course().unwrap().is_open());
+            results.push((visit.card().progress.unwrap().0 + 1, count));
+        }
+        visit.play(NEXT);
+    }
+    assert_eq!(results, [(1, 0), (2, 2), (3, 3), (5, 5), (6, 6), (7, 7), (8, 9), (9, 10)]);
+}
+
+#[test]
+fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
+    let mut visit = Visit::new("");
+    visit.begin("safety-argument", 8, 0);
+    visit.advance_until(|visit| visit.page.school.course().unwrap().ordering().is_some());
+    for (placed, start) in
+        ["Take the first", "One of its voters", "That voter", "So the leader", "So all"].into_iter().enumerate()
+    {
+        let (right, wrong): (Vec<_>, Vec<_>) =
+            visit.card().choices.into_iter().partition(|it| it.text.starts_with(start));
+        assert_eq!((wrong.len(), outline(visit.page.context()).unwrap().len()), (4 - placed, placed));
+        for choice in wrong {
+            visit.play(choice.msg);
+            assert!(visit.card().mistake.is_some_and(|text| !text.is_empty()) && !visit.is_solved());
+        }
+        visit.play(right[0].msg.clone());
+        assert_eq!(visit.card().mistake, None);
+    }
+    assert!(visit.is_solved());
+}
+
+#[test]
+fn a_step_during_an_open_question_shows_the_answer() {
+    for unit in UNITS.iter().filter(|unit| unit.is_listed()) {
+        for chapter in 0..unit.lesson.chapters.len() {
+            let mut visit = Visit::new("");
+            visit.page.look.has_reduced_motion = true;
+            visit.begin(&unit.lesson.name, chapter, 0);
+            visit.send(Effect::SkipBeats);
+            if visit.page.school.course().is_some_and(Course::has_question) {
+                visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+                let given = visit.page.school.course().unwrap().given();
+                assert_eq!(given, Some(Guess::ShowMe), "{} {chapter}", unit.lesson.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_read_that_is_not_stale_is_explained() {
+    let read = || Effect::Act(Act::Read);
+    let mut visit = Visit::new("");
+    visit.begin("leader-reads", 4, 0);
+    visit.play(read());
+    assert!(visit.card().text.plain(&[]).ends_with("The read returned 1, which is still the latest committed value."));
+
+    visit.play(Effect::Challenge(ChallengeMsg::Retry));
+    visit.play(Effect::Act(Act::TimeOut(node(2))));
+    visit.send(Effect::perform([Command::Append { replica: node(2), key: 0, value: 2, count: 1 }]));
+    visit.play(read());
+    let text = visit.card().text.plain(&[]);
+    assert!(
+        text.ends_with("The read returned 1, but it began before the write of 2 was committed, so that is allowed."),
+        "{text}"
+    );
+    assert!(visit.receipts()[0].contains("read: x = 1"));
 }

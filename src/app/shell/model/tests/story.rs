@@ -2,7 +2,7 @@
 
 use super::tab::{BrowserTab, STORY};
 use crate::app::common::model::route::Screen;
-use crate::app::places::welcome::model::Demo;
+use crate::app::places::welcome::model::demo::Demo;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;

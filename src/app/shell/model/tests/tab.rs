@@ -17,7 +17,12 @@ use std::sync::LazyLock;
 
 pub static STORY: LazyLock<Unit> = LazyLock::new(|| {
     let read = |path| std::fs::read_to_string(path).unwrap();
-    Story::read(&read("lessons/story.json"), &read("lessons/en-story.json")).unwrap().into()
+    Story::read("invent-raft", &read("lessons/story.json"), &read("lessons/en-story.json")).unwrap().into()
+});
+
+pub static TOUR: LazyLock<Unit> = LazyLock::new(|| {
+    let read = |path| std::fs::read_to_string(path).unwrap();
+    Story::read("tour", &read("lessons/tour.json"), &read("lessons/en-tour.json")).unwrap().into()
 });
 
 pub struct BrowserTab {
@@ -120,7 +125,7 @@ impl BrowserTab {
             }
         }
         if self.app.places().download == Download::Wanted {
-            self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY]).cloned().collect())));
+            self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect())));
         }
     }
 

@@ -10,7 +10,7 @@ use crate::app::places::help::ui::legend::marks;
 use crate::app::places::lessons::model::record::Record;
 use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::lessons::ui::path::path_end;
-use crate::app::places::welcome::ui::Welcome;
+use crate::app::places::welcome::ui::screen::Welcome;
 use crate::app::places::{check_logs, what_if};
 use crate::app::shell::model::app::{AppMsg, PracticePage};
 use crate::app::shell::model::message::PageMsg;
@@ -21,6 +21,8 @@ use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::retained::Retained;
 use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
+use crate::app::stage::chapter::model::outline::outline;
+use crate::app::stage::chapter::ui::show_outline;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::story::ui::{story_classes, story_regions};
@@ -51,8 +53,10 @@ impl Root {
         }
         let inspection = self.contents.inspection.as_deref();
         let is_asked = self.app.page().school.course().is_some() && !self.app.page().school.has_task();
+        let outline = outline(self.app.page().context()).filter(|_| !self.app.page().look.is_close);
         let class = classes!(
             "page",
+            outline.as_ref().map(|_| "with-outline"),
             inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
             self.layout_classes(),
             story_classes(self.app.page().context()),
@@ -86,6 +90,7 @@ impl Root {
                     { self.region(|| self.footer()) }
                     { self.region(|| self.panels()) }
                     { story_regions(self.app.page().context()) }
+                    { outline.as_deref().map(show_outline) }
                 }
                 if let Some(session) = self.app.page().session().filter(|_| self.is_printing) {
                     { self.sheet(session) }

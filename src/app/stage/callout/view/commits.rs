@@ -5,7 +5,8 @@ use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::checks::RuleName;
-use crate::raft::{Replica, ReplicaSet, Voters};
+use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
+use crate::sim::Sim;
 
 /// The end of the entries that the leader has decided on.
 fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
@@ -50,6 +51,11 @@ fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<Replica
     Some(if awaits_sync { counted.without(ReplicaSet::only(*node)) } else { counted })
 }
 
+fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
+    let own = entry_on(sim, node, offset).map(|entry| entry.epoch);
+    sim.ever_committed(offset).is_some_and(|committed| Some(committed.epoch) == own)
+}
+
 pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, sim) = (speaker.decision, speaker.session.sim());
     let offset = decided_end(decision)?.checked_sub(1)?;
@@ -79,6 +85,8 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let result = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index),
         Outcome::Commit => label!("callout-commit", index = index),
+        // An earlier leader has committed the entry, and the picture shows that.
+        _ if is_committed(sim, decision.node, offset) => label!("callout-commit-unknown", index = index),
         _ => label!("callout-no-commit", index = index),
     };
     Some((result, Reason { counted, entries: counted.iter().map(|id| (id, offset)).collect(), ..text.into() }))

@@ -36,7 +36,7 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
             Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(SchoolMsg::Next) },
             Button { style: Style::Secondary, text: skip, msg: Effect::SkipBeats },
         ];
-        let Card { title, number, progress, is_walkthrough, successor, .. } = card;
+        let Card { title, number, progress, is_walkthrough, successor, lesson, skipped, .. } = card;
         let asked = passage.is_answer.then(|| course.words().asks.clone());
         card = Card {
             title,
@@ -44,6 +44,8 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
             progress,
             is_walkthrough,
             successor,
+            lesson,
+            skipped,
             asked,
             buttons,
             button_set: "beats",

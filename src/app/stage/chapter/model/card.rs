@@ -17,6 +17,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::goal::goal_text;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
+use crate::lesson::walkthrough::Step;
 use crate::lesson::{Course, Guess, Stage, path};
 use crate::raft::Family;
 use crate::scenario::{Chapter, plain};
@@ -137,6 +138,8 @@ impl LessonChapter<'_> {
             },
             headline: if self.is_playing {
                 self.narration.headline.plain(self.session.names())
+            } else if self.is_title_screen() {
+                course.title().to_owned()
             } else {
                 headline.unwrap_or_default()
             },
@@ -159,6 +162,10 @@ impl LessonChapter<'_> {
                 let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
                 text.replace("{node}", &wording::plain(self.session, &node))
             }),
+            skipped: Some(course.skipped_chapters())
+                .filter(|&count| count > 0)
+                .map(|count| label!("lessons-skipped", count = count)),
+            lesson: course.is_lesson().then(|| course.name().to_owned()),
             successor: course.notes().successor.clone().filter(|_| course.is_lesson() && course.place().0 == 0),
             source: match course.notes().source.as_slice() {
                 [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
@@ -171,6 +178,14 @@ impl LessonChapter<'_> {
         }
         card.needs_text = course.has_task() && card.verdict.is_some();
         card
+    }
+
+    /// Whether this is a note of the author's that opens a lecture.
+    fn is_title_screen(&self) -> bool {
+        let course = self.course;
+        let is_lecture = course.walkthrough().is_some_and(|it| it.steps.iter().any(Step::is_lesson));
+        let is_note = course.step().is_some() && course.words().asks.is_empty() && course.goal().is_none();
+        is_lecture && is_note && course.place().0 == 0
     }
 
     /// The correct choice, once it has been revealed to a reader who did not select it.
@@ -200,7 +215,7 @@ impl LessonChapter<'_> {
         let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
         let is_graded = self.course.is_lesson() && self.course.graded_attempt().is_some();
         if !self.course.is_open() {
-            card.ended_challenge = is_graded.then(|| self.course.name().to_owned());
+            card.has_ended_challenge = is_graded;
             return card.buttons.push(retry(Style::Secondary));
         }
         let setting = |(index, text): (usize, &String)| {
@@ -215,7 +230,7 @@ impl LessonChapter<'_> {
             let mut reason = challenge::failure(outcome, words, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 // Where the student only chooses a setting, the state of the cluster is the explanation.
-                let lack = lack.filter(|_| !attempt.challenge.tools.is_empty()).cloned();
+                let lack = lack.filter(|_| !attempt.challenge.tools.is_empty());
                 reason =
                     language().both(&reason, &lack.unwrap_or_else(|| self.situation().plain(self.session.names())));
             }
@@ -228,10 +243,10 @@ impl LessonChapter<'_> {
         card.limits = self.course.graded_attempt().map(|attempt| challenge::limits(attempt, self.session));
         let lack = lack.filter(|_| self.has_tried);
         if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| words.hints.get(index)) {
-            let text = lack.map_or_else(|| hint.clone(), |lack| language().both(lack, hint));
+            let text = lack.map_or_else(|| hint.clone(), |lack| language().both(&lack, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
         } else if let Some(lack) = lack {
-            card.text = language().both(&label!("lessons-not-solved-yet"), lack).into();
+            card.text = language().both(&label!("lessons-not-solved-yet"), &lack).into();
         }
         let label = match attempt.hint {
             0 => "challenge-hint",
@@ -249,6 +264,7 @@ impl LessonChapter<'_> {
             // The task remains the headline.
             _ if self.has_tried => return Some((Verdict::Neutral, String::new())),
             Stage::Shown(guess) => guess,
+            Stage::Told if course.correction().is_some() => return Some((Verdict::Incorrect, String::new())),
             Stage::Told | Stage::Guessed(_) => return None,
         };
         let ((correct, is_correct), verdict) = (course.outcome(), &course.notes().challenge.verdict);
@@ -282,7 +298,9 @@ impl LessonChapter<'_> {
                 };
                 (if given.is_some() { graded } else { Verdict::Neutral }, headline)
             }
-            _ if course.chapter().is_none() || course.majorities().is_some() => (Verdict::Neutral, String::new()),
+            _ if course.chapter().is_none() || course.majorities().is_some() || course.ordering().is_some() => {
+                (Verdict::Neutral, String::new())
+            }
             _ => (Verdict::Neutral, label!("lessons-one-solution")),
         })
     }
@@ -301,7 +319,7 @@ impl LessonChapter<'_> {
                 language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
             }
             Stage::Shown(_) => course.words().then.clone(),
-            _ if course.goal().is_some() => String::new(),
+            _ if course.goal().is_some() || course.correction().is_some() => String::new(),
             Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
         };
         if course.step().is_some() {
@@ -326,7 +344,9 @@ impl LessonChapter<'_> {
             is_correct: correct == Some(guess),
             msg: Effect::Lesson(SchoolMsg::Guess(guess)),
         };
-        (0..).map(Guess::Choice).zip(&self.course.words().choices).map(choice).collect()
+        let placed = self.course.ordering().unwrap_or_default().placed;
+        let open = self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed.contains(index));
+        open.map(|(index, text)| choice((Guess::Choice(index), text))).collect()
     }
 
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {

@@ -1,6 +1,7 @@
 //! The wording of a challenge's limits and failures.
 
-use crate::app::common::view::wording;
+use super::near_miss::near_miss;
+use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::unit::ChallengeWords;
@@ -32,6 +33,7 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
 }
 
 /// What the goal still lacks, if the text says so.
-pub fn lack<'a>(attempt: &Attempt, words: &'a ChallengeWords, session: &Session) -> Option<&'a String> {
-    words.lacks.get(attempt.unmet(session)?)
+pub fn lack(attempt: &Attempt, words: &ChallengeWords, session: &Session) -> Option<String> {
+    let lack = words.lacks.get(attempt.unmet(session)?)?;
+    Some(near_miss(&attempt.challenge, session).map_or_else(|| lack.clone(), |reason| language().both(lack, &reason)))
 }

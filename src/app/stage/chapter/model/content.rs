@@ -56,8 +56,11 @@ pub struct Card {
     pub counterexample: Option<&'static str>,
     /// What follows a finished lesson.
     pub next_lesson: Option<NextStep>,
-    /// The id of the lesson whose challenge has just ended.
-    pub ended_challenge: Option<String>,
+    /// The id of the lesson, whose challenge may belong to an assignment.
+    pub lesson: Option<String>,
+    pub has_ended_challenge: bool,
+    /// Says that the chapters before this one were skipped.
+    pub skipped: Option<String>,
     pub buttons: Vec<Button>,
     /// The focus never passes between buttons of different sets, so a repeated Enter cannot reveal an answer.
     pub button_set: &'static str,

@@ -13,6 +13,7 @@ pub const fn appearance(state: State) -> (&'static str, Option<&'static str>) {
         State::Unannounced => ("unannounced", Some("table-unannounced")),
         State::Uncommitted => ("uncommitted", Some("table-uncommitted")),
         State::Stored => ("stored", None),
+        State::Withheld => ("stored withheld", Some("table-withheld")),
         State::Unconfirmed => ("uncommitted", Some("table-unconfirmed")),
         State::Unknown => ("unknown", Some("table-unknown")),
         State::Omitted => ("omitted", Some("table-omitted")),
@@ -55,7 +56,10 @@ pub fn legend(table: &NodeTable) -> Html {
     // The samples have no colour, because colour means the term. The two basic states are explained together.
     let has_log = !table.columns.is_empty() || table.spare > 0;
     let basic = [State::Committed, State::Uncommitted].into_iter().filter(|_| {
-        has_log && table.cells().all(|it| !matches!(it.slot.state, State::Stored | State::Unconfirmed | State::Unknown))
+        has_log
+            && table.cells().all(|it| {
+                !matches!(it.slot.state, State::Stored | State::Withheld | State::Unconfirmed | State::Unknown)
+            })
     });
     let states: BTreeSet<State> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: State| {

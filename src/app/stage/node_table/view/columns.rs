@@ -32,6 +32,8 @@ pub enum State {
     Omitted,
     /// The source does not say whether the entry is committed.
     Stored,
+    /// The open question asks whether the entry is committed.
+    Withheld,
     /// The leader has another entry here or at an earlier position.
     Conflicting,
     /// There is no leader to compare with, and another entry is committed here or at an earlier position.

@@ -170,7 +170,8 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
         outline.trailing.retain(|(key, _)| outline.leading.iter().all(|(other, _)| key != other));
     }
     // On a phone, the variables that a lesson is about take the place of the state machine.
-    let has_logs = !request.omits_empty_logs || expects_entries(session);
+    let is_about_votes = request.variables.contains(&"votedFor") && !request.has_all_variables;
+    let has_logs = !(request.omits_empty_logs || is_about_votes) || expects_entries(session);
     if wanted("machine") || has_logs && (outline.trailing.len() < 2 || request.width_rem >= NARROW_REM) {
         outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
     }

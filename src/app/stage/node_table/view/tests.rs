@@ -86,7 +86,7 @@ fn is_true(state: State, sim: &Sim, committed: &BTreeMap<u64, Entry>, id: Replic
         State::Empty => is_absent && !is_expected,
         State::Compacted => offset < log(sim, id).start().end_offset,
         State::Mixed => true,
-        State::Stored => false,
+        State::Stored | State::Withheld => false,
     }
 }
 

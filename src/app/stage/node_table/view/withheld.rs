@@ -13,7 +13,7 @@ impl Withheld {
         match (self, state) {
             (Self::Nothing, _) | (_, State::Empty | State::Compacted) => state,
             (_, State::Missing) => State::Empty,
-            (Self::Commits, _) => State::Stored,
+            (Self::Commits, _) => State::Withheld,
             (Self::Conflicts, State::Conflicting | State::Superseded | State::Extra) => State::Uncommitted,
             (Self::Conflicts, _) => state,
         }

@@ -94,6 +94,11 @@ impl StoryChapter<'_> {
         button(Style::Playback, id, Effect::Time(TimeMsg::PlayPause))
     }
 
+    /// With reduced motion, the tour waits at every beat, so there is nothing to pause.
+    fn is_pausable_tour(&self) -> bool {
+        self.place.story.is_tour() && !self.run.look.has_reduced_motion
+    }
+
     fn beat(&self, passage: Passage<'_>) -> Card {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.place.text.says };
         // A new rule takes the share of the screen that the previous sentence has otherwise.
@@ -104,24 +109,29 @@ impl StoryChapter<'_> {
             // The picture has left an earlier beat, so nothing is marked.
             Some(beat_text(&if told.index == passage.index { sentence.clone() } else { unmarked(sentence) }, earlier))
         };
+        let has_play_pause = self.run.time.is_going() || self.is_pausable_tour();
         let told = self.run.session.and_then(|session| passage.told_at(session.position()));
         Card {
             headline: self.heading(),
             beat: told.map_or_else(|| Some(BeatText::invitation()), text),
-            buttons: [next()].into_iter().chain(self.run.time.is_going().then(|| self.play_pause())).collect(),
+            buttons: [next()].into_iter().chain(has_play_pause.then(|| self.play_pause())).collect(),
             ..Card::default()
         }
     }
 
     /// The end of the opening, with its question if it has one.
     fn prompt(&self) -> Card {
-        let (StoryPlace { chapter, text, .. }, course) = (self.place, self.course);
+        let (StoryPlace { story, chapter, text, .. }, course) = (self.place, self.course);
         let next_lesson = NextStep::after(course).filter(|_| course.is_over());
         let forward = match chapter.activity {
             _ if course.waits_for_class() => Some(Button { text: label!("lessons-show-the-answer"), ..next() }),
             Activity::Rematch(_) => Some(Button { msg: Effect::GoToChapter(course.place().0 + 1), ..next() }),
+            _ if story.is_tour() && next_lesson.is_some() => {
+                Some(Button { style: Style::Secondary, text: label!("tour-sandbox"), ..next() })
+            }
             _ => (!course.is_open() && next_lesson.is_none()).then(next),
         };
+        let play = (self.is_pausable_tour() && course.continues_by_itself()).then(|| self.play_pause());
         let choice = |(guess, text): (Guess, &String)| Choice {
             text: text.clone(),
             is_selected: course.stage() == Stage::Guessed(guess),
@@ -136,7 +146,7 @@ impl StoryChapter<'_> {
             instruction: is_repair.then(|| label!("story-prepared-attack")),
             choices: (0..).map(Guess::Choice).zip(&course.words().choices).map(choice).collect(),
             next_lesson,
-            buttons: forward.into_iter().collect(),
+            buttons: forward.into_iter().chain(play).collect(),
             ..Card::default()
         }
     }

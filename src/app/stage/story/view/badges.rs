@@ -51,12 +51,17 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
 }
 
 /// Writes the time that is left beside each timer that runs by itself. It is true only while the run stands still.
-pub fn add_times(badges: &mut [Badges], scene: &Scene, session: &Session) {
+pub fn add_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
+    let id = match (is_random, vocabulary) {
+        (true, _) => "story-random-time-left",
+        // The part on equal timeouts is the first to compare the two kinds.
+        (false, Vocabulary::Terms) => "story-constant-time-left",
+        (false, _) => "story-time-left",
+    };
     for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(it, node)| Some((it, node.fuse?))) {
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        badges.note =
-            Some(label!(if is_random { "story-random-time-left" } else { "story-time-left" }, seconds = seconds));
+        badges.note = Some(label!(id, seconds = seconds));
     }
 }

@@ -34,6 +34,8 @@ fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabular
 /// Why a bidder cannot simply place a bid.
 pub fn obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
     let text = match (reachable_leaders(session.sim(), bidder).count(), vocabulary) {
+        // The tour shows its servers before it introduces leaders.
+        (0, Vocabulary::Server) if session.sim().replicas() > 1 => return None,
         (0, Vocabulary::Server) => label!("story-cannot-bid"),
         (0, _) if vocabulary < Vocabulary::Roles => label!("story-no-primary"),
         (0, _) => label!("story-no-leader"),

@@ -7,7 +7,7 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::speaker::Reason;
 use crate::decision::{Decision, Outcome};
 use crate::label;
-use crate::lesson::story::{Status, Vocabulary, offset_of, receipts, values};
+use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values};
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
@@ -46,7 +46,6 @@ impl Narrator<'_> {
         })
     }
 
-    /// A new leader may not know that its predecessor has saved a bid, so it speaks only of its own commit.
     fn refusal(&self, price: &str) -> String {
         label!(
             if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" },
@@ -57,9 +56,13 @@ impl Narrator<'_> {
     fn commit(&self, Callout { node, outcome, reason, .. }: &Callout, decision: &Decision) -> Option<Statement> {
         let &(_, offset) = reason.entries.first()?;
         let (price, have) = (self.price_at(*node, offset)?, reason.counted.len());
+        let is_saved = |value| is_saved(self.session.sim(), value);
         let result = match outcome {
             Outcome::Commit if self.vocabulary < Vocabulary::Logs => label!("story-says-saved", price = price),
             Outcome::Commit => label!("story-says-commit", price = price),
+            _ if values(self.session.sim(), *node).nth(offset.try_into().ok()?).is_some_and(is_saved) => {
+                label!("story-says-unaware", price = price)
+            }
             _ => self.refusal(&price),
         };
         if *outcome == Outcome::AwaitReplicas || !decision.check.has_failed() {

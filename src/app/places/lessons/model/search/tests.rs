@@ -6,8 +6,10 @@ use crate::seeds::sample;
 fn search(code: &str) -> (Search, Vec<Unit>) {
     let read = |path: &str| std::fs::read_to_string(path).unwrap();
     let mut units = unit::all(&read("lessons/all.json"), &read(&format!("lessons/{code}.json"))).unwrap();
-    units
-        .extend(Story::read(&read("lessons/story.json"), &read(&format!("lessons/{code}-story.json"))).map(Unit::from));
+    units.extend(
+        Story::read("invent-raft", &read("lessons/story.json"), &read(&format!("lessons/{code}-story.json")))
+            .map(Unit::from),
+    );
     (Search::new(&units), units)
 }
 

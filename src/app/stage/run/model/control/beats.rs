@@ -5,7 +5,7 @@ use crate::app::stage::playback::model::callouts::callout_ms;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::model::speed::reading_ms;
 use crate::app::stage::run::model::passage::BeatLink;
-use crate::lesson::Stage;
+use crate::lesson::{Course, Stage};
 
 /// The shortest time for which the marks of a beat are on display, in milliseconds.
 const MARKS_MS: f64 = 1_500.0;
@@ -64,12 +64,17 @@ impl RunControl<'_> {
         }
     }
 
+    fn continues_by_itself(&self) -> bool {
+        self.school.course().is_some_and(Course::continues_by_itself)
+    }
+
     /// Waits for the reading time, or for the reader.
     fn stay_at_beat(&mut self) {
         let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
-        if passage.is_at_last_beat() && passage.ends_by_itself {
+        let is_end = passage.is_at_last_beat() && !self.continues_by_itself();
+        if is_end && passage.ends_by_itself {
             self.show_chapter(false);
-        } else if !(passage.is_at_last_beat() || passage.beat().stops || self.look.has_reduced_motion) {
+        } else if !(is_end || passage.beat().stops || self.look.has_reduced_motion) {
             let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
             let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
             self.time.wait((sentence_ms + callout_ms).max(MARKS_MS));
@@ -98,6 +103,8 @@ impl RunControl<'_> {
             self.stay_at_beat();
         } else if session.position() < position {
             self.play_beat(passage.index);
+        } else if passage.is_at_last_beat() && self.continues_by_itself() {
+            self.go_to_chapter(self.school.course().map_or(0, |course| course.place().0 + 1));
         } else if passage.is_at_last_beat() {
             self.show_chapter(false);
         } else {

@@ -5,8 +5,11 @@ use crate::app::common::model::environment::Outside;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::course::SchoolMsg;
 use crate::app::stage::run::model::effect::Draws;
 use crate::app::stage::run::model::look::Overlay;
+use crate::lesson::Guess;
+use std::cmp::Ordering;
 
 impl RunControl<'_> {
     pub(crate) fn move_time(&mut self, msg: TimeMsg, outside: &mut dyn Outside) {
@@ -16,6 +19,9 @@ impl RunControl<'_> {
         if matches!(msg, TimeMsg::PlayPause) && !self.time.is_going() && waits {
             self.play_lesson();
             return;
+        }
+        if matches!(msg, TimeMsg::Step { .. }) && self.position_from_question().is_some_and(Ordering::is_ge) {
+            return self.learn(SchoolMsg::Guess(Guess::ShowMe));
         }
         *self.notice = None;
         // While playback is suspended, the button says *Play* and resumes it.
@@ -41,9 +47,20 @@ impl RunControl<'_> {
                 self.school.arrive(session);
             }
         }
+        // Any other way past an open question shows its answer too.
+        if self.position_from_question().is_some_and(Ordering::is_gt) {
+            self.learn(SchoolMsg::Guess(Guess::ShowMe));
+        }
         if !self.time.is_going() {
             self.keep(outside);
         }
+    }
+
+    /// Whether the run is before, at or after the open question. `None` if there is none.
+    fn position_from_question(&self) -> Option<Ordering> {
+        let course = self.school.course().filter(|course| course.has_question() && course.can_reveal())?;
+        let session = self.runs.session().filter(|_| self.school.unfinished_passage().is_none())?;
+        Some(session.position().cmp(&course.begins()))
     }
 
     /// Pauses at the time of the next event, before that event has run.

@@ -1,7 +1,8 @@
 //! Draws the first screen, and plays its run.
 
-use super::model::Demo;
+use super::election::ElectionByHand;
 use crate::app::common::ui::address;
+use crate::app::places::welcome::model::demo::Demo;
 use crate::app::stage::cluster::ui::ring::Ring;
 use crate::app::stage::cluster::view::cargo::cargoes;
 use crate::app::stage::cluster::view::picture::Picture;
@@ -9,9 +10,6 @@ use crate::label;
 use crate::lesson::{path, story};
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The lesson that steps through an election.
-const ELECTION: &str = "who-leads";
 
 #[derive(PartialEq, Properties)]
 pub struct WelcomeProps {
@@ -25,6 +23,11 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox }: &WelcomeProps) -> Html {
     let demo = use_mut_ref(Demo::default);
     let render = use_force_update();
     let is_paused = use_state(|| false);
+    let is_electing = use_state(|| false);
+    if *is_electing {
+        let on_back = Callback::from(move |()| is_electing.set(false));
+        return html! { <ElectionByHand is_still={*is_still} {on_back} on_sandbox={on_sandbox.clone()} /> };
+    }
     let is_playing = !*is_paused && !is_still;
     let toggle_pause = {
         let is_paused = is_paused.clone();
@@ -70,9 +73,10 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox }: &WelcomeProps) -> Html {
             <section class="welcome-text">
                 <h1>{ label!("welcome-title") }</h1>
                 <p>{ label!("welcome-about") }</p>
+                <a class="button primary" href={address::of_lesson(story::TOUR)}>{ label!("tour-title") }</a>
                 <a class="button primary" href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</a>
-                <small>{ label!("welcome-story-about") }</small>
-                <a class="button" href={address::of_lesson(ELECTION)}>{ label!("welcome-election") }</a>
+                <small>{ label!("welcome-choice") }</small>
+                <button class="button" type="button" onclick={move |_| is_electing.set(true)}>{ label!("welcome-election") }</button>
                 <button class="button" type="button" onclick={open_sandbox}>{ label!("welcome-sandbox") }</button>
                 <a class="text-button" href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</a>
             </section>

@@ -1,0 +1,42 @@
+//! A follow-up in which the student puts the steps of an argument in order.
+
+use super::step::Prompt;
+use super::{Course, Stage};
+
+/// The student's progress. Each number is the index of a choice.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ordering {
+    /// The choices that are in their place, in order.
+    pub placed: Vec<usize>,
+    /// The last choice, if it came too early.
+    pub mistake: Option<usize>,
+}
+
+impl Course {
+    /// `None` if the current step asks for no order. Once it is closed, all choices are in their place.
+    #[doc(hidden)]
+    pub fn ordering(&self) -> Option<Ordering> {
+        let Prompt::Order(order) = &self.current().prompt else { return None };
+        Some(if self.stage == Stage::Told {
+            self.ordering.clone()
+        } else {
+            Ordering { placed: order.clone(), mistake: None }
+        })
+    }
+
+    /// Takes a choice as the next step. Returns false if the current step asks for no order.
+    pub(super) fn place_next(&mut self, choice: usize) -> bool {
+        let Some(Prompt::Order(order)) = self.open_prompt() else { return false };
+        let remaining = &order[self.ordering.placed.len()..];
+        if remaining == [choice] {
+            self.ordering = Ordering::default();
+            self.solve();
+        } else if remaining.first() == Some(&choice) {
+            self.ordering.placed.push(choice);
+            self.ordering.mistake = None;
+        } else if remaining.contains(&choice) {
+            self.ordering.mistake = Some(choice);
+        }
+        true
+    }
+}

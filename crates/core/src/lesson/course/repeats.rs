@@ -1,0 +1,31 @@
+//! Skips what a student on the path has already seen. A class, a lecture or a link still gets the whole lesson.
+
+use super::Course;
+use crate::lesson::path::{REPEATED_CHAPTERS, REPEATED_EXERCISES};
+
+impl Course {
+    /// Call this for a student who has finished the story.
+    #[doc(hidden)]
+    pub const fn skip_repeats(&mut self) {
+        self.skips_repeats = !self.has_class;
+    }
+
+    pub(super) fn skips_chapter(&self, index: usize) -> bool {
+        self.skips_repeats && REPEATED_CHAPTERS.contains(&(self.name(), index + 1))
+    }
+
+    pub(super) fn skips_follow_up(&self) -> bool {
+        self.skips_repeats && REPEATED_EXERCISES.contains(&(self.name(), self.index + 1))
+    }
+
+    /// The indexes of the steps that are still to come.
+    pub(super) fn steps_ahead(&self) -> impl Iterator<Item = usize> {
+        (self.index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index))
+    }
+
+    /// How many chapters were skipped on the way to the current one, while it is at its start.
+    #[doc(hidden)]
+    pub fn skipped_chapters(&self) -> usize {
+        if self.stage == super::Stage::Told && !self.is_at_follow_up { self.skipped_chapters } else { 0 }
+    }
+}

@@ -1,0 +1,33 @@
+//! The stored result of *Play a node*, which is a step of the path.
+
+use super::attempt::Attempt;
+use crate::app::common::model::environment::Outside;
+use serde::{Deserialize, Serialize};
+
+const KEY: &str = "played-node.1";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunScore {
+    pub correct: usize,
+    pub total: usize,
+}
+
+impl RunScore {
+    /// The best result of a finished run.
+    pub fn load(outside: &dyn Outside) -> Option<Self> {
+        serde_json::from_str(&outside.item(KEY)?).ok()
+    }
+
+    const fn beats(self, other: Self) -> bool {
+        self.correct.saturating_mul(other.total) > other.correct.saturating_mul(self.total)
+    }
+
+    /// Stores the result of an attempt, if it is finished and better than the stored one.
+    pub(super) fn record(attempt: &Attempt, outside: &mut dyn Outside) {
+        let verdicts = attempt.verdicts();
+        let score = Self { correct: verdicts.iter().filter(|&&is_correct| is_correct).count(), total: verdicts.len() };
+        if attempt.submitted().is_some() && Self::load(outside).is_none_or(|stored| score.beats(stored)) {
+            outside.set_item(KEY, serde_json::to_string(&score).ok().as_deref());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! *Play a node* as a step of the path: it has a number and an opening, and leads to the next lesson.
+
+use super::controls::once;
+use super::exercise::{exercise, stage};
+use crate::app::common::model::path::NextStep;
+use crate::app::common::ui::address;
+use crate::app::places::practice::model::board::Board;
+use crate::app::places::practice::model::{AnswerMsg, Attempt, name};
+use crate::label;
+use crate::lesson::path;
+use crate::practice::Kind;
+use yew::prelude::*;
+
+fn opening(attempt: &Attempt, caption: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
+    let statement = html! {
+        <div class="statement">
+            <p class="note">{ caption }</p>
+            <h1 tabindex="-1">{ label!("practice-play-question") }</h1>
+            <p>{ label!("practice-opening", count = attempt.problem.decisions().len()) }</p>
+            <p>{ label!("practice-opening-help") }</p>
+        </div>
+    };
+    let start = html! { <button type="button" class="button primary" onclick={once(AnswerMsg::Start, on)}>{ label!("practice-start") }</button> };
+    stage(attempt, Board::of(attempt), statement, html! { <><p class="do">{ start }</p>{ footer }</> }, on)
+}
+
+pub(super) fn path_step(attempt: &Attempt, scores: Html, on: &Callback<AnswerMsg>) -> Html {
+    let caption = format!("{}. {}", path::number(path::PLAY_A_NODE).unwrap_or_default(), name(Kind::Node));
+    let href = NextStep::after_step(path::PLAY_A_NODE).map(|step| address::of_step(&step));
+    let footer = html! {
+        <>
+            { scores }
+            if attempt.replay.is_none() {
+                <p class="do note"><a href={href.clone()}>{ label!("practice-skip-step") }</a></p>
+            }
+        </>
+    };
+    if attempt.is_at_opening() {
+        return opening(attempt, caption, footer, on);
+    }
+    let next = html! {
+        <>
+            <a class="button primary" {href}>{ label!("lessons-next-lesson") }</a>
+            <button type="button" class="button" onclick={once(AnswerMsg::Next, on)}>{ label!("practice-another-run") }</button>
+        </>
+    };
+    exercise(attempt, caption, next, footer, on)
+}

@@ -1,0 +1,4 @@
+//! The two runs of the first screen.
+
+pub mod demo;
+pub mod election;

@@ -1,0 +1,4 @@
+//! Draws the first screen.
+
+mod election;
+pub mod screen;

@@ -1,0 +1,47 @@
+//! The outline of a lesson's argument, as far as the student has come.
+
+use crate::app::stage::run::model::context::RunContext;
+use crate::lesson::unit::OutlineLine;
+use crate::lesson::{Course, Stage};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineState {
+    Established,
+    Current,
+    Ahead,
+}
+
+#[derive(Debug)]
+pub struct Line<'a> {
+    pub text: &'a str,
+    pub state: LineState,
+    pub is_case: bool,
+}
+
+/// Whether the result of the chapter and of its exercise is on display.
+fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
+    let awaits_result = course.is_open() || matches!(course.stage(), Stage::Guessed(_));
+    !awaits_result && !course.precedes_exercise() && run.school.unfinished_passage().is_none() && !run.time.is_going()
+}
+
+/// `None` if the lesson has no outline. While the student puts the steps in order, it has only those.
+pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
+    let course = run.school.course().filter(|course| !course.notes().outline.is_empty())?;
+    if let Some(ordering) = course.ordering().filter(|_| course.is_open()) {
+        let line =
+            |index: usize| Line { text: &course.words().choices[index], state: LineState::Established, is_case: false };
+        return Some(ordering.placed.into_iter().map(line).collect());
+    }
+    let number = course.chapter()?.1 + 1;
+    let finished = if is_chapter_finished(run, course) { number } else { number - 1 };
+    let lines =
+        course.notes().outline.iter().map(|OutlineLine { chapters: [first, last], question, result, is_case }| {
+            let (text, state) = if *last <= finished {
+                (result, LineState::Established)
+            } else {
+                (question, if *first <= number { LineState::Current } else { LineState::Ahead })
+            };
+            Line { text, state, is_case: *is_case }
+        });
+    Some(lines.collect())
+}

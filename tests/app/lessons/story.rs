@@ -272,14 +272,14 @@ fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
 fn the_tour_explains_each_term_where_it_first_uses_it() {
     let definitions = [
         "Raft calls the servers nodes, and lets one, the leader, order the bids for the others, its followers",
-        "becomes a candidate in a numbered election",
+        "becomes a candidate in a new numbered round",
         "Every node may vote",
         "a majority, which is more than half",
         "copy this entry into their own logs, at the same position, or index",
         "A write is safe, or committed",
         "steps down to be a follower",
         "由其中一个（领导者）为其余节点（跟随者）",
-        "它成为候选人，发起一次带编号的选举",
+        "成为候选人，开始新的一轮",
         "每个节点都可以投票",
         "多数派，也就是过半的节点",
         "把这个条目复制到",

@@ -215,7 +215,7 @@ fn the_outline_states_a_result_only_after_the_chapter_that_establishes_it() {
         }
         visit.play(NEXT);
     }
-    assert_eq!(results, [(1, 0), (2, 2), (3, 3), (5, 5), (6, 6), (7, 7), (8, 9), (9, 10)]);
+    assert_eq!(results, [(1, 0), (2, 3), (3, 4), (5, 6), (6, 7), (7, 8), (8, 10), (9, 11)]);
 }
 
 #[test]

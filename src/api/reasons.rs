@@ -4,7 +4,7 @@ use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
 use crate::reports::{reason, wording};
 use crate::session::Session;
-use crate::sim::{StepTrace, TraceEvent, What};
+use crate::sim::{StepTrace, TraceEvent, TraceEventKind};
 use serde::Serialize;
 
 /// The name of the reason why a node refused what it was asked for.
@@ -25,7 +25,7 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let phrases = wording::step_phrases(session, trace.events);
     let note = |event: &TraceEvent| match event.what {
-        What::Note(it) => Some(noted(session, event.replica, &it, &phrases.note(event.replica, &it))),
+        TraceEventKind::Note(it) => Some(noted(session, event.replica, &it, &phrases.note(event.replica, &it))),
         _ => None,
     };
     let extended = |(id, it)| noted(session, id, &it, &phrases.extended_note(id, it));

@@ -6,7 +6,7 @@ use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::causes::{Part, Thread};
 use crate::raft::{ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
-use crate::sim::{Fate, Marked, TraceEvent, What, client_id, client_number};
+use crate::sim::{MarkKind, SendOutcome, TraceEvent, TraceEventKind, client_id, client_number};
 
 /// The most messages that are drawn.
 const LINES_MAX: usize = 600;
@@ -82,14 +82,16 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: O
     let thread = chosen.map_or_else(Thread::default, |chosen| Thread::of(session, chosen));
     let row = |id: ReplicaId| client_number(id).map_or(id.index(), |client| usize::from(sim.replicas() + client));
     let line = |event: &TraceEvent| match event.what {
-        What::Sent { to, number, at_us, fate, summary } if at_us >= span_us.0 && !hidden.has(kind(&summary)) => {
+        TraceEventKind::Sent { to, number, at_us, fate, summary }
+            if at_us >= span_us.0 && !hidden.has(kind(&summary)) =>
+        {
             Some(Line {
                 id: (event.replica, to, number),
                 rows: (row(event.replica), row(to)),
                 flight_us: (event.at_us, at_us),
                 term: summary.epoch,
                 is_answer: summary.verdict != Verdict::Asks,
-                is_lost: matches!(fate, Fate::Lost | Fate::Cut),
+                is_lost: matches!(fate, SendOutcome::Lost | SendOutcome::Cut),
                 is_quiet: is_quiet(&summary),
                 part: thread.part((event.replica, to, number)),
             })
@@ -121,9 +123,9 @@ fn fill(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
         let row = mark.replica.index();
         let Some(open) = since.get_mut(row) else { continue };
         let (role, term) = match mark.what {
-            Marked::Became { role, epoch } => (Some(role), epoch),
-            Marked::Stopped => (None, open.term),
-            Marked::Committed { .. } | Marked::Fault | Marked::Broken => continue,
+            MarkKind::Became { role, epoch } => (Some(role), epoch),
+            MarkKind::Stopped => (None, open.term),
+            MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Broken => continue,
         };
         close(row, open, mark.at_us);
         *open = Stretch { span_us: (mark.at_us, mark.at_us), role, term };

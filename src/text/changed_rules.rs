@@ -7,7 +7,7 @@
 
 use crate::explain::is_forced_timeout;
 use crate::raft::{Ask, ProtocolSettings, QUORUM};
-use crate::sim::{Command, TraceEvent, What};
+use crate::sim::{Command, TraceEvent, TraceEventKind};
 
 /// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
 const SUFFIXES: &[(&str, &[&str])] = &[
@@ -59,18 +59,18 @@ impl Rules {
 
     /// Also selects the suffixes for the event with this trace.
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        let has = |test: fn(What) -> bool| trace.iter().any(|event| test(event.what));
+        let has = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
         let is_read = |what| match what {
-            What::Command(Command::Ask { ask: Ask::Read { .. }, .. }) => true,
-            What::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
+            TraceEventKind::Command(Command::Ask { ask: Ask::Read { .. }, .. }) => true,
+            TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
             _ => false,
         };
         let is_request = |what| match what {
-            What::Command(command) => !matches!(command, Command::RunNow { .. }),
-            other => matches!(other, What::Delivered { .. }),
+            TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
+            other => matches!(other, TraceEventKind::Delivered { .. }),
         };
         self.with("forced", is_forced_timeout(trace))
-            .with("pre-vote", has(|what| matches!(what, What::Note(note) if note.is_pre_vote())))
+            .with("pre-vote", has(|what| matches!(what, TraceEventKind::Note(note) if note.is_pre_vote())))
             .with("read", has(is_read))
             .with("unscheduled", has(is_request))
     }

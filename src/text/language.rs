@@ -6,10 +6,10 @@
 use super::{Art, Marks, PageTexts, Sentence, Words};
 use crate::explain::{Because, Explanation, Question};
 use crate::raft::{
-    AnyKind, AnyNote, Ended, Family, Fault, MessageSummary, Payload, Ran, ReplicaId, ReplicaSet, RoleKind, TaskKind,
-    Timer, Value,
+    AnyKind, AnyNote, CompletedTask, Family, Fault, MessageSummary, Payload, ReplicaId, ReplicaSet, RoleKind,
+    ShutdownOutcome, TaskKind, Timer, Value,
 };
-use crate::sim::{Command, CommandError, EventName, Property, Says, Sim, Violation};
+use crate::sim::{Command, CommandError, EventName, Property, ReplyStatus, Sim, Violation};
 use crate::trace;
 use std::fmt::Debug;
 
@@ -123,7 +123,7 @@ pub trait Labels {
     fn poll_finds(&self, timers: &[Timer], messages: usize) -> Sentence;
 
     /// Says which task an executor ran last, and how long that task had been queued.
-    fn last_task(&self, ran: Ran) -> Sentence;
+    fn last_task(&self, ran: CompletedTask) -> Sentence;
 
     /// A task that waits on an executor, with the time at which it is due.
     fn task_at(&self, task: &str, due_us: u64) -> String;
@@ -143,7 +143,7 @@ pub trait Labels {
     fn became(&self, words: &Words, role: RoleKind, epoch: u32) -> Sentence;
 
     /// The word for the state of a replica: its role, or why it is down.
-    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<Ended>) -> &'static str;
+    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str;
 
     /// The accessible name of a replica: `Node 3, leader, epoch 2`. `word` is the word for its state, and `group` the
     /// letter of its group while there is a partition. The epoch and the group are left out if they are `None`.
@@ -249,5 +249,5 @@ pub trait Details {
     fn lost(&self) -> &'static str;
 
     /// Says what a node answered a client.
-    fn reply(&self, words: &Words, says: Says) -> Sentence;
+    fn reply(&self, words: &Words, says: ReplyStatus) -> Sentence;
 }

@@ -8,7 +8,7 @@ use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet, RoleKind};
 use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
 use crate::session::Fork;
-use crate::sim::{CallFate, ClientState, Command, CommandError, Outcome, Plan};
+use crate::sim::{ClientState, Command, CommandError, Outcome, Plan, RequestResult};
 
 /// What the line below the headline needs to know besides the change.
 #[derive(Clone, Copy, Debug)]
@@ -124,7 +124,7 @@ pub trait PageTexts {
     fn outcome(&self, words: &Words, outcome: Outcome) -> String;
 
     /// What really became of a request that a node took.
-    fn truth(&self, words: &Words, fate: CallFate, offset: u64) -> String;
+    fn truth(&self, words: &Words, fate: RequestResult, offset: u64) -> String;
 
     /// Says how many nodes have an entry.
     fn on_nodes(&self, count: u32) -> String;

@@ -3,7 +3,7 @@
 use raftwerk::raft::{ReplicaId, Verdict};
 use raftwerk::scenario::{Record, Start, link};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Groups, What};
+use raftwerk::sim::{Command, Groups, TraceEventKind};
 use raftwerk::view::costs::{Costs, costs};
 use raftwerk::view::export::lines;
 use raftwerk::view::layout::Floor;
@@ -105,7 +105,7 @@ fn the_thread_of_an_answer_leads_back_to_a_timeout_and_on_to_the_election() {
         // The first vote that is granted, as it is sent.
         answer = answer.or_else(|| {
             session.last_step().iter().find_map(|event| match event.what {
-                What::Sent { to, number, summary, .. } if summary.verdict == Verdict::Granted => {
+                TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Granted => {
                     Some((event.replica, to, number))
                 }
                 _ => None,
@@ -118,7 +118,7 @@ fn the_thread_of_an_answer_leads_back_to_a_timeout_and_on_to_the_election() {
     assert!(thread.arrived.is_some());
     let first = thread.cause_steps[1];
     let (_, trace) = session.recent().find(|&(step, _)| step == first).expect("it is remembered");
-    assert!(trace.iter().any(|event| matches!(event.what, What::Fired { .. })));
+    assert!(trace.iter().any(|event| matches!(event.what, TraceEventKind::Fired { .. })));
     for id in &thread.consequences {
         assert_eq!(thread.part(*id), Some(Part::Consequence));
     }
@@ -178,7 +178,7 @@ fn what_a_run_has_cost_is_what_its_trace_says() {
     let (whole, rest) = (costs(&session, 0), costs(&session, half_us));
     let (mut sent, mut late) = (0, 0);
     session.visit(1, session.position(), &mut |_, trace| {
-        for event in trace.iter().filter(|event| matches!(event.what, What::Sent { .. })) {
+        for event in trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })) {
             sent += 1;
             late += u32::from(event.at_us > half_us);
         }

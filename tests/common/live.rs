@@ -8,9 +8,9 @@ use raftwerk::executor::{DefaultEventExecutor, EventExecutor, Outcome, Phase};
 use raftwerk::raft::classic::{self, ClassicSettings};
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::raft::{
-    AppendError, ClientSettings, DiskContents, DriverState, Effects, Ended, Environment, Failure, Family, Form,
-    LocalClock, ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Replica, ReplicaId, RequestError,
-    RoleKind, Task, TaskError, UserRequest,
+    AppendError, ClientSettings, DiskContents, DriverState, Effects, Environment, Failure, Family, Form, LocalClock,
+    ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Replica, ReplicaId, RequestError, RoleKind,
+    ShutdownOutcome, Task, TaskError, UserRequest,
 };
 use raftwerk::sim::{Stream, scale};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -191,7 +191,7 @@ pub async fn check<W: Patience>(family: Family, form: Form) {
     old.executor.clone().submit(task).expect("it is open");
     until::<W>(&clock, "the end of the old leader", || old.executor.phase() == Phase::Finished).await;
     let ended = old.seen().expect("it ran");
-    assert_eq!(ended.state, DriverState::Ended(Ended::Completed), "{ended:?}");
+    assert_eq!(ended.state, DriverState::Ended(ShutdownOutcome::Completed), "{ended:?}");
 
     let others: Vec<&Member> = members.iter().filter(|member| !std::ptr::eq(*member, old)).collect();
     until::<W>(&clock, "a new leader", || others.iter().any(|member| member.leads())).await;

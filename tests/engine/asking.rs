@@ -6,7 +6,7 @@ use raftwerk::raft::kraft::Note;
 use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use raftwerk::scenario::{Record, Start, from_json};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, What};
+use raftwerk::sim::{Command, TraceEventKind};
 use raftwerk::view::protocol::forecast::elections;
 
 fn ids(all: &[u8]) -> ReplicaSet {
@@ -76,7 +76,7 @@ fn why_a_vote_was_refused() {
     for _ in 0..60 {
         assert!(session.step());
         let refusal = session.last_step().iter().find_map(|event| match event.what {
-            What::Sent { to, number, summary, .. } if summary.verdict == Verdict::Refused => {
+            TraceEventKind::Sent { to, number, summary, .. } if summary.verdict == Verdict::Refused => {
                 Some((event.replica, to, number))
             }
             _ => None,

@@ -7,7 +7,7 @@ use raftwerk::executor::NEVER;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::scenario::Record;
 use raftwerk::session::{ActError, BRANCHES_MAX, Condition, Edit, Jump, Search, Session};
-use raftwerk::sim::{Command, CommandError, Marked, Plan, Stream, scale};
+use raftwerk::sim::{Command, CommandError, MarkKind, Plan, Stream, scale};
 
 fn crash(id: u8) -> Command {
     Command::Crash { replica: ReplicaId(id), keep_unflushed: false }
@@ -205,7 +205,12 @@ fn a_run_goes_on_until_something_is_so() {
     assert_eq!(session.last_before(Jump::Election), Some(elected));
     assert_eq!(
         session.last_before(Jump::Commit),
-        session.marks().iter().filter(|mark| matches!(mark.what, Marked::Committed { .. })).map(|mark| mark.step).max()
+        session
+            .marks()
+            .iter()
+            .filter(|mark| matches!(mark.what, MarkKind::Committed { .. }))
+            .map(|mark| mark.step)
+            .max()
     );
     assert!(session.last_before(Jump::Fault).is_some_and(|step| step > committed));
     for jump in [Jump::RoleChange, Jump::Message, Jump::Timer] {

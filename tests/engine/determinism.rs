@@ -9,7 +9,7 @@ use raftwerk::executor::NEVER;
 use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::{Record, from_json, link, to_json, validate};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, CommandError, DRAWS_PER_MESSAGE, EventName, Sim, Stream, What};
+use raftwerk::sim::{Command, CommandError, DRAWS_PER_MESSAGE, EventName, Sim, Stream, TraceEventKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
@@ -109,7 +109,7 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
     let mut all = BTreeMap::new();
     while sim.next_due_us() <= until_us && sim.step() {
         for event in sim.last_step() {
-            if let What::Sent { to, number, at_us, .. } = event.what {
+            if let TraceEventKind::Sent { to, number, at_us, .. } = event.what {
                 all.insert((event.replica, to, number), (event.at_us, at_us));
             }
         }
@@ -183,7 +183,7 @@ fn every_message_takes_the_same_number_of_draws_whatever_is_set() {
         let mut session = Session::open(record).expect("it opens");
         let link = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
         let on_link = |event: &&raftwerk::sim::TraceEvent| {
-            event.replica == link.0 && matches!(event.what, What::Sent { to, .. } if to == link.1)
+            event.replica == link.0 && matches!(event.what, TraceEventKind::Sent { to, .. } if to == link.1)
         };
         let mut sent = session.sim().last_step().iter().filter(on_link).count();
         for _ in 0..400 {

@@ -7,7 +7,7 @@ use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::scenario::v1::ProtocolName;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Marked, Plan};
+use raftwerk::sim::{Action, Command, MarkKind, Plan};
 
 fn intervals(session: &Session) -> Vec<u32> {
     session.sim().ids().map(|id| session.sim().sync_interval_us(id)).collect()
@@ -27,7 +27,7 @@ fn r12_an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
         session.perform(set_interval(1, 9_000)).unwrap();
         assert_eq!((session.position(), session.branch()), (position + 1, 1));
         assert_eq!(intervals(&session), [5_000, 9_000, 5_000]);
-        assert_eq!(session.marks().last().map(|mark| (mark.step, mark.what)), Some((position + 1, Marked::Fault)));
+        assert_eq!(session.marks().last().map(|mark| (mark.step, mark.what)), Some((position + 1, MarkKind::Fault)));
 
         assert!(session.undo());
         assert_eq!((intervals(&session), session.branches().len()), (vec![5_000; 3], 1));

@@ -10,7 +10,7 @@ use raftwerk::raft::kraft::KRaftReplica;
 use raftwerk::raft::{ClientSettings, Form, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, TraceEvent, What, Writes};
+use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, Writes};
 use std::collections::BTreeMap;
 
 const ONE_POLL: ClientSettings = ClientSettings { form: Form::OnePoll, poll_state_max_age_ms: 0 };
@@ -31,7 +31,7 @@ impl Story {
 
     fn add(&mut self, sim: &Sim, trace: &[TraceEvent]) {
         for event in trace {
-            if let What::Sent { to, number, at_us, fate, summary } = event.what {
+            if let TraceEventKind::Sent { to, number, at_us, fate, summary } = event.what {
                 let line = format!("{} #{number} {summary:?} {at_us} {fate:?}", event.at_us);
                 self.links.entry((event.replica, to)).or_default().push(line);
             }
@@ -126,7 +126,7 @@ fn count(client: ClientSettings, steps: u64) -> (u64, u64, u64, u64) {
     let mut messages = 0;
     for _ in 0..steps {
         session.step();
-        let delivered = |event: &&TraceEvent| matches!(event.what, What::Delivered { .. });
+        let delivered = |event: &&TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
         messages += session.last_step().iter().filter(delivered).count() as u64;
     }
     let after = totals(&session);
@@ -160,10 +160,12 @@ fn a_look_at_the_state_precedes_a_message_of_the_same_instant() {
             for event in session.last_step() {
                 let looked_us = &mut looked_us[event.replica.index()];
                 match event.what {
-                    What::Task { kind: TaskKind::PollState | TaskKind::Timer(_) | TaskKind::Poll, .. } => {
+                    TraceEventKind::Task {
+                        kind: TaskKind::PollState | TaskKind::Timer(_) | TaskKind::Poll, ..
+                    } => {
                         *looked_us = Some(event.at_us);
                     }
-                    What::Task { kind: TaskKind::Message(_), .. } => {
+                    TraceEventKind::Task { kind: TaskKind::Message(_), .. } => {
                         seen += 1;
                         assert_eq!(*looked_us, Some(event.at_us));
                     }
@@ -190,7 +192,8 @@ fn no_form_works_without_a_reason() {
         let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
         for _ in 0..5_000 {
             session.step();
-            let tasks = session.last_step().iter().filter(|event| matches!(event.what, What::Task { .. })).count();
+            let tasks =
+                session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Task { .. })).count();
             assert!((1..=12).contains(&tasks), "{tasks} tasks at event {}", session.position());
             let now_us = session.sim().now_us();
             // The cluster's own idea of what is next agrees with its executors'.

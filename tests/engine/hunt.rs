@@ -9,7 +9,7 @@ use raftwerk::raft::kraft::{Cause, Note};
 use raftwerk::raft::{Answer, Either, Family, ProtocolSettings, RoleKind};
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
-use raftwerk::sim::{CallNote, Command, Placed, Property, Want, What};
+use raftwerk::sim::{ClientNote, ClientOperation, Command, Placed, Property, TraceEventKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -65,7 +65,7 @@ fn the_runs_do_what_they_are_for() {
         while run.events() < RUN && run.step() {
             for event in run.sim().last_step() {
                 let what = match event.what {
-                    What::Note(Either::KRaft(note)) => match note {
+                    TraceEventKind::Note(Either::KRaft(note)) => match note {
                         Note::ChangeCommitted { .. } => "a change of the voters was committed",
                         Note::ChangeRefused { .. } => "a change of the voters was refused",
                         Note::VotersChanged { .. } => "a node learned of other voters",
@@ -76,7 +76,7 @@ fn the_runs_do_what_they_are_for() {
                         Note::Became { to: RoleKind::Leader, .. } => "KRaft elected a leader",
                         _ => continue,
                     },
-                    What::Note(Either::Classic(note)) => match note {
+                    TraceEventKind::Note(Either::Classic(note)) => match note {
                         classic::Note::Became { to: RoleKind::Leader, .. } => "Raft elected a leader",
                         classic::Note::Became { cause: classic::Cause::Removed, .. } => "Raft: a leader left",
                         classic::Note::Became { cause: classic::Cause::Told, .. } => "Raft: a leader handed over",
@@ -93,8 +93,10 @@ fn the_runs_do_what_they_are_for() {
                         classic::Note::Answered { answer: Answer::Unknown } => "Raft: a client was left in doubt",
                         _ => continue,
                     },
-                    What::Call(CallNote::Heard { want: Want::Read, .. }) => "Raft: a client read",
-                    What::Call(CallNote::SessionEnded { .. }) => "Raft: a session ended",
+                    TraceEventKind::Call(ClientNote::Heard { want: ClientOperation::Read, .. }) => {
+                        "Raft: a client read"
+                    }
+                    TraceEventKind::Call(ClientNote::SessionEnded { .. }) => "Raft: a session ended",
                     _ => continue,
                 };
                 *seen.entry(what).or_default() += 1;

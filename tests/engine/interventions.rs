@@ -8,8 +8,8 @@ use raftwerk::raft::{ReplicaId, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::{Record, validate};
 use raftwerk::session::{ActError, Condition, Search, Session};
 use raftwerk::sim::{
-    Alarm, CallFate, ClientOptions, ClientRequest, Command, CommandError, EventName, FlightName, Groups,
-    LinkConditions, Outcome, WAITING_MAX, client_id, fate,
+    ClientOptions, ClientRequest, ClientTimer, Command, CommandError, EventName, FlightName, Groups, LinkConditions,
+    Outcome, RequestResult, WAITING_MAX, client_id, fate,
 };
 
 const LINKS: LinkConditions =
@@ -237,7 +237,7 @@ fn a_client_follows_redirects_and_is_told_what_is_committed() {
     let Outcome::Acknowledged { offset } = told.outcome else { panic!("{told:?}") };
     assert_eq!(session.sim().clients()[0].believes(), leader);
     assert_eq!(told.taken.len(), 1);
-    assert_eq!(fate(session.sim(), 0, 1, told.taken[0]), CallFate::Committed);
+    assert_eq!(fate(session.sim(), 0, 1, told.taken[0]), RequestResult::Committed);
     assert!(session.sim().status(leader).and_then(|it| it.committed).is_some_and(|committed| committed > offset));
     let sent: u8 = told.attempts;
     assert!(sent <= 2, "one redirect at most: the first it asks knows the leader");
@@ -277,14 +277,14 @@ fn what_a_cut_off_leader_took_is_overwritten_and_the_client_never_knew() {
     act(&mut session, set(3));
     pass(&mut session, 200_000);
     let taken = request(&session, 3).taken[0];
-    assert_eq!(fate(session.sim(), 0, 3, taken), CallFate::Open);
+    assert_eq!(fate(session.sim(), 0, 3, taken), RequestResult::Open);
     pass(&mut session, 20_000_000);
     assert_eq!(request(&session, 3).outcome, Outcome::Unknown);
     act(&mut session, Command::Heal);
     let new = session.leader().expect("the others have one").0;
     act(&mut session, Command::Append { replica: new, key: 9, value: 9, count: 2 });
     pass(&mut session, 5_000_000);
-    assert_eq!(fate(session.sim(), 0, 3, taken), CallFate::Overwritten);
+    assert_eq!(fate(session.sim(), 0, 3, taken), RequestResult::Overwritten);
     assert_eq!(request(&session, 3).outcome, Outcome::Unknown, "the client cannot know");
 }
 
@@ -304,7 +304,7 @@ fn a_steady_rate_that_is_too_much_is_said_and_not_suffered() {
     ));
     act(&mut session, Command::SetRate { client: 0, every_us: 0 });
     pass(&mut session, 30_000_000);
-    assert!(session.sim().clients()[0].alarms().all(|(_, alarm, _)| alarm != Alarm::Next));
+    assert!(session.sim().clients()[0].alarms().all(|(_, alarm, _)| alarm != ClientTimer::Next));
     assert!(session.sim().clients()[0].requests().all(|request| !matches!(request.outcome, Outcome::Waits)));
 }
 

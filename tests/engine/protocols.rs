@@ -5,7 +5,7 @@ use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::{Family, ProtocolSettings};
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, What};
+use raftwerk::sim::{Command, TraceEventKind};
 
 /// What was done in a run, with its time, up to a time; only what can be said of any run.
 fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
@@ -13,7 +13,7 @@ fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
     let mut done = Vec::new();
     while session.next_due_us() <= until_us && session.step() {
         done.extend(session.last_step().iter().filter_map(|event| match event.what {
-            What::Command(command) if command.suits_any_run() => Some((event.at_us, command)),
+            TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command)),
             _ => None,
         }));
     }

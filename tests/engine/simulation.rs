@@ -9,7 +9,7 @@ use raftwerk::raft::kraft::{KRaftSettings, Note};
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, LinkConditions, Placed, Property, Sim, Stream, What, scale};
+use raftwerk::sim::{Command, LinkConditions, Placed, Property, Sim, Stream, TraceEventKind, scale};
 use std::sync::Mutex;
 
 /// How long a phase may take, in virtual microseconds, and in events.
@@ -152,14 +152,14 @@ impl Run {
         }
         for event in self.sim.last_step() {
             match event.what {
-                What::Note(Either::KRaft(Note::Truncated { .. })) => self.coverage.truncations += 1,
-                What::Note(Either::KRaft(Note::ToldDiverging { .. })) => self.coverage.diverging += 1,
-                What::Note(Either::KRaft(Note::Lost { .. })) => self.coverage.split_votes += 1,
-                What::Note(Either::KRaft(Note::Became { to: RoleKind::Resigned, .. })) => {
+                TraceEventKind::Note(Either::KRaft(Note::Truncated { .. })) => self.coverage.truncations += 1,
+                TraceEventKind::Note(Either::KRaft(Note::ToldDiverging { .. })) => self.coverage.diverging += 1,
+                TraceEventKind::Note(Either::KRaft(Note::Lost { .. })) => self.coverage.split_votes += 1,
+                TraceEventKind::Note(Either::KRaft(Note::Became { to: RoleKind::Resigned, .. })) => {
                     self.coverage.resignations += 1;
                 }
-                What::Sent { fate: raftwerk::sim::Fate::Lost, .. } => self.coverage.lost += 1,
-                What::Failed(fault, task) if self.holds.contains(&Property::MonotonicEpoch) => {
+                TraceEventKind::Sent { fate: raftwerk::sim::SendOutcome::Lost, .. } => self.coverage.lost += 1,
+                TraceEventKind::Failed(fault, task) if self.holds.contains(&Property::MonotonicEpoch) => {
                     self.fail(&format!("{fault:?} in {task:?}"));
                 }
                 _ => {}

@@ -25,7 +25,7 @@ use raftwerk::raft::{
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Fate, LinkConditions, Property, What};
+use raftwerk::sim::{Command, EventName, LinkConditions, Property, SendOutcome, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// So long that no message arrives by itself.
@@ -139,17 +139,21 @@ impl Play {
         }
         for event in self.session.last_step() {
             match event.what {
-                What::Sent { to, number, fate: Fate::Flies, .. } => self.flights.push((event.replica, to, number)),
-                What::Refused(why) => self.said.push(refused(why)),
-                What::Note(Either::Classic(Note::Answered { answer })) => self.said.push(answered(answer)),
-                What::Note(Either::Classic(Note::ChangeEnded { how })) => self.said.push(match how {
+                TraceEventKind::Sent { to, number, fate: SendOutcome::Flies, .. } => {
+                    self.flights.push((event.replica, to, number))
+                }
+                TraceEventKind::Refused(why) => self.said.push(refused(why)),
+                TraceEventKind::Note(Either::Classic(Note::Answered { answer })) => self.said.push(answered(answer)),
+                TraceEventKind::Note(Either::Classic(Note::ChangeEnded { how })) => self.said.push(match how {
                     ChangeEnd::Committed { index } => format!("OK({index})"),
                     ChangeEnd::TimedOut => "TIMEOUT".into(),
                     ChangeEnd::NotLeader => "NOT_LEADER".into(),
                     ChangeEnd::Unknown => "UNKNOWN".into(),
                 }),
-                What::Note(Either::Classic(Note::ChunkSent { to, chunk, .. })) => self.chunks.push((to.0 + 1, chunk)),
-                What::Failed(fault, task) => self.faults.push(format!("{fault:?} in {task:?}")),
+                TraceEventKind::Note(Either::Classic(Note::ChunkSent { to, chunk, .. })) => {
+                    self.chunks.push((to.0 + 1, chunk))
+                }
+                TraceEventKind::Failed(fault, task) => self.faults.push(format!("{fault:?} in {task:?}")),
                 _ => {}
             }
         }

@@ -4,7 +4,7 @@ use super::labels::short_names;
 use super::locale::Localized;
 use crate::raft::{Payload, Value};
 use crate::says;
-use crate::sim::Says;
+use crate::sim::ReplyStatus;
 use crate::text::keys::key_name;
 use crate::text::{Details, Field, Labels, PageTexts, Sentence, Words};
 
@@ -140,17 +140,19 @@ impl<L: Localized> Details for L {
         self.label("link-state-lost-in-transit")
     }
 
-    fn reply(&self, words: &Words, result: Says) -> Sentence {
+    fn reply(&self, words: &Words, result: ReplyStatus) -> Sentence {
         match result {
-            Says::Committed { offset } => say!(self, "result-committed", offset = self.locale().index(words, offset)),
-            Says::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
-            Says::Declined { leader: None } => say!(self, "result-no-leader"),
-            Says::Full => say!(self, "result-full"),
-            Says::NoLonger => say!(self, "result-unknown"),
-            Says::Answered { value: Some(value), .. } => say!(self, "result-value", value),
-            Says::Answered { value: None, .. } => say!(self, "result-no-value"),
-            Says::HandsOver { to } => say!(self, "result-transferring", to),
-            Says::Expired => say!(self, "result-expired"),
+            ReplyStatus::Committed { offset } => {
+                say!(self, "result-committed", offset = self.locale().index(words, offset))
+            }
+            ReplyStatus::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
+            ReplyStatus::Declined { leader: None } => say!(self, "result-no-leader"),
+            ReplyStatus::Full => say!(self, "result-full"),
+            ReplyStatus::NoLonger => say!(self, "result-unknown"),
+            ReplyStatus::Answered { value: Some(value), .. } => say!(self, "result-value", value),
+            ReplyStatus::Answered { value: None, .. } => say!(self, "result-no-value"),
+            ReplyStatus::HandsOver { to } => say!(self, "result-transferring", to),
+            ReplyStatus::Expired => say!(self, "result-expired"),
         }
     }
 }

@@ -4,8 +4,8 @@ use super::labels::{alarm_name, timer_name};
 use super::locale::{Locale, Localized, selectable};
 use super::{commands, shared};
 use crate::explain::{Explanation, Trigger};
-use crate::raft::{AnyNote, AppendError, Fault, ReplicaId, RequestError, Theme};
-use crate::sim::{CallNote, Command, CommandError, WAITING_MAX, Want};
+use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError};
+use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX};
 use crate::text::{Events, Labels, Language, Sentence, Thing, Words};
 
 impl<L: Localized> Events for L {
@@ -29,7 +29,7 @@ impl<L: Localized> Events for L {
         let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
         let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The client's call already says that the node accepted the request.
-        let is_acceptance = explanation.why.is_some_and(|(_, note)| note.summary().theme == Theme::Taken);
+        let is_acceptance = explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::Taken);
         let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
         let calls = explanation.calls.iter().take(2).map(|&(id, note)| call(locale, words, id, note));
         let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(calls).chain(effect));
@@ -107,13 +107,13 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
 }
 
 /// Describes the progress of a client request at `actor`, which is a client or a node.
-fn call(locale: Locale, words: &Words, actor: ReplicaId, note: CallNote) -> Sentence {
+fn call(locale: Locale, words: &Words, actor: ReplicaId, note: ClientNote) -> Sentence {
     match note {
-        CallNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
-        CallNote::Asked { number, attempt, to } => {
+        ClientNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
+        ClientNote::Asked { number, attempt, to } => {
             say!(locale, "call-resent", actor, number, to, attempt = u16::from(attempt) + 1)
         }
-        CallNote::Taken { client, number, offset } => say!(
+        ClientNote::Taken { client, number, offset } => say!(
             locale,
             "call-accepted",
             actor,
@@ -121,14 +121,14 @@ fn call(locale: Locale, words: &Words, actor: ReplicaId, note: CallNote) -> Sent
             number,
             offset = locale.index(words, offset)
         ),
-        CallNote::Declined { client, number, leader: Some(leader) } => {
+        ClientNote::Declined { client, number, leader: Some(leader) } => {
             say!(locale, "call-declined", actor, number, client = locale.client(client), leader)
         }
-        CallNote::Declined { client, number, leader: None } => {
+        ClientNote::Declined { client, number, leader: None } => {
             say!(locale, "call-no-leader", actor, client = locale.client(client), number)
         }
-        CallNote::Full { client, number } => say!(locale, "call-full", actor, client = locale.client(client), number),
-        CallNote::Committed { client, number, offset } => say!(
+        ClientNote::Full { client, number } => say!(locale, "call-full", actor, client = locale.client(client), number),
+        ClientNote::Committed { client, number, offset } => say!(
             locale,
             "call-committed",
             actor,
@@ -136,33 +136,35 @@ fn call(locale: Locale, words: &Words, actor: ReplicaId, note: CallNote) -> Sent
             number,
             offset = locale.index(words, offset)
         ),
-        CallNote::NoLonger { client, number } => {
+        ClientNote::NoLonger { client, number } => {
             say!(locale, "call-leadership-lost", actor, client = locale.client(client), number)
         }
-        CallNote::Acknowledged { number, offset } => {
+        ClientNote::Acknowledged { number, offset } => {
             say!(locale, "call-acknowledged", actor, number, offset = locale.index(words, offset))
         }
-        CallNote::Heard { want: Want::Register, value, .. } => {
+        ClientNote::Heard { want: ClientOperation::Register, value, .. } => {
             say!(locale, "call-session-opened", actor, session = value.unwrap_or(0))
         }
-        CallNote::Heard { number, want: Want::Read, value: Some(value) } => {
+        ClientNote::Heard { number, want: ClientOperation::Read, value: Some(value) } => {
             say!(locale, "call-read", actor, value, number)
         }
-        CallNote::Heard { number, want: Want::Read, value: None } => say!(locale, "call-read-empty", actor, number),
-        CallNote::Heard { number, value, .. } => {
+        ClientNote::Heard { number, want: ClientOperation::Read, value: None } => {
+            say!(locale, "call-read-empty", actor, number)
+        }
+        ClientNote::Heard { number, value, .. } => {
             say!(locale, "call-applied", actor, number, value = value.unwrap_or(0))
         }
-        CallNote::SessionEnded { number } => say!(locale, "call-session-ended", actor, number),
-        CallNote::AcknowledgedLate { number, offset } => {
+        ClientNote::SessionEnded { number } => say!(locale, "call-session-ended", actor, number),
+        ClientNote::AcknowledgedLate { number, offset } => {
             say!(locale, "call-acknowledged-late", actor, number, offset = locale.index(words, offset))
         }
-        CallNote::Redirected { number, to } => say!(locale, "call-redirected", actor, number, to),
-        CallNote::BacksOff { number, to } => say!(locale, "call-backs-off", actor, number, to),
-        CallNote::TimedOut { number, by: node } => say!(locale, "call-timed-out", actor, number, node),
-        CallNote::GaveUp { number, is_unknown: true } => say!(locale, "call-outcome-unknown", actor, number),
-        CallNote::GaveUp { number, .. } => say!(locale, "call-gave-up", actor, number),
-        CallNote::Stale { number } => say!(locale, "call-stale", actor, number),
-        CallNote::Skipped => say!(locale, "call-skipped", actor, limit = WAITING_MAX),
+        ClientNote::Redirected { number, to } => say!(locale, "call-redirected", actor, number, to),
+        ClientNote::BacksOff { number, to } => say!(locale, "call-backs-off", actor, number, to),
+        ClientNote::TimedOut { number, by: node } => say!(locale, "call-timed-out", actor, number, node),
+        ClientNote::GaveUp { number, is_unknown: true } => say!(locale, "call-outcome-unknown", actor, number),
+        ClientNote::GaveUp { number, .. } => say!(locale, "call-gave-up", actor, number),
+        ClientNote::Stale { number } => say!(locale, "call-stale", actor, number),
+        ClientNote::Skipped => say!(locale, "call-skipped", actor, limit = WAITING_MAX),
     }
     .capital()
 }

@@ -2,9 +2,10 @@
 
 use super::locale::{Locale, Localized, selectable};
 use crate::raft::{
-    AnyKind, Ended, MessageSummary, Payload, Ran, ReplicaId, ReplicaSet, RoleKind, TaskKind, Timer, TimerKind,
+    AnyKind, CompletedTask, MessageSummary, Payload, ReplicaId, ReplicaSet, RoleKind, ShutdownOutcome, TaskKind, Timer,
+    TimerKind,
 };
-use crate::sim::{Alarm, EventName, client_number};
+use crate::sim::{ClientTimer, EventName, client_number};
 use crate::text::keys::key_name;
 use crate::text::{Labels, Language, PageTexts, Sentence, Thing, Words};
 
@@ -28,11 +29,11 @@ pub fn timer_name(locale: Locale, timer: Timer) -> Sentence {
     timer.peer.map_or_else(|| name.into(), |peer| say!(locale, "timer-for-peer", name, peer))
 }
 
-pub fn alarm_name(locale: Locale, alarm: Alarm) -> &'static str {
+pub fn alarm_name(locale: Locale, alarm: ClientTimer) -> &'static str {
     match alarm {
-        Alarm::Timeout => locale.label("timer-timeout"),
-        Alarm::Retry => locale.label("timer-retry"),
-        Alarm::Next => locale.label("timer-next-request"),
+        ClientTimer::Timeout => locale.label("timer-timeout"),
+        ClientTimer::Retry => locale.label("timer-retry"),
+        ClientTimer::Next => locale.label("timer-next-request"),
     }
 }
 
@@ -85,7 +86,7 @@ impl<L: Localized> Labels for L {
         if work.is_empty() { say!(self, "label-poll-idle") } else { say!(self, "label-poll-work", work) }
     }
 
-    fn last_task(&self, ran: Ran) -> Sentence {
+    fn last_task(&self, ran: CompletedTask) -> Sentence {
         let (number, task) = (ran.number, self.task(ran.kind));
         match ran.queued_for_us {
             0 => say!(self, "label-last-task", number, task),
@@ -137,7 +138,7 @@ impl<L: Localized> Labels for L {
         say!(self, "value-in-term", subject = words.role(role), term = self.locale().term(words, term))
     }
 
-    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<Ended>) -> &'static str {
+    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str {
         match (role, ended) {
             (Some(role), _) => words.role(role),
             (None, Some(_)) => self.label("value-shut-down"),

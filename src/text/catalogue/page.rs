@@ -9,7 +9,7 @@ use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet};
 use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
 use crate::session::Fork;
-use crate::sim::{CallFate, ClientState, Command, CommandError, EventName, Outcome, Plan};
+use crate::sim::{ClientState, Command, CommandError, EventName, Outcome, Plan, RequestResult};
 use crate::text::keys::key_name;
 use crate::text::{Around, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Words, fluent};
 
@@ -245,12 +245,12 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    fn truth(&self, words: &Words, fate: CallFate, offset: u64) -> String {
+    fn truth(&self, words: &Words, fate: RequestResult, offset: u64) -> String {
         let outcome = match fate {
-            CallFate::Committed => self.label("client-committed"),
-            CallFate::Overwritten => self.label("client-overwritten"),
-            CallFate::Lost => self.label("client-lost"),
-            CallFate::Open => self.label("client-pending"),
+            RequestResult::Committed => self.label("client-committed"),
+            RequestResult::Overwritten => self.label("client-overwritten"),
+            RequestResult::Lost => self.label("client-lost"),
+            RequestResult::Open => self.label("client-pending"),
         };
         text!(self, "client-outcome-at", outcome, index = words.number(offset))
     }

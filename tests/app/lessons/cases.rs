@@ -5,7 +5,7 @@ use raftwerk::lesson::challenge::{Challenge, Outcome};
 use raftwerk::raft::{Replica, ReplicaId, RoleKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Marked};
+use raftwerk::sim::{Action, Command, MarkKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn start(case: &Challenge) -> Session {
@@ -102,7 +102,7 @@ fn is_true(sentence: &str, first: &Session, session: &Session) -> bool {
         .marks()
         .iter()
         .filter_map(|mark| match mark.what {
-            Marked::Became { role: RoleKind::Leader, epoch } => Some((mark.replica, epoch)),
+            MarkKind::Became { role: RoleKind::Leader, epoch } => Some((mark.replica, epoch)),
             _ => None,
         })
         .collect();

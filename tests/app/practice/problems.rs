@@ -7,7 +7,7 @@ use raftwerk::practice::{Case, Delivery, Kind, Message, NodeState, Problem, Ques
 use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
-use raftwerk::sim::What;
+use raftwerk::sim::TraceEventKind;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -42,7 +42,9 @@ fn assert_delivery(session: &mut Session, delivery: &Delivery, url: &str) {
     session.step();
     assert_state(session, &delivery.actual.state, url);
     let reply = session.last_step().iter().find_map(|event| match event.what {
-        What::Sent { summary, .. } if summary.verdict != Verdict::Asks => Some(summary.verdict != Verdict::Refused),
+        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::Asks => {
+            Some(summary.verdict != Verdict::Refused)
+        }
         _ => None,
     });
     assert_eq!(reply, delivery.actual.reply, "{url}");

@@ -1,7 +1,7 @@
 use crate::protocol_view::runs::random_schedules;
 use crate::seeds::is_quick;
 use raftwerk::raft::{Replica, ReplicaId};
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Sim, TraceEventKind};
 use raftwerk::view::Kinds;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::diagram::{Diagram, Spacing};
@@ -17,10 +17,10 @@ fn the_diagram_has_the_order_of_the_events() {
         session.visit(first.step, last.step, &mut |step, trace| {
             for event in trace {
                 match event.what {
-                    What::Delivered { from, number, is_wasted: false, .. } => {
+                    TraceEventKind::Delivered { from, number, is_wasted: false, .. } => {
                         deliveries.push((from, event.replica, number));
                     }
-                    What::Sent { to, number, .. } => sends.push(((event.replica, to, number), step)),
+                    TraceEventKind::Sent { to, number, .. } => sends.push(((event.replica, to, number), step)),
                     _ => {}
                 }
             }

@@ -4,7 +4,7 @@ use raftwerk::page::time::{Time, TimeMsg};
 use raftwerk::raft::checks::ProtocolRule;
 use raftwerk::raft::{Family, ProtocolSettings, Traffic, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::What;
+use raftwerk::sim::TraceEventKind;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::rules::applied_rules;
 use raftwerk::view::scene::scene;
@@ -49,7 +49,7 @@ fn a_vote_is_rejected_exactly_if_a_check_fails() {
     let mut verdicts = [0, 0];
     random_schedules(|session, context| {
         for event in session.last_step() {
-            if let What::Sent { summary, .. } = event.what
+            if let TraceEventKind::Sent { summary, .. } = event.what
                 && summary.traffic() == Traffic::Votes
                 && summary.verdict != Verdict::Asks
             {

@@ -7,7 +7,7 @@ use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{Entry, Log, ProtocolSettings, ReplicaId, RoleKind, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, EventName, Groups, Marked, PPM, Property, Sim};
+use raftwerk::sim::{Action, Command, EventName, Groups, MarkKind, PPM, Property, Sim};
 use serde_json::Value;
 
 /// The product tests a claim on a sample, so a single continuation may differ. The claim is false if this many differ
@@ -144,7 +144,7 @@ impl Experiment<'_> {
         let (sim, args) = (run.sim(), &self.blame["effect"]["args"]);
         let became = |test: &dyn Fn(ReplicaId, RoleKind, bool) -> bool| {
             run.marks().iter().filter(|it| it.step > self.start.position()).any(|mark| {
-                matches!(mark.what, Marked::Became { role, epoch } if test(mark.replica, role, u64::from(epoch) > number(&args["term"])))
+                matches!(mark.what, MarkKind::Became { role, epoch } if test(mark.replica, role, u64::from(epoch) > number(&args["term"])))
             })
         };
         let has_entry = |log: &Log| {

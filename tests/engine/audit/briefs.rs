@@ -7,7 +7,7 @@ use super::replicas::Replicas;
 use super::report::Report;
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Sim, TraceEvent, What, client_id};
+use raftwerk::sim::{Command, EventName, Sim, TraceEvent, TraceEventKind, client_id};
 use raftwerk::text::{Part, Thing};
 use raftwerk::view::narration::{last_moment, narration};
 use std::sync::LazyLock;
@@ -66,9 +66,9 @@ impl Claim<'_> {
     /// Whether the node's election timer was due, or was fired by hand.
     fn has_timed_out(&self) -> bool {
         let is_fired = self.trace.iter().any(|it| match it.what {
-            What::Fired { event: EventName::Timer { timer, .. } }
-            | What::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
-            | What::Task { kind: TaskKind::Timer(timer), .. } => timer.kind == TimerKind::Election,
+            TraceEventKind::Fired { event: EventName::Timer { timer, .. } }
+            | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
+            | TraceEventKind::Task { kind: TaskKind::Timer(timer), .. } => timer.kind == TimerKind::Election,
             _ => false,
         });
         let node = id(self.node(0));
@@ -79,7 +79,7 @@ impl Claim<'_> {
 
     fn grants(&self) -> bool {
         self.trace.iter().any(|event| match event.what {
-            What::Sent { to, summary, .. } => {
+            TraceEventKind::Sent { to, summary, .. } => {
                 (event.replica, to, summary.verdict) == (id(self.node(0)), id(self.node(1)), Verdict::Granted)
             }
             _ => false,
@@ -88,7 +88,7 @@ impl Claim<'_> {
 
     fn receives(&self, verdict: Verdict) -> bool {
         let is_delivered = self.trace.iter().any(|event| match event.what {
-            What::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
+            TraceEventKind::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
             _ => false,
         });
         is_delivered && self.trace.iter().any(|event| event.replica == id(self.node(0)))

@@ -6,7 +6,7 @@ use raftwerk::raft::kraft::{ChangeKind, MessageKind};
 use raftwerk::raft::{Either, StateEdit};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientOptions, Command, TraceEvent, What, client_id};
+use raftwerk::sim::{ClientOptions, Command, TraceEvent, TraceEventKind, client_id};
 use serde_json::{Value, json};
 
 fn led(replicas: u8, settings: Value) -> Session {
@@ -24,7 +24,9 @@ fn until(mut run: Session, is_reached: impl Fn(&Session) -> bool) -> Session {
 }
 
 fn has_noted(run: &Session, code: &str) -> bool {
-    run.last_step().iter().any(|event| matches!(event.what, What::Note(note) if json!(note).to_string().contains(code)))
+    run.last_step()
+        .iter()
+        .any(|event| matches!(event.what, TraceEventKind::Note(note) if json!(note).to_string().contains(code)))
 }
 
 fn time_out(run: &mut Session, node: u8) {
@@ -111,7 +113,7 @@ fn kraft_backoff() -> Session {
     let mut run = kraft(4, 3, json!({"auto_join": true}));
     run.reboot(3, true);
     let kind = Either::KRaft(MessageKind::ChangeVoters(ChangeKind::Remove));
-    let is_request = |it: &TraceEvent| matches!(it.what, What::Sent { summary, .. } if summary.kind == kind);
+    let is_request = |it: &TraceEvent| matches!(it.what, TraceEventKind::Sent { summary, .. } if summary.kind == kind);
     let mut run = until(run, |run| run.last_step().iter().any(is_request));
     // Otherwise EndQuorumEpoch would start an election, which abandons the request.
     run.apply(json!({"set_cut": {"from": 2, "to": 1, "is_cut": true}}));

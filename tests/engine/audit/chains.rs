@@ -6,7 +6,7 @@ use raftwerk::cause::Topic;
 use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Fate, Sim, TraceEvent, What, WorkKind};
+use raftwerk::sim::{Command, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind};
 use serde_json::Value;
 
 /// The state and the trace after each step.
@@ -60,11 +60,11 @@ impl Past {
                 || self.0[sent]
                     .1
                     .iter()
-                    .any(|it| matches!(it.what, What::Sent { to, number, .. } if is_it(it.replica, to, number))))
+                    .any(|it| matches!(it.what, TraceEventKind::Sent { to, number, .. } if is_it(it.replica, to, number))))
             && self.0[delivered]
                 .1
                 .iter()
-                .any(|it| matches!(it.what, What::Delivered { from, number, .. } if is_it(from, it.replica, number)))
+                .any(|it| matches!(it.what, TraceEventKind::Delivered { from, number, .. } if is_it(from, it.replica, number)))
     }
 
     fn check_obstacle(&self, args: &Value, step: usize) -> bool {
@@ -75,10 +75,10 @@ impl Past {
         let works = |kind| each(&|sim, id| sim.node_work(id, sim.now_us()).busy.is_some_and(|it| it.kind == kind));
         let lost = |wanted| {
             let is_it = |event: &&TraceEvent| match event.what {
-                What::Sent { to: end, fate, .. } => {
+                TraceEventKind::Sent { to: end, fate, .. } => {
                     fate == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
                 }
-                What::Command(Command::Drop { .. }) => wanted == Fate::Lost,
+                TraceEventKind::Command(Command::Drop { .. }) => wanted == SendOutcome::Lost,
                 _ => false,
             };
             period.iter().flat_map(|it| &it.1).filter(is_it).count() as u64 >= number(&args["messages"])
@@ -90,10 +90,10 @@ impl Past {
             "applying" => works(WorkKind::Apply),
             "writing_snapshot" => works(WorkKind::Snapshot),
             "unsynced" => each(&|sim, id| sim.node_work(id, sim.now_us()).background_sync.is_some()),
-            "partitioned" => lost(Fate::Cut) && to.iter().all(|to| each(&|sim, id| sim.groups().are_apart(id, to))),
-            "blocked" => lost(Fate::Cut) && to.iter().all(|to| each(&|sim, id| sim.is_cut(id, to))),
-            "lost" => lost(Fate::Lost) && number(&args["messages"]) > 0,
-"unsent" => !period[1..].iter().flat_map(|it| &it.1).any(|event| matches!(event.what, What::Sent { to: end, .. } if from.iter().eq([event.replica]) && to.iter().eq([end]))),
+            "partitioned" => lost(SendOutcome::Cut) && to.iter().all(|to| each(&|sim, id| sim.groups().are_apart(id, to))),
+            "blocked" => lost(SendOutcome::Cut) && to.iter().all(|to| each(&|sim, id| sim.is_cut(id, to))),
+            "lost" => lost(SendOutcome::Lost) && number(&args["messages"]) > 0,
+"unsent" => !period[1..].iter().flat_map(|it| &it.1).any(|event| matches!(event.what, TraceEventKind::Sent { to: end, .. } if from.iter().eq([event.replica]) && to.iter().eq([end]))),
             "in_flight" => {
                 from.iter().all(|id| to.iter().all(|to| sim.flights().any(|(it, _)| (it.from, it.to) == (id, to))))
             }
@@ -105,7 +105,9 @@ impl Past {
     fn hides_end(&self, link: &Value, links: &[Value]) -> bool {
         let step_of = |link: &Value| usize::try_from(number(&link["step"])).unwrap();
         let (step, last) = (step_of(link), step_of(&links[links.len() - 1]));
-        let Some(What::Command(command)) = self.0[step].1.first().map(|event| event.what) else { return false };
+        let Some(TraceEventKind::Command(command)) = self.0[step].1.first().map(|event| event.what) else {
+            return false;
+        };
         let is_in_force = |sim: &Sim| match command {
             Command::Crash { replica, .. } => sim.replica(replica).is_none(),
             Command::Pause { replica } => sim.is_paused(replica),
@@ -127,7 +129,7 @@ impl Past {
             let is_it = |note: raftwerk::raft::AnyNote| {
                 note.role_change().is_some_and(|it| (it.to, u64::from(it.epoch)) == (role, term()))
             };
-            trace.iter().any(|it| it.replica == id() && matches!(it.what, What::Note(note) if is_it(note)))
+            trace.iter().any(|it| it.replica == id() && matches!(it.what, TraceEventKind::Note(note) if is_it(note)))
         };
         let last =
             |sim: &Sim, id| sim.log(id).map(|log| serde_json::json!({ "epoch": log.last().0, "end": log.last().1 }));
@@ -137,12 +139,11 @@ impl Past {
             !session.base().protocol.changes().is_empty() || !after.violations().is_empty() || after.has_lost_a_disk();
         let has_received = |response: &Value| {
             let expected = (node(&response["from"]), number(&response["term"]));
-            let is_it = |what| matches!(what, What::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
+            let is_it = |what| matches!(what, TraceEventKind::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
             self.events(step).any(|it| it.replica == id() && is_it(it.what))
         };
         let has_sent = |test: &dyn Fn(ReplicaId, Verdict, u8) -> bool| {
-            let is_it =
-                |what| matches!(what, What::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
+            let is_it = |what| matches!(what, TraceEventKind::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
             trace.iter().any(|it| it.replica == id() && is_it(it.what))
         };
         let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
@@ -183,7 +184,7 @@ impl Past {
             "elected" => {
                 let voters = nodes(&args["voters"]);
                 let has_granted = |voter| {
-                    self.events(step).any(|it| it.replica == id() && matches!(it.what, What::Delivered { from, summary, .. } if (from, summary.traffic(), summary.verdict) == (voter, Traffic::Votes, Verdict::Granted)))
+                    self.events(step).any(|it| it.replica == id() && matches!(it.what, TraceEventKind::Delivered { from, summary, .. } if (from, summary.traffic(), summary.verdict) == (voter, Traffic::Votes, Verdict::Granted)))
                 };
                 let stale = &args["stale_vote"];
                 became(RoleKind::Leader)
@@ -243,7 +244,7 @@ impl Past {
             "fault" | "request" | "setting" => blame::has_factor(session, step as u64, args["kind"].as_str().unwrap()),
             "unheard" => self.check_obstacle(args, step),
             "requested_pre_votes" => trace.iter().any(|it| {
-                it.replica == id() && matches!(it.what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Prospective))
+                it.replica == id() && matches!(it.what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Prospective))
             }),
             "waiting" => {
                 let (offset, voters) = (number(&entry["offset"]), nodes(&args["voters"]));
@@ -269,7 +270,7 @@ impl Past {
                     && before.status(id()).is_some_and(|status| status.leader != Some(id()))
             }
             "other" if says("no longer blocked") => {
-                matches!(trace[0].what, What::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
+                matches!(trace[0].what, TraceEventKind::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
             }
             "stalled" | "other" => true,
             code => panic!("{code} has no check"),

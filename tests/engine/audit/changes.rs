@@ -6,7 +6,7 @@ use super::report::Report;
 use super::verdicts::list;
 use raftwerk::raft::{AnyReplica, Replica, RoleKind, Timer, TimerKind, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, What, client_number};
+use raftwerk::sim::{Command, Sim, TraceEventKind, client_number};
 use raftwerk::view::protocol::rules::{AppliedRule, wording};
 
 /// An effect of an event, as the phrases of which an action must contain one.
@@ -93,7 +93,7 @@ fn variables(before: &Sim, after: &Sim, node: u8) -> Vec<Effect> {
 fn messages(session: &Session) -> impl Iterator<Item = Effect> {
     let sent = session.last_step().iter().filter(|event| client_number(event.replica).is_none());
     sent.filter_map(|event| match event.what {
-        What::Sent { summary, .. } => match (summary.verdict, summary.kind.rpc()) {
+        TraceEventKind::Sent { summary, .. } => match (summary.verdict, summary.kind.rpc()) {
             (Verdict::Refused, _) => None,
             (Verdict::Asks, Some(rpc)) => Some(vec![format!("sends {rpc}"), format!("or {rpc} ")]),
             (_, Some(_)) => Some(effect(&["responds"])),
@@ -132,7 +132,7 @@ pub fn audit(session: &Session, before: &Sim, rows: &[AppliedRule], report: &mut
     if session
         .last_step()
         .iter()
-        .any(|event| matches!(event.what, What::Command(Command::Edit { .. } | Command::NumberEntries)))
+        .any(|event| matches!(event.what, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
     {
         return;
     }

@@ -11,7 +11,7 @@ use raftwerk::raft::{
     Either, Family, Payload, PeerView, Replica, RoleKind, Status, TaskKind, Timer, TimerKind, Verdict,
 };
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, TraceEvent, What};
+use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
 use raftwerk::view::say;
 use std::sync::LazyLock;
 
@@ -75,7 +75,7 @@ impl Claim<'_> {
 
     fn sends(&self, part: usize, verdict: Verdict) -> bool {
         self.trace.iter().any(|event| {
-            matches!(event.what, What::Sent { to, summary, .. } if (to, summary.verdict) == (id(self.other(part)), verdict))
+            matches!(event.what, TraceEventKind::Sent { to, summary, .. } if (to, summary.verdict) == (id(self.other(part)), verdict))
         })
     }
 
@@ -120,7 +120,7 @@ impl Claim<'_> {
 
     fn had_voted(&self, voted: u8, part: usize) -> bool {
         let has_just_voted = self.trace.iter().any(|event| {
-            matches!(event.what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate))
+            matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate))
         });
         self.is().voted == Some(id(voted))
             && self.in_term(part)
@@ -489,7 +489,7 @@ const CHANGED: [&str; 16] = [
 ];
 
 pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
-    let What::Note(note) = event.what else { return None };
+    let TraceEventKind::Note(note) = event.what else { return None };
     let explanation = Explanation {
         trigger: Trigger::Task { replica: event.replica, kind: None },
         why: Some((event.replica, note)),
@@ -505,17 +505,22 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
 
 /// Whether an event ran several queued inputs. The states around it then do not show what each of them did.
 fn has_several_inputs(trace: &[TraceEvent]) -> bool {
-    let count = |test: fn(&What) -> bool| trace.iter().filter(|event| test(&event.what)).count();
+    let count = |test: fn(&TraceEventKind) -> bool| trace.iter().filter(|event| test(&event.what)).count();
     let requests = count(|what| {
-        matches!(what, What::Task { kind: TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request, .. })
+        matches!(
+            what,
+            TraceEventKind::Task { kind: TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request, .. }
+        )
     });
-    let timers =
-        count(|what| matches!(what, What::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat));
+    let timers = count(
+        |what| matches!(what, TraceEventKind::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat),
+    );
     // The poll before a message can also find the election timer expired.
-    let timeouts =
-        count(|what| matches!(what, What::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. }))));
+    let timeouts = count(|what| {
+        matches!(what, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. })))
+    });
     // A single poll can handle both a timer and a message.
-    let deliveries = count(|what| matches!(what, What::Delivered { .. }));
+    let deliveries = count(|what| matches!(what, TraceEventKind::Delivered { .. }));
     requests.max(deliveries) + timers.max(timeouts) > 1
 }
 

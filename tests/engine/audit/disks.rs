@@ -6,7 +6,7 @@ use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, What};
+use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, TraceEventKind};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -200,7 +200,7 @@ fn runs_no_task(sim: &Sim, node: u8, duration: &str) -> bool {
         if later.last_trace().notes().any(ends) && is_duration(duration, elapsed_us) {
             return true;
         }
-        if later.last_step().iter().any(|it| it.replica == id(node) && matches!(it.what, What::Task { .. })) {
+        if later.last_step().iter().any(|it| it.replica == id(node) && matches!(it.what, TraceEventKind::Task { .. })) {
             return false;
         }
     }
@@ -230,7 +230,9 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
     let (sim, text) = (session.sim(), narration(session, true).full.plain(&[]));
     let first = usize::try_from(raftwerk::view::say::words(session).number(0)).unwrap();
     let sends = |node: u8| {
-        sim.last_step().iter().filter(move |it| it.replica == id(node) && matches!(it.what, What::Sent { .. }))
+        sim.last_step()
+            .iter()
+            .filter(move |it| it.replica == id(node) && matches!(it.what, TraceEventKind::Sent { .. }))
     };
     for sentence in text.split(". ").map(|it| it.trim_end_matches('.')) {
         let Some((index, parts)) =
@@ -244,10 +246,10 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             1 => {
                 let queued = |sim: &Sim| sim.raft_client(id(node)).map(|it| it.queue().len() + it.inbox_len());
                 let mut since_arrival =
-                    sim.last_step().iter().rev().take_while(|it| !matches!(it.what, What::Delivered { .. }));
+                    sim.last_step().iter().rev().take_while(|it| !matches!(it.what, TraceEventKind::Delivered { .. }));
                 // A delivery by hand first runs the tasks that are due.
                 (queued(sim) > queued(before) || text.contains("delivered immediately"))
-                    && !since_arrival.any(|it| matches!(it.what, What::Task { .. }))
+                    && !since_arrival.any(|it| matches!(it.what, TraceEventKind::Task { .. }))
             }
             2 => sends(node).count() >= numbers(&parts[1])[0],
             3 => {

@@ -11,7 +11,7 @@ use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Verdict};
 use raftwerk::reports::Ballot;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Sim, What};
+use raftwerk::sim::{Command, EventName, Sim, TraceEventKind};
 use regex::Regex;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -124,8 +124,10 @@ fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventNa
         let has_moved = choose(&sim).is_some_and(|event| try_apply(&mut sim, Command::RunNow { event })) || sim.step();
         if state(&sim) != start {
             let is_pre_vote = start.is_some_and(|(role, _)| role == RoleKind::Prospective);
-            let has_counted =
-                sim.last_step().iter().any(|event| matches!(event.what, What::Note(note) if note.is_pre_vote()));
+            let has_counted = sim
+                .last_step()
+                .iter()
+                .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
             return has_role(&sim, candidate, RoleKind::Leader)
                 || is_pre_vote && has_counted && has_role(&sim, candidate, RoleKind::Candidate);
         }
@@ -296,7 +298,7 @@ fn audit_run(run: Run, report: &mut Report) {
     while session.position() < end && session.step_and_look() && session.sim().violations().is_empty() {
         let (before, sim) = (session.before().expect("it was kept"), session.sim());
         for event in sim.last_step() {
-            let What::Delivered { from, summary, is_wasted: false, .. } = event.what else { continue };
+            let TraceEventKind::Delivered { from, summary, is_wasted: false, .. } = event.what else { continue };
             let round = rounds.entry(event.replica.0 + 1).or_default();
             let is_current = sim.status(event.replica).is_some_and(|it| it.epoch == summary.epoch);
             let counts_any_term = sim.settings().protocol.has_pre_vote()

@@ -3,7 +3,7 @@
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{Entry, Log, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
 use raftwerk::session::Session;
-use raftwerk::sim::{PPM, Sim, Want};
+use raftwerk::sim::{ClientOperation, PPM, Sim};
 use raftwerk::view::narration::narration;
 use regex::Regex;
 use std::collections::BTreeSet;
@@ -109,7 +109,7 @@ pub fn without_read(session: &Session, headline: String) -> String {
     let ProtocolSettings::Classic(raft) = &session.base().protocol else { panic!("{headline}") };
     let mut current =
         session.sim().clients().iter().filter_map(|client| client.requests().find(|request| !request.is_settled()));
-    assert!(current.any(|request| request.want == Want::Read), "{headline}");
+    assert!(current.any(|request| request.want == ClientOperation::Read), "{headline}");
     assert!(raft.reads != Reads::Local && read.contains("lease") == (raft.reads == Reads::Lease), "{headline}");
     rest.to_owned()
 }

@@ -10,7 +10,7 @@ use crate::properties::script::Script;
 use crate::properties::tables::disturb;
 use raftwerk::raft::{Entry, RoleKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Placed, Property, Sim, What};
+use raftwerk::sim::{Command, Placed, Property, Sim, TraceEventKind};
 use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::say;
 
@@ -58,7 +58,7 @@ fn next_winner(sim: &Sim, first: Option<u8>) -> Option<(u8, u32)> {
     let end_us = run.now_us() + 4 * run.settings().protocol.longest_timeout_us();
     loop {
         let elected = run.last_step().iter().find_map(|event| match event.what {
-            What::Note(note) => {
+            TraceEventKind::Note(note) => {
                 note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica.0 + 1, it.epoch))
             }
             _ => None,

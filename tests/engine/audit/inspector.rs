@@ -7,7 +7,7 @@ use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Valu
 use raftwerk::reports::inspector::{EventView, When, event_view};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Mail, Sim, What};
+use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 
 fn numbers(text: &str) -> Vec<u64> {
@@ -19,9 +19,9 @@ fn number(id: ReplicaId) -> u64 {
 }
 
 /// The numeric arguments of a message.
-pub fn arguments(mail: &Mail, from: ReplicaId) -> BTreeMap<&'static str, u64> {
+pub fn arguments(mail: &NetworkMessage, from: ReplicaId) -> BTreeMap<&'static str, u64> {
     let mut all = BTreeMap::new();
-    if let Mail::Peer(message) = mail {
+    if let NetworkMessage::Peer(message) = mail {
         message.fields(from, &mut |name, value| match value {
             Value::Number(it) => all.extend([(name, it)]),
             Value::Signed(it) => all.extend(u64::try_from(it).ok().map(|it| (name, it))),
@@ -42,7 +42,7 @@ fn expected(
     name: &str,
     sim: &Sim,
     (from, to): (ReplicaId, ReplicaId),
-    mail: &Mail,
+    mail: &NetworkMessage,
 ) -> Option<(Vec<u64>, Vec<u64>, Option<bool>)> {
     let (own, log, summary, sent) = (sim.status(to)?, sim.log(to)?, mail.summary(), arguments(mail, from));
     let any = |names: &[&str]| names.iter().find_map(|name| sent.get(name).copied());
@@ -77,7 +77,9 @@ fn expected(
         "last entry" | "last record" => panic!("this message is not compared with the receiver's {name}"),
         "fetch offset" => (vec![sent["fetchOffset"]], vec![own.end_offset], None),
         _ if name.starts_with("at index") => {
-            let (Mail::Peer(message), index, mut carried) = (mail, numbers(name)[0], Vec::new()) else { return None };
+            let (NetworkMessage::Peer(message), index, mut carried) = (mail, numbers(name)[0], Vec::new()) else {
+                return None;
+            };
             message.fields(from, &mut |_, value| {
                 if let Value::Records(Some(records)) = value {
                     carried.push(
@@ -157,7 +159,7 @@ fn audit(
     session: &Session,
     name: EventName,
     link @ (from, to): (ReplicaId, ReplicaId),
-    mail: &Mail,
+    mail: &NetworkMessage,
     report: &mut Report,
 ) {
     let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.clone());
@@ -183,7 +185,7 @@ fn audit(
             delivered
                 .last_step()
                 .iter()
-                .any(|it| matches!(it.what, What::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
+                .any(|it| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
         };
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
         let past = event_view(&delivered, name, false).filter(|it| it.when == When::Past(delivered.position()));

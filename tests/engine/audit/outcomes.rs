@@ -12,7 +12,7 @@ use raftwerk::raft::RoleKind;
 use raftwerk::reports;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, EventName, Placed, Sim, What};
+use raftwerk::sim::{Action, Command, EventName, Placed, Sim, TraceEventKind};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ const RUNS: u32 = 4;
 /// The node that the last event has elected, and its term.
 fn elected(sim: &Sim) -> Option<(u8, u32)> {
     sim.last_step().iter().find_map(|event| match event.what {
-        What::Note(note) => {
+        TraceEventKind::Note(note) => {
             note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica.0 + 1, it.epoch))
         }
         _ => None,

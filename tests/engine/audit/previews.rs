@@ -6,7 +6,7 @@ use crate::properties::random::Random;
 use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
 use raftwerk::reports::{next_events, previews};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, What};
+use raftwerk::sim::{Command, Sim, TraceEventKind};
 use raftwerk::view::say;
 use std::sync::LazyLock;
 
@@ -29,7 +29,9 @@ impl Claim<'_> {
 
     fn sent(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
-        events.filter_map(|it| if let What::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None })
+        events.filter_map(
+            |it| if let TraceEventKind::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None },
+        )
     }
 
     /// A response can wait for a sync.

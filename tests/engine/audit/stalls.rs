@@ -9,7 +9,7 @@ use super::report::Report;
 use crate::properties::script::Script;
 use raftwerk::raft::{ProtocolSettings, Replica, RoleKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, LinkConditions, Marked, PPM, Sim, client_id};
+use raftwerk::sim::{Command, LinkConditions, MarkKind, PPM, Sim, client_id};
 use std::sync::LazyLock;
 
 /// The first is a prediction; the others describe the recent past.
@@ -215,8 +215,8 @@ impl Progress {
             session.playhead_us().saturating_sub(timeouts * session.settings().protocol.longest_timeout_us());
         let recent = || session.marks().iter().filter(|mark| mark.at_us >= since_us).map(|mark| mark.what);
         Self {
-            elections: recent().filter(|it| matches!(it, Marked::Became { role: RoleKind::Leader, .. })).count(),
-            has_committed: recent().any(|it| matches!(it, Marked::Committed { .. })),
+            elections: recent().filter(|it| matches!(it, MarkKind::Became { role: RoleKind::Leader, .. })).count(),
+            has_committed: recent().any(|it| matches!(it, MarkKind::Committed { .. })),
         }
     }
 }
@@ -241,7 +241,7 @@ fn is_stalled(session: &Session) -> bool {
         .take_while(|it| {
             it.at_us + STALL_TIMEOUTS * sim.settings().protocol.longest_timeout_us() > session.playhead_us()
         })
-        .any(|it| matches!(it.what, Marked::Stopped | Marked::Became { role: RoleKind::Resigned, .. }));
+        .any(|it| matches!(it.what, MarkKind::Stopped | MarkKind::Became { role: RoleKind::Resigned, .. }));
     progress.elections >= 6
         || has_work
             && !progress.has_committed

@@ -4,7 +4,7 @@ use super::facts::{Nodes, is_quorum, named_nodes, status, those, voter_sets};
 use super::report::Report;
 use raftwerk::raft::{Family, RequestError, Variant, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Sim, TraceEventKind};
 use raftwerk::view::protocol::rules::{AppliedRule, wording};
 use regex::Regex;
 use serde_json::json;
@@ -218,7 +218,10 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
                 || it.text("heardFrom").or(it.text("confirmedBy")).is_none()
                 || sets().any(|sets| Some(sets) == it.voter_sets()))
     };
-    let acting = after.last_step().iter().filter(|event| matches!(event.what, What::Task { .. } | What::Note(_)));
+    let acting = after
+        .last_step()
+        .iter()
+        .filter(|event| matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Note(_)));
     let acting: Nodes = acting.map(|event| event.replica.0 + 1).collect();
     acting.is_empty() || !those(before, |node| acting.contains(&node) && fits(node)).is_empty()
 }
@@ -228,13 +231,15 @@ fn fits_state(it: &Values<'_>, states: [&Sim; 2]) -> bool {
 fn rejection(session: &Session, rows: &[AppliedRule]) -> Option<String> {
     let reports_error = rows.iter().any(|row| wording(row.rule).contains("with an error"));
     session.last_step().iter().find_map(|event| match event.what {
-        What::Sent { summary, .. } if summary.verdict == Verdict::Refused && !reports_error => {
+        TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused && !reports_error => {
             Some(format!("{:?}", summary.kind))
         }
-        What::Refused(RequestError::NoSuchThing) => None,
-        What::Refused(why) => Some(format!("{why:?}").replace(|it: char| it.is_ascii_digit(), "")),
-        What::Note(note) if note.ballot().is_some() && json!(note).get("ignored").is_some() => Some("ignored".into()),
-        What::Note(note) if note.summary().theme == raftwerk::raft::Theme::Voters => {
+        TraceEventKind::Refused(RequestError::NoSuchThing) => None,
+        TraceEventKind::Refused(why) => Some(format!("{why:?}").replace(|it: char| it.is_ascii_digit(), "")),
+        TraceEventKind::Note(note) if note.ballot().is_some() && json!(note).get("ignored").is_some() => {
+            Some("ignored".into())
+        }
+        TraceEventKind::Note(note) if note.summary().theme == raftwerk::raft::NoteCategory::Voters => {
             let why = json!(note).get("change_refused")?["why"].to_string();
             (!why.contains("timed_out") && !why.contains("not_leader")).then_some(why)
         }

@@ -7,7 +7,7 @@ use super::facts::{
 use super::report::Report;
 use raftwerk::raft::{Encoder, Entry, Replica, RoleKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Sim, TraceEventKind};
 use raftwerk::view::say;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,7 +85,7 @@ impl Event<'_> {
     fn commits_on_minority(&self) -> bool {
         // A KRaft leader forgets its high watermark when it resigns, which it does on committing its own removal.
         let announced = self.after.last_step().iter().filter_map(|event| match event.what {
-            What::Note(note) => note.commit(),
+            TraceEventKind::Note(note) => note.commit(),
             _ => None,
         });
         let (sim, end) = (self.after, announced.fold(commit(self.after, self.node), u64::max));
@@ -106,7 +106,7 @@ impl Event<'_> {
 
     fn answers_from_old_state(&self) -> bool {
         let offset = |what| {
-            if let What::Note(note) = what {
+            if let TraceEventKind::Note(note) = what {
                 json!(note)["answered"]["answer"]["done"]["offset"].as_u64()
             } else {
                 None

@@ -7,7 +7,7 @@ use super::report::Report;
 use raftwerk::explain::Question;
 use raftwerk::reports::{self, export, wording};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, What};
+use raftwerk::sim::{Command, EventName, TraceEventKind};
 use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::narration::last_event;
 
@@ -39,7 +39,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     let is_forced = trace
         .events
         .iter()
-        .any(|it| matches!(it.what, What::Command(Command::RunNow { event: EventName::Timer { .. } })));
+        .any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } })));
     let protocol = last_event(session).plain(&[]);
     if let Some((event, reason)) = protocol.split_once(" Event ").and_then(|(_, it)| it.split_once(": ")) {
         let (_, events) = session.recent().find(|it| it.0.to_string() == event).expect("a recent event");
@@ -52,10 +52,10 @@ pub fn audit_event(session: &Session, report: &mut Report) {
         texts.push(("Simple", narration(session, false).brief.plain(&[])));
     }
     for event in trace.events {
-        let What::Note(note) = event.what else { continue };
+        let TraceEventKind::Note(note) = event.what else { continue };
         texts.push(("a note", wording::phrases(session).in_step(trace.events).note(event.replica, &note).plain(&[])));
     }
-    let is_by_hand = trace.events.iter().any(|it| matches!(it.what, What::Command(Command::RunNow { .. })));
+    let is_by_hand = trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
     for (field, text) in texts {
         audit_text(session, field, &text, report);
         let expiry = ["timeout expire", "backoff has expired", "not elected", "within the fetch", "within an election"];

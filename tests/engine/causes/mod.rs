@@ -12,7 +12,7 @@ use raftwerk::raft::{Family, Payload, ReplicaId, RoleKind, Variant};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Groups, LinkConditions, Marked, Plan};
+use raftwerk::sim::{Action, Command, Groups, LinkConditions, MarkKind, Plan};
 use serde_json::Value;
 
 const LEADER: ReplicaId = ReplicaId(0);
@@ -81,9 +81,9 @@ fn outcome(topic: Topic, session: &Session) -> Option<String> {
     match topic {
         Topic::Leader => sim.leader().filter(|it| it.0 != LEADER).map(|it| it.0.to_string()),
         Topic::Loss => (!has(1) && has(2)).then(String::new),
-        Topic::StepDown => {
-            roles.any(|it| matches!(it.what, Marked::Became { role, .. } if role != RoleKind::Leader)).then(String::new)
-        }
+        Topic::StepDown => roles
+            .any(|it| matches!(it.what, MarkKind::Became { role, .. } if role != RoleKind::Leader))
+            .then(String::new),
         Topic::Stall => (!has(1)).then(String::new),
         _ => sim.violations().first().map(|_| String::new()),
     }

@@ -2,7 +2,7 @@
 
 use super::lab::{Lab, append, disk, is_yes, log, pre_vote, request_vote, settings};
 use raftwerk::raft::classic::{
-    AppendOutcome, Backtracking, ClassicMessage, ClassicSettings, Disk, Note, Place, Refusal, Rules,
+    AppendOutcome, Backtracking, ClassicMessage, ClassicSettings, Disk, LogPosition, Note, Refusal, Rules,
 };
 use raftwerk::raft::{Replica, RoleKind};
 
@@ -12,7 +12,7 @@ fn no_start_entry() -> ClassicSettings {
 
 #[test]
 fn p01_who_gets_the_vote() {
-    let rows: [(&[u32], Place, bool); 9] = [
+    let rows: [(&[u32], LogPosition, bool); 9] = [
         (&[1], (1, 1), true),
         (&[1], (1, 2), true),
         (&[1, 1], (1, 1), false),
@@ -254,7 +254,7 @@ fn p06_figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
 fn p08_the_receiver_of_append_entries() {
     let follower = || Lab::of(settings(), vec![disk(2, None, &[1, 2]), Disk::default()]);
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
-    let rows: [(Place, u64, &[u32], bool, u64, u64); 7] = [
+    let rows: [(LogPosition, u64, &[u32], bool, u64, u64); 7] = [
         ((3, 2), 3, &[], false, 2, 0),
         ((3, 3), 3, &[], false, 2, 0),
         ((0, 0), 1, &[2], true, 1, 1),
@@ -269,7 +269,7 @@ fn p08_the_receiver_of_append_entries() {
         assert_eq!(is_yes(&lab.take(1, 2)), is_success, "{prev:?}");
         assert_eq!((lab.at(1).last_index(), lab.commit(1)), (last, committed), "{prev:?}");
     }
-    let rows: [(Place, &[u32], &[u32]); 4] =
+    let rows: [(LogPosition, &[u32], &[u32]); 4] =
         [((2, 2), &[3], &[1, 2, 3]), ((1, 1), &[3, 4], &[1, 3, 4]), ((0, 0), &[1], &[1, 2]), ((0, 0), &[3], &[3])];
     for (prev, entries, wanted) in rows {
         let mut lab = follower();
@@ -288,7 +288,7 @@ fn matches(term: u32, index: u64) -> ClassicMessage {
     ClassicMessage::Appended { term, count: 0, outcome: AppendOutcome::Matches { index }, round: 0 }
 }
 
-fn refuses(term: u32, prev: u64, hint: Place) -> ClassicMessage {
+fn refuses(term: u32, prev: u64, hint: LogPosition) -> ClassicMessage {
     ClassicMessage::Appended { term, count: 0, outcome: AppendOutcome::Refused { prev, hint }, round: 0 }
 }
 

@@ -5,7 +5,7 @@
 
 use raftwerk_engine::executor::{MICROS_PER_MILLI, NEVER};
 use raftwerk_engine::raft::classic::{
-    AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, Disk, Note, Place, Rules, WhenRefused,
+    AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings, Disk, LogPosition, Note, Rules, WhenRefused,
 };
 use raftwerk_engine::raft::{
     Context, Effects, Either, Log, Payload, Purpose, Random, Replica, ReplicaId, RequestError, RoleKind, Timer,
@@ -284,16 +284,16 @@ impl Lab {
     }
 }
 
-pub fn request_vote(term: u32, last: Place) -> ClassicMessage {
+pub fn request_vote(term: u32, last: LogPosition) -> ClassicMessage {
     ClassicMessage::RequestVote { term, last, pre_vote: false, transfer: false }
 }
 
-pub fn pre_vote(term: u32, last: Place) -> ClassicMessage {
+pub fn pre_vote(term: u32, last: LogPosition) -> ClassicMessage {
     ClassicMessage::RequestVote { term, last, pre_vote: true, transfer: false }
 }
 
 /// AppendEntries with the entries of a log of these terms that follow `prev`.
-pub fn append(term: u32, prev: Place, entries: &[u32], commit: u64) -> ClassicMessage {
+pub fn append(term: u32, prev: LogPosition, entries: &[u32], commit: u64) -> ClassicMessage {
     let mut full = Log::default();
     for index in 1..=prev.1 {
         full.append_batch(1.min(prev.0), &[Payload::Set { key: 9, value: index }]);

@@ -3,11 +3,11 @@
 use super::lab::{Lab, append, disk, request_vote, settings};
 use raftwerk::raft::classic::{AppendOutcome, Cause, ClassicMessage, ClassicSettings, Disk, Note, Rules, WhenRefused};
 use raftwerk::raft::{
-    AppendError, Ended, Family, Payload, ProtocolSettings, Replica, ReplicaId, RequestError, RoleKind,
+    AppendError, Family, Payload, ProtocolSettings, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome,
 };
 use raftwerk::scenario::{Record, Start};
 use raftwerk::session::Session;
-use raftwerk::sim::{CallNote, ClientOptions, Command, EventName, LinkConditions, Property, What};
+use raftwerk::sim::{ClientNote, ClientOptions, Command, EventName, LinkConditions, Property, TraceEventKind};
 
 fn plain() -> ClassicSettings {
     ClassicSettings::default()
@@ -364,14 +364,14 @@ fn s8_a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
     for _ in 0..400 {
         session.step();
         notes.extend(session.last_step().iter().filter_map(|event| match event.what {
-            What::Call(note) => Some(note),
+            TraceEventKind::Call(note) => Some(note),
             _ => None,
         }));
     }
-    let has = |is_it: fn(&CallNote) -> bool| notes.iter().any(is_it);
-    assert!(has(|note| matches!(note, CallNote::Redirected { .. })), "{notes:?}");
-    assert!(has(|note| matches!(note, CallNote::Committed { .. })), "{notes:?}");
-    assert!(has(|note| matches!(note, CallNote::Acknowledged { .. })), "{notes:?}");
+    let has = |is_it: fn(&ClientNote) -> bool| notes.iter().any(is_it);
+    assert!(has(|note| matches!(note, ClientNote::Redirected { .. })), "{notes:?}");
+    assert!(has(|note| matches!(note, ClientNote::Committed { .. })), "{notes:?}");
+    assert!(has(|note| matches!(note, ClientNote::Acknowledged { .. })), "{notes:?}");
     assert_eq!(session.sim().violations(), []);
 }
 
@@ -379,10 +379,12 @@ fn s8_a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
 fn a_server_that_is_shut_down_stops_at_once() {
     let mut session = session(Record::newcomer());
     session.act(Command::Shutdown { replica: ReplicaId(1), timeout_ms: 1_000 }).expect("it runs");
-    assert_eq!(session.sim().ended(ReplicaId(1)), Some(Ended::Completed));
+    assert_eq!(session.sim().ended(ReplicaId(1)), Some(ShutdownOutcome::Completed));
     session.act(Command::Resign { replica: ReplicaId(0) }).expect("it can be asked");
-    let refused =
-        session.last_step().iter().any(|event| matches!(event.what, What::Refused(RequestError::NoSuchThing)));
+    let refused = session
+        .last_step()
+        .iter()
+        .any(|event| matches!(event.what, TraceEventKind::Refused(RequestError::NoSuchThing)));
     assert!(refused, "nobody can be asked to resign");
 }
 

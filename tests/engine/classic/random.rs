@@ -12,7 +12,8 @@ use raftwerk::raft::{
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    CallNote, ClientOptions, Command, Fate, LinkConditions, Placed, Property, Sim, Stream, What, scale,
+    ClientNote, ClientOptions, Command, LinkConditions, Placed, Property, SendOutcome, Sim, Stream, TraceEventKind,
+    scale,
 };
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -138,7 +139,7 @@ impl Run {
             self.fail(&format!("{broken:?}"));
         }
         for event in self.sim.last_step() {
-            if let What::Delivered { from, number, .. } = event.what {
+            if let TraceEventKind::Delivered { from, number, .. } = event.what {
                 let highest = self.delivered.entry((from, event.replica)).or_default();
                 self.has_overtaken = number < *highest;
                 *highest = number.max(*highest);
@@ -148,7 +149,7 @@ impl Run {
         let mut told = Vec::new();
         for event in self.sim.last_step() {
             match event.what {
-                What::Note(Either::Classic(note)) => seen.extend(match note {
+                TraceEventKind::Note(Either::Classic(note)) => seen.extend(match note {
                     Note::Became { to: RoleKind::Leader, .. } => Some("elections"),
                     Note::Became { to: RoleKind::Prospective, .. } => Some("pre-votes"),
                     Note::Became { from: Some(RoleKind::Candidate), to: RoleKind::Candidate, .. } => {
@@ -167,21 +168,23 @@ impl Run {
                     Note::Stale { .. } => Some("old leaders heard"),
                     _ => None,
                 }),
-                What::Sent { fate: Fate::Lost, .. } => seen.push("lost messages"),
-                What::Sent { fate: Fate::Cut, .. } => seen.push("cut messages"),
-                What::Sent { fate: Fate::FliesTwice, .. } => seen.push("doubled messages"),
-                What::Delivered { .. } if self.has_overtaken => {
+                TraceEventKind::Sent { fate: SendOutcome::Lost, .. } => seen.push("lost messages"),
+                TraceEventKind::Sent { fate: SendOutcome::Cut, .. } => seen.push("cut messages"),
+                TraceEventKind::Sent { fate: SendOutcome::FliesTwice, .. } => seen.push("doubled messages"),
+                TraceEventKind::Delivered { .. } if self.has_overtaken => {
                     seen.push("overtaken messages");
                 }
-                What::Delivered { summary, .. } if summary.kind == Either::Classic(MessageKind::Heartbeat) => {
+                TraceEventKind::Delivered { summary, .. }
+                    if summary.kind == Either::Classic(MessageKind::Heartbeat) =>
+                {
                     seen.push("heartbeats");
                 }
-                What::Call(
-                    CallNote::Acknowledged { number, offset } | CallNote::AcknowledgedLate { number, offset },
+                TraceEventKind::Call(
+                    ClientNote::Acknowledged { number, offset } | ClientNote::AcknowledgedLate { number, offset },
                 ) => {
                     told.push((event.replica, number, offset));
                 }
-                What::Failed(fault, task) => self.fail(&format!("{fault:?} in {task:?}")),
+                TraceEventKind::Failed(fault, task) => self.fail(&format!("{fault:?} in {task:?}")),
                 _ => {}
             }
         }

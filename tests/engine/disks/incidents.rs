@@ -5,7 +5,7 @@ use crate::slow_disks::{MODES, production, set_durations, settled, stall, syncin
 use crate::unsynced::{commit, crash, lost_write, restart, wait};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, Groups, Marked, Property, SyncMode};
+use raftwerk::sim::{Action, Command, Durations, Groups, MarkKind, Property, SyncMode};
 use raftwerk::view::narration::narration;
 use raftwerk::view::say;
 
@@ -66,7 +66,7 @@ fn slow_background_writes_delay_commits_but_keep_the_leader() {
         assert_eq!(committed(&session), end);
         wait_s(&mut session, 2);
         assert_eq!((session.leader(), committed(&session)), (leader, end + 1));
-        assert!(!session.marks()[marks..].iter().any(|mark| matches!(mark.what, Marked::Became { .. })));
+        assert!(!session.marks()[marks..].iter().any(|mark| matches!(mark.what, MarkKind::Became { .. })));
     }
 }
 

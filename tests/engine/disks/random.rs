@@ -8,7 +8,9 @@ use raftwerk::raft::kraft::Body;
 use raftwerk::raft::{AnyMessage, Either, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, ExtendedNote, LinkConditions, Mail, Placed, QUEUE_MAX, Sim, What};
+use raftwerk::sim::{
+    Action, Command, Durations, ExtendedNote, LinkConditions, NetworkMessage, Placed, QUEUE_MAX, Sim, TraceEventKind,
+};
 
 fn start(run: Run) -> Sim {
     Session::from_run(run).unwrap().sim().clone()
@@ -84,10 +86,12 @@ fn a_power_failure_right_after_a_message_is_sent_keeps_what_it_depends_on() {
     for seed in seeds(300) {
         play(seed, 1_000, |sim| {
             for event in sim.last_step() {
-                let What::Sent { to, number, .. } = event.what else { continue };
+                let TraceEventKind::Sent { to, number, .. } = event.what else { continue };
                 let from = event.replica;
                 let mut flights = sim.flights().filter(|(key, _)| (key.from, key.to, key.number) == (from, to, number));
-                let Some(Mail::Peer(message)) = flights.next().map(|(_, flight)| &flight.message) else { continue };
+                let Some(NetworkMessage::Peer(message)) = flights.next().map(|(_, flight)| &flight.message) else {
+                    continue;
+                };
                 let Some((epoch, vote, end)) = promise(from, to, message) else { continue };
                 during_work += u32::from(sim.first_unsynced(from, sim.now_us()).is_some());
                 let mut crashed = sim.clone();

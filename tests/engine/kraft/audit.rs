@@ -8,7 +8,7 @@ use raftwerk::raft::{
 };
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, What};
+use raftwerk::sim::{Command, TraceEventKind};
 
 const RT: u64 = 5_000;
 const SET: Payload = Payload::Set { key: 1, value: 1 };
@@ -287,8 +287,7 @@ fn d61_a_follower_that_fetches_from_before_what_it_had_is_told_of() {
     session.act(Command::Crash { replica, keep_unflushed: true }).expect("it runs");
     session.act(Command::Restart { replica, is_wiped: true }).expect("it is down");
     let tells = |session: &Session| {
-        let fell =
-            |what: What| matches!(what, What::Note(Either::KRaft(Note::FellBack { from, .. })) if from == replica);
+        let fell = |what: TraceEventKind| matches!(what, TraceEventKind::Note(Either::KRaft(Note::FellBack { from, .. })) if from == replica);
         session.last_step().iter().any(|event| fell(event.what))
     };
     until(&mut session, &tells);

@@ -9,9 +9,9 @@ use raftwerk::raft::kraft::{
     QuorumDescription, QuorumRecord, Rules, Successors,
 };
 use raftwerk::raft::{
-    ClientSettings, Effects, Either, Environment, Failure, Form, LocalClock, Log, Payload, ProtocolSettings, Purpose,
-    RaftClient, RaftClientDriver, Ran, Random, Records, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Task,
-    TaskError, TaskKind, Timer, TimerKind, UserRequest,
+    ClientSettings, CompletedTask, Effects, Either, Environment, Failure, Form, LocalClock, Log, Payload,
+    ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Records, Replica, ReplicaId, ReplicaSet, RoleKind,
+    Status, Task, TaskError, TaskKind, Timer, TimerKind, UserRequest,
 };
 
 /// Election timeout of the tables, in milliseconds.
@@ -249,7 +249,7 @@ impl Lone {
         self.failure
     }
 
-    fn poll_executor(&mut self) -> Option<Ran> {
+    fn poll_executor(&mut self) -> Option<CompletedTask> {
         let mut env = Environment { settings: &self.settings, random: &mut self.random, effects: &mut self.effects };
         let ran = self.driver.poll(&self.time, &mut env, &mut self.failure);
         self.effects.notes.clear();

@@ -7,8 +7,8 @@
 use super::lone::{ET, FORMS, Given, Lone, answer, begin_quorum, disk, end_quorum, fetch};
 use raftwerk::raft::kraft::{Body, Disk, ErrorCode, Role};
 use raftwerk::raft::{
-    DriverState, Ended, Fault, Payload, Replica, ReplicaId, RequestError, RoleKind, TASKS_AT_ONCE_MAX, TaskError,
-    TaskKind, TimerKind, UserRequest,
+    DriverState, Fault, Payload, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome, TASKS_AT_ONCE_MAX,
+    TaskError, TaskKind, TimerKind, UserRequest,
 };
 
 const BEGIN: fn(&Body) -> bool = |body| matches!(body, Body::BeginQuorumEpochRequest { .. });
@@ -177,7 +177,7 @@ fn c42_a_leader_shuts_down_once_another_leads() {
         assert!(matches!(voted, Body::VoteResponse { granted: true, .. }), "it votes while shutting down");
         assert!(leader.driver().is_running());
         leader.request(1, begin_quorum(2, 1));
-        assert_eq!(leader.driver().state(), DriverState::Ended(Ended::Completed));
+        assert_eq!(leader.driver().state(), DriverState::Ended(ShutdownOutcome::Completed));
         assert_eq!(leader.failure(), None);
     }
 }
@@ -190,7 +190,7 @@ fn c43_a_shutdown_ends_when_its_time_is_over() {
         leader.sleep(4_999);
         assert!(leader.driver().is_running());
         leader.sleep(1);
-        assert_eq!(leader.driver().state(), DriverState::Ended(Ended::TimedOut));
+        assert_eq!(leader.driver().state(), DriverState::Ended(ShutdownOutcome::TimedOut));
     }
 }
 
@@ -202,7 +202,7 @@ fn c44_a_follower_an_observer_and_an_only_voter_shut_down_at_once() {
         for mut lone in [follower, observer, Lone::leader(1, form, 1)] {
             lone.run();
             lone.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
-            assert_eq!(lone.driver().state(), DriverState::Ended(Ended::Completed));
+            assert_eq!(lone.driver().state(), DriverState::Ended(ShutdownOutcome::Completed));
         }
     }
 }

@@ -6,7 +6,7 @@ use raftwerk::explain::{Because, Headline, Question, ask, commit_status, headlin
 use raftwerk::hunt::Run;
 use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use raftwerk::session::{Condition, Session};
-use raftwerk::sim::{Command, EventName, LinkConditions, Sim, What};
+use raftwerk::sim::{Command, EventName, LinkConditions, Sim, TraceEventKind};
 use raftwerk::text::TONGUES;
 use raftwerk::view::{CellState, log_table, say};
 use serde_json::{Value, json};
@@ -99,7 +99,7 @@ impl Election {
                 Command::RunNow { event: EventName::from((key.from, key.to, key.number, key.is_copy)) },
             );
             for event in self.sim.last_step() {
-                if let What::Note(note) = event.what {
+                if let TraceEventKind::Note(note) = event.what {
                     if let Some(change) = note.role_change().filter(|it| it.to == RoleKind::Leader && !requests) {
                         self.elected_in = Some(change.epoch);
                     }

@@ -5,7 +5,7 @@ use raftwerk::raft::kraft::{Behaviour, Note};
 use raftwerk::raft::{ChangeError, Either, ProtocolSettings, RequestError, RoleKind, Timer, TimerKind, Traffic};
 use raftwerk::scenario::{link, to_wire};
 use raftwerk::session::Session;
-use raftwerk::sim::{TraceEvent, What};
+use raftwerk::sim::{TraceEvent, TraceEventKind};
 use raftwerk::view::say;
 use serde_json::{Value, json};
 
@@ -93,8 +93,9 @@ fn e06_check_quorum_follows_the_number_of_voters() {
 fn e10_an_observer_that_does_not_flush_cannot_become_a_voter() {
     let outcomes = both(3, json!({"observers": [3], "observers_flush": false}), |run| {
         run.change(2, "add", &[3]);
-        let refuses =
-            |it: &TraceEvent| matches!(it.what, What::Refused(RequestError::Change(ChangeError::DoesNotFlush)));
+        let refuses = |it: &TraceEvent| {
+            matches!(it.what, TraceEventKind::Refused(RequestError::Change(ChangeError::DoesNotFlush)))
+        };
         let is_refused = run.last_step().iter().any(refuses);
         run.run_ms(2_000);
         (is_refused, run.sim().voters().contains(id(3)))
@@ -107,7 +108,7 @@ fn e11_the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
     let sent = both(3, json!({}), |run| {
         run.reboot(3, true);
         run.run_ms(3_000);
-        let announces = |it: &&TraceEvent| matches!(it.what, What::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::Leading);
+        let announces = |it: &&TraceEvent| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == id(3) && summary.traffic() == Traffic::Leading);
         run.run_ms(10_000).iter().filter(announces).count()
     });
     assert_eq!(sent, [0, 10]);
@@ -117,7 +118,8 @@ fn e11_the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
 fn e11_the_response_restarts_the_auto_join_period() {
     let [old, new] = both(3, json!({"auto_join": true}), |run| {
         run.reboot(3, true);
-        let is_response = |it: &TraceEvent| matches!(it.what, What::Note(Either::KRaft(Note::ChangeAnswered { .. })));
+        let is_response =
+            |it: &TraceEvent| matches!(it.what, TraceEventKind::Note(Either::KRaft(Note::ChangeAnswered { .. })));
         while !run.last_step().iter().any(is_response) {
             run.step();
         }
@@ -166,7 +168,7 @@ fn e12_a_change_that_timed_out_is_reported_as_in_force() {
     run.crash(3);
     run.change(2, "remove", &[1]);
     let note = run.run_ms(2_500).into_iter().find_map(|event| match event.what {
-        What::Note(note) if json!(note) == json!({"change_refused": {"why": "timed_out"}}) => Some(note),
+        TraceEventKind::Note(note) if json!(note) == json!({"change_refused": {"why": "timed_out"}}) => Some(note),
         _ => None,
     });
     let text = say::language().note(id(2), &note.expect("the change times out")).plain(&[]);

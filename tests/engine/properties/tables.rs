@@ -7,7 +7,7 @@ use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::setup::paste::{self, Answer, Meaning, Scope};
 use raftwerk::setup::{Cell, Column, Role, Table, evaluate};
-use raftwerk::sim::{Command, Groups, What};
+use raftwerk::sim::{Command, Groups, TraceEventKind};
 use raftwerk::view::findings::finding;
 use raftwerk::view::narration::narration;
 
@@ -195,9 +195,9 @@ fn a_wrong_next_index_is_corrected() {
         while session.sim().replica(ReplicaId(1)).unwrap().log().last() != (6, 4) {
             assert!(session.step() && session.position() < 200);
         }
-        let rejected = session
-            .sent()
-            .filter(|it| matches!(it.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
+        let rejected = session.sent().filter(
+            |it| matches!(it.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
+        );
         // A heartbeat repeats one request during the longest search.
         assert_eq!(rejected.count(), rejections + usize::from(next == "9"));
         assert_eq!(session.sim().violations(), []);

@@ -8,7 +8,7 @@ use raftwerk::raft::classic::{AppendOutcome, ClassicMessage};
 use raftwerk::raft::{Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Mail, PPM, Placed, Sim, Stream, What, scale};
+use raftwerk::sim::{Command, NetworkMessage, PPM, Placed, Sim, Stream, TraceEventKind, scale};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -168,7 +168,7 @@ impl Recording {
         }
         for event in self.sim.last_step().to_vec() {
             match event.what {
-                What::Delivered { from, number, is_wasted, .. } => {
+                TraceEventKind::Delivered { from, number, is_wasted, .. } => {
                     match self.flights.remove(&(from, event.replica, number)) {
                         Some(_) if is_wasted => {}
                         Some((call, true)) => self.calls[call].completed = Some(now),
@@ -176,10 +176,11 @@ impl Recording {
                         None => panic!("an unknown message"),
                     }
                 }
-                What::Sent { to, number, .. } => {
+                TraceEventKind::Sent { to, number, .. } => {
                     let name = (event.replica, to, number);
                     let flight = self.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == name);
-                    let Some(Mail::Peer(Either::Classic(message))) = flight.map(|(_, it)| it.message.clone()) else {
+                    let Some(NetworkMessage::Peer(Either::Classic(message))) = flight.map(|(_, it)| it.message.clone())
+                    else {
                         panic!("a message that does not fly");
                     };
                     let is_cut = self.disconnected.contains(event.replica) || self.disconnected.contains(to);

@@ -5,7 +5,7 @@ use super::factor::{Clue, Kind, node_of};
 use super::journal::{Change, Fact, Journal};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{Action, Mail, Sim, StepTrace, What};
+use crate::sim::{Action, NetworkMessage, Sim, StepTrace, TraceEventKind};
 use std::ops::Range;
 
 /// The weights of links. The last link and the essential ones are always kept.
@@ -31,7 +31,7 @@ pub(super) struct Builder<'a> {
 fn place(trace: StepTrace<'_>) -> Option<ReplicaId> {
     match (trace.action(), trace.events.first()) {
         (Some(action), _) => node_of(action),
-        (None, Some(first)) if let What::Command(command) = first.what => node_of(command.into()),
+        (None, Some(first)) if let TraceEventKind::Command(command) = first.what => node_of(command.into()),
         (None, first) => first.map(|event| event.replica),
     }
 }
@@ -132,7 +132,7 @@ impl<'a> Builder<'a> {
         let sim = self.state(hop.delivered - 1);
         let (_, flight) =
             sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (hop.from, hop.to, hop.number))?;
-        let Mail::Peer(message) = &flight.message else { return None };
+        let NetworkMessage::Peer(message) = &flight.message else { return None };
         let (mut previous, mut commit) = (None, None);
         message.fields(hop.from, &mut |name, value| match (name, value) {
             ("prevLogIndex", Value::Number(index)) => previous = Some(index),

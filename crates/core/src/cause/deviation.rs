@@ -1,9 +1,9 @@
 //! Finds the first event in which the standard rules act differently from a run's changed rules.
 
 use crate::explain::stored_log;
-use crate::raft::{AnyNote, Log, Payload, Replica, ReplicaId, ReplicaSet, Theme};
+use crate::raft::{AnyNote, Log, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, What};
+use crate::sim::{Sim, TraceEvent, TraceEventKind};
 use std::mem::discriminant;
 
 /// A variable of a node, with its value.
@@ -78,17 +78,22 @@ fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Diffe
 }
 
 fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
-    sim.last_step().iter().filter(|event| matches!(event.what, What::Note(_) | What::Sent { .. } | What::Refused(_)))
+    sim.last_step().iter().filter(|event| {
+        matches!(event.what, TraceEventKind::Note(_) | TraceEventKind::Sent { .. } | TraceEventKind::Refused(_))
+    })
 }
 
 fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
-    let answering = |sim| effects(sim).find(|it| matches!(it.what, What::Note(note) if note.answer().is_some()));
+    let answering =
+        |sim| effects(sim).find(|it| matches!(it.what, TraceEventKind::Note(note) if note.answer().is_some()));
     if let (None, Some(event)) = (answering(standard), answering(actual)) {
         return Some(Difference::NoAnswer(event.replica));
     }
     let decision = effects(standard).find_map(|event| match event.what {
-        What::Refused(_) if !actual.last_step().contains(event) => Some(Difference::Rejection(*event)),
-        What::Note(note) if note.summary().theme != Theme::Role && !actual.last_step().contains(event) => {
+        TraceEventKind::Refused(_) if !actual.last_step().contains(event) => Some(Difference::Rejection(*event)),
+        TraceEventKind::Note(note)
+            if note.summary().theme != NoteCategory::Role && !actual.last_step().contains(event) =>
+        {
             Some(Difference::Decision(event.replica, note))
         }
         _ => None,
@@ -96,11 +101,11 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     let state = || actual.ids().find_map(|id| state_difference(standard, actual, id));
     // A variable says more than a routine note, or than a decision that both runs make with different values.
     let is_made = |note: &AnyNote| {
-        effects(actual).any(|it| matches!(it.what, What::Note(own) if own.summary() == note.summary()))
+        effects(actual).any(|it| matches!(it.what, TraceEventKind::Note(own) if own.summary() == note.summary()))
     };
-    let messages = |sim| effects(sim).filter(|event| !matches!(event.what, What::Note(_)));
+    let messages = |sim| effects(sim).filter(|event| !matches!(event.what, TraceEventKind::Note(_)));
     match &decision {
-        Some(Difference::Decision(_, note)) if note.summary().theme == Theme::Other || is_made(note) => {
+        Some(Difference::Decision(_, note)) if note.summary().theme == NoteCategory::Other || is_made(note) => {
             state().or(decision)
         }
         Some(_) => decision,

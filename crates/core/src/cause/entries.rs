@@ -7,7 +7,7 @@ use super::journal::{Change, Fact, writes};
 use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
-use crate::sim::{Action, Command, Sim, What};
+use crate::sim::{Action, Command, Sim, TraceEventKind};
 
 /// How many followers a chain about a commit shows.
 const FOLLOWERS_SHOWN: usize = 2;
@@ -103,11 +103,13 @@ impl<'a> Builder<'a> {
                 against,
             }
         } else {
-            let is_rejection = |what| matches!(what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+            let is_rejection =
+                |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut has_rejected = false;
             if self.journal.hop(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::Asks) {
                 self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
-                    let mut sent = trace.events.iter().filter(|event| matches!(event.what, What::Sent { .. }));
+                    let mut sent =
+                        trace.events.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. }));
                     has_rejected = sent.next().is_some_and(|event| is_rejection(event.what)) && sent.next().is_none();
                 });
             }

@@ -8,9 +8,9 @@ use super::journal::{Change, EVENTS_MAX, Fact, Journal};
 use super::succession::is_timeout;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Headline, headline, is_superseded, stored_log};
-use crate::raft::{ReplicaId, RoleKind, Theme};
+use crate::raft::{NoteCategory, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 /// In a longer run, a changed rule is assumed to have acted.
 const COMPARED_EVENTS_MAX: u64 = 5_000;
@@ -143,7 +143,7 @@ impl Inquiry {
     /// The step at which a topic last applied, or the maximum for a violation or a stall. `None` if it has no chain.
     fn recency(&self, topic: Topic) -> Option<u64> {
         let (sim, position) = (self.session.sim(), self.session.position());
-        let is_vote = |event: &TraceEvent| matches!(event.what, What::Note(note) if matches!(note.summary().theme, Theme::Vote | Theme::VoteRefused));
+        let is_vote = |event: &TraceEvent| matches!(event.what, TraceEventKind::Note(note) if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused));
         match topic {
             Topic::Violation => sim.violations().first().filter(|it| it.step > self.journal.start).map(|_| u64::MAX),
             Topic::Stall => self.stall().map(|_| u64::MAX),
@@ -247,7 +247,8 @@ impl Inquiry {
             Topic::Commit => builder.explain_commit(fact?, self.commit()?.1),
             Topic::Event => {
                 builder.thread(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
-                let failures = self.session.last_step().iter().filter(|event| matches!(event.what, What::Failed(..)));
+                let failures =
+                    self.session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Failed(..)));
                 failures.for_each(|event| builder.add_fatal_error(event.replica, position));
             }
         }

@@ -3,11 +3,11 @@
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same, stored_log};
 use crate::raft::{
-    Answer, AnyKind, AnyNote, Ask, Entry, Log, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet, RoleKind,
-    TaskKind, Theme, TimerKind, Traffic, Verdict,
+    Answer, AnyKind, AnyNote, Ask, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId, ReplicaSet,
+    RoleKind, TaskKind, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
-use crate::sim::{Command, EventName, ExtendedNote, Sim, What};
+use crate::sim::{Command, EventName, ExtendedNote, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -151,7 +151,8 @@ impl Recorder {
 
     fn observe(&mut self, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_trace());
-        let is_action = trace.action().is_some() || trace.events.iter().any(|it| matches!(it.what, What::Command(_)));
+        let is_action =
+            trace.action().is_some() || trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), Node::default());
         if self.instant.0 != sim.now_us() {
@@ -161,7 +162,7 @@ impl Recorder {
         self.journal.instants.push(self.instant);
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
         if is_action
-            && (matches!(trace.events.last().map(|it| it.what), Some(What::Refused(_)))
+            && (matches!(trace.events.last().map(|it| it.what), Some(TraceEventKind::Refused(_)))
                 || trace.notes().any(stays_down))
         {
             self.journal.refused.push(step);
@@ -174,7 +175,7 @@ impl Recorder {
         }
         // An answer follows the commit that allows it.
         for event in trace.events {
-            if let What::Note(note) = event.what
+            if let TraceEventKind::Note(note) = event.what
                 && let Some(Answer::Done { offset, value }) = note.answer()
             {
                 self.answer(sim, event.replica, offset, value);
@@ -186,38 +187,38 @@ impl Recorder {
         }
     }
 
-    fn read(&mut self, sim: &Sim, id: ReplicaId, what: What) {
+    fn read(&mut self, sim: &Sim, id: ReplicaId, what: TraceEventKind) {
         let step = sim.steps();
         match what {
-            What::Sent { to, number, .. } => _ = self.sent.insert((id, to, number), step),
-            What::Delivered { from, number, summary, is_wasted: false } => {
+            TraceEventKind::Sent { to, number, .. } => _ = self.sent.insert((id, to, number), step),
+            TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
                 if let (Some(node), Some(&sent)) = (self.nodes.get_mut(id.index()), self.sent.get(&(from, id, number)))
                 {
                     node.inbox.push(Hop { from, to: id, number, sent, delivered: step, summary });
                 }
             }
-            What::Task { kind: TaskKind::Message(from), .. } => {
+            TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
                 let inbox = &mut self.nodes[id.index()].inbox;
                 if let Some(index) = inbox.iter().position(|hop| hop.from == from) {
                     self.journal.hops.push((step, inbox.remove(index)));
                 }
             }
-            What::Task { kind: TaskKind::Poll | TaskKind::Request, .. } => {
-                let is_poll = matches!(what, What::Task { kind: TaskKind::Poll, .. });
+            TraceEventKind::Task { kind: TaskKind::Poll | TaskKind::Request, .. } => {
+                let is_poll = matches!(what, TraceEventKind::Task { kind: TaskKind::Poll, .. });
                 let is_handled = |hop: &mut Hop| is_poll || hop.from.0 >= sim.replicas();
                 self.journal
                     .hops
                     .extend(self.nodes[id.index()].inbox.extract_if(.., is_handled).map(|hop| (step, hop)));
             }
-            What::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
+            TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
                 self.nodes[replica.index()].trigger.is_forced =
                     matches!(timer.kind, TimerKind::Election | TimerKind::Fetch);
             }
-            What::Command(Command::Ask { ask: Ask::Read { key }, .. } | Command::ClientRead { key, .. }) => {
+            TraceEventKind::Command(Command::Ask { ask: Ask::Read { key }, .. } | Command::ClientRead { key, .. }) => {
                 self.keys.retain(|&other| other != key);
                 self.keys.push(key);
             }
-            What::Note(note) => self.note(sim, id, note),
+            TraceEventKind::Note(note) => self.note(sim, id, note),
             _ => {}
         }
     }
@@ -251,7 +252,7 @@ impl Recorder {
             }
         } else if let Some((other, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
             let term = sim.status(id).map_or(term, |status| status.epoch);
-            let is_count = note.summary().theme == Theme::Count;
+            let is_count = note.summary().theme == NoteCategory::Count;
             let change =
                 if is_count { Change::Counted { voter: other } } else { Change::Voted { candidate: other, term, log } };
             self.push(sim, id, change);

@@ -4,7 +4,7 @@ use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
 use super::factor::Kind;
 use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Verdict};
-use crate::sim::{Command, Fate, Sim, What, WorkKind};
+use crate::sim::{Command, SendOutcome, Sim, TraceEventKind, WorkKind};
 use std::ops::Range;
 
 /// Only this many of the latest events are examined.
@@ -199,17 +199,17 @@ impl Builder<'_> {
             }
             for event in sim.last_step() {
                 match event.what {
-                    What::Sent { to, number, fate, summary, .. } => {
+                    TraceEventKind::Sent { to, number, fate, summary, .. } => {
                         let hop = Hop { from: event.replica, to, number, sent: step, delivered: step, summary };
                         sent.push(hop);
                         match fate {
                             _ if summary.traffic() == Traffic::Clients => {}
-                            Fate::Lost => lost.push((Obstacle::Lost, hop)),
-                            Fate::Cut => lost.extend(barrier(sim, [hop.from, to]).map(|it| (it, hop))),
+                            SendOutcome::Lost => lost.push((Obstacle::Lost, hop)),
+                            SendOutcome::Cut => lost.extend(barrier(sim, [hop.from, to]).map(|it| (it, hop))),
                             _ => {}
                         }
                     }
-                    What::Command(Command::Drop { from, to, number, .. }) => {
+                    TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
                         let hop = sent.iter().rfind(|it| (it.from, it.to, it.number) == (from, to, number));
                         lost.extend(hop.map(|&hop| (Obstacle::Lost, Hop { delivered: step, ..hop })));
                     }

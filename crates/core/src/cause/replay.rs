@@ -7,7 +7,7 @@ use super::repair;
 use crate::explain::stall::{Past, has_symptom, without_quorum};
 use crate::raft::{Log, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, Marked};
+use crate::sim::{Action, Command, MarkKind};
 
 /// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
 const EXTRA_TIMEOUTS: u64 = 3;
@@ -64,7 +64,7 @@ impl Episode {
         let (sim, marks) = (run.sim(), run.marks());
         let new = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
         let mut roles = new.iter().filter_map(|mark| match mark.what {
-            Marked::Became { role, epoch } => Some((mark.replica, role, epoch)),
+            MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });
         // A write can get another index in a replay. In another term, it is a retry.

@@ -4,7 +4,7 @@ use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
 use crate::raft::checks::RuleName;
 use crate::raft::{AnyNote, Replica, ReplicaId, RoleKind, Verdict};
-use crate::sim::{Sim, What};
+use crate::sim::{Sim, TraceEventKind};
 
 /// The conditions for a vote, in both protocols.
 const VOTE_RULES: [RuleName; 8] = [
@@ -34,7 +34,7 @@ pub(super) struct Event<'a> {
 impl<'a> Event<'a> {
     /// `None` if no node did anything.
     pub fn new(sim: &'a Sim, checks: &'a Checks) -> Option<Self> {
-        let noted = sim.last_step().iter().find(|event| matches!(event.what, What::Note(_)))?;
+        let noted = sim.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Note(_)))?;
         Some(Self { sim, checks, node: noted.replica })
     }
 
@@ -51,7 +51,7 @@ impl<'a> Event<'a> {
 
     fn notes(&self) -> impl Iterator<Item = AnyNote> {
         self.sim.last_step().iter().filter_map(|event| match event.what {
-            What::Note(note) if event.replica == self.node => Some(note),
+            TraceEventKind::Note(note) if event.replica == self.node => Some(note),
             _ => None,
         })
     }
@@ -62,7 +62,7 @@ impl<'a> Event<'a> {
 
     fn finding(&self, outcome: Outcome, check: &'a NamedCheck) -> Finding<'a> {
         let sender = self.sim.last_step().iter().find_map(|event| match event.what {
-            What::Delivered { from, .. } if from.0 < self.sim.replicas() => Some(from),
+            TraceEventKind::Delivered { from, .. } if from.0 < self.sim.replicas() => Some(from),
             _ => None,
         });
         // A message that has waited for a disk was delivered in an earlier event.
@@ -124,7 +124,9 @@ impl<'a> Event<'a> {
     fn rejection(&self) -> Option<Finding<'a>> {
         let check = self.checks.last_failed(&[RuleName::Consistency, RuleName::LeaderTerm, RuleName::CurrentEpoch])?;
         let rejected = self.sim.last_step().iter().find_map(|event| match event.what {
-            What::Sent { to, summary, .. } if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() => {
+            TraceEventKind::Sent { to, summary, .. }
+                if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() =>
+            {
                 Some(to)
             }
             _ => None,

@@ -17,14 +17,17 @@ pub use standard::Departure;
 use crate::raft::checks::{Check, record};
 use crate::raft::{ChangeError, ReplicaId, RequestError};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, What};
+use crate::sim::{Sim, TraceEvent, TraceEventKind};
 use event::{Event, Finding};
 
 /// The leader that has rejected a membership change in the last event, because an earlier one is unfinished. That is
 /// decided before any check is recorded.
 pub fn rejected_change(sim: &Sim) -> Option<ReplicaId> {
     let is_rejection = |event: &&TraceEvent| {
-        matches!(event.what, What::Refused(RequestError::Change(ChangeError::Busy | ChangeError::LastNotCommitted)))
+        matches!(
+            event.what,
+            TraceEventKind::Refused(RequestError::Change(ChangeError::Busy | ChangeError::LastNotCommitted))
+        )
     };
     sim.last_step().iter().find(is_rejection).map(|event| event.replica)
 }

@@ -3,7 +3,7 @@
 use super::{Decision, is_enforced};
 use crate::raft::checks::{Check, RuleName};
 use crate::raft::{ProtocolSettings, Verdict};
-use crate::sim::{Sim, What};
+use crate::sim::{Sim, TraceEventKind};
 
 /// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
 const PENDING: [RuleName; 11] = [
@@ -45,8 +45,8 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     }
     let protocol = &sim.settings().protocol;
     let mut events = sim.last_step().iter();
-    let rejects =
-        events.any(|event| matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused));
+    let rejects = events
+        .any(|event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
     let failed = checks.iter().find(|check| verdict(protocol, check) == Some(false));
     // A disabled rule can still apply in part.
     let disabled = || checks.iter().find(|check| rejects && check.passed == Some(false) && check.rule.switch.is_some());

@@ -7,7 +7,7 @@
 use super::{Decision, Outcome};
 use crate::raft::{Replica, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, NodeState, Sim, TraceEvent, What};
+use crate::sim::{Command, NodeState, Sim, TraceEvent, TraceEventKind};
 use std::collections::BTreeSet;
 
 /// The twin starts this many events before the decision.
@@ -48,7 +48,7 @@ fn repeat_event(session: &Session, sim: &mut Sim) -> bool {
 
 fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
     match event.what {
-        What::Command(Command::Crash { replica, .. }) => replica == node,
+        TraceEventKind::Command(Command::Crash { replica, .. }) => replica == node,
         _ => event.replica == node,
     }
 }
@@ -76,7 +76,7 @@ fn twin(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> 
 /// Whether the node has accepted a request of another node in the last event.
 fn accepts(sim: &Sim, node: ReplicaId) -> bool {
     sim.last_step().iter().any(|event| {
-        matches!(event.what, What::Sent { to, summary, .. }
+        matches!(event.what, TraceEventKind::Sent { to, summary, .. }
             if event.replica == node && to.0 < sim.replicas() && summary.verdict == Verdict::Granted)
     })
 }
@@ -84,7 +84,7 @@ fn accepts(sim: &Sim, node: ReplicaId) -> bool {
 /// Whether the node has won an election or a pre-vote in the last event.
 fn wins(sim: &Sim) -> bool {
     let mut changes = sim.last_step().iter().filter_map(|event| match event.what {
-        What::Note(note) => note.role_change(),
+        TraceEventKind::Note(note) => note.role_change(),
         _ => None,
     });
     changes.any(|change| {
@@ -93,7 +93,7 @@ fn wins(sim: &Sim) -> bool {
 }
 
 fn answers_client(sim: &Sim) -> bool {
-    sim.last_step().iter().any(|event| matches!(event.what, What::Note(note) if note.answer().is_some()))
+    sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()))
 }
 
 /// The values that a decision states without acting on them.

@@ -4,7 +4,7 @@ use super::design::{NodeTimeout, Preset};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, StateEdit};
 use crate::scenario::{InputError, Run, Start};
 use crate::session::Session;
-use crate::sim::{Command, Placed, Sim, Stream, What, scale};
+use crate::sim::{Command, Placed, Sim, Stream, TraceEventKind, scale};
 use serde::{Deserialize, Serialize};
 
 /// A trial ends after this many events, and then counts as having reached its limit.
@@ -106,7 +106,7 @@ impl Player {
                 return false;
             }
             for event in self.sim.last_step() {
-                let What::Note(note) = event.what else { continue };
+                let TraceEventKind::Note(note) = event.what else { continue };
                 match note.role_change().map(|change| (change.to, change.epoch)) {
                     Some((RoleKind::Candidate, term)) => {
                         self.candidates.insert(event.replica);

@@ -6,8 +6,8 @@
 use super::because::Because;
 use super::election::{prospect, standings};
 use super::entry::{commit_status, entry_at};
-use crate::raft::{AnyNote, ReplicaId, TaskKind, Theme, Verdict};
-use crate::sim::{Sim, TraceEvent, What};
+use crate::raft::{AnyNote, NoteCategory, ReplicaId, TaskKind, Verdict};
+use crate::sim::{Sim, TraceEvent, TraceEventKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Question {
@@ -39,18 +39,18 @@ pub fn ask<'a>(
         Question::WhyRefused { by, to, number } => {
             let sent = |event: &TraceEvent| {
                 event.replica == by
-                    && matches!(event.what, What::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
+                    && matches!(event.what, TraceEventKind::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
             };
             let mut steps = steps.into_iter();
             let Some(trace) = steps.find(|trace| trace.iter().any(sent)) else { return Because::Forgotten };
-            let is_rejection = |event: &TraceEvent| matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused);
-            let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, What::Task { .. }));
+            let is_rejection = |event: &TraceEvent| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+            let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
             if !before_tasks.any(|event| sent(event) && is_rejection(event)) {
                 return why_refused(trace, by);
             }
             // The rejection was withheld until a sync had ended.
             let hears = |event: &TraceEvent| match event.what {
-                What::Delivered { from, .. } | What::Task { kind: TaskKind::Message(from), .. } => {
+                TraceEventKind::Delivered { from, .. } | TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
                     (event.replica, from) == (by, to)
                 }
                 _ => false,
@@ -67,9 +67,9 @@ pub fn ask<'a>(
 }
 
 fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> Because {
-    let is_refusal = |note: &AnyNote| matches!(note.summary().theme, Theme::Refusal | Theme::VoteRefused);
+    let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
     let note = trace.iter().find_map(|event| match event.what {
-        What::Note(note) if event.replica == by && is_refusal(&note) => Some(note),
+        TraceEventKind::Note(note) if event.replica == by && is_refusal(&note) => Some(note),
         _ => None,
     });
     note.map_or(Because::NotRefused, |note| Because::Refused { by, note })

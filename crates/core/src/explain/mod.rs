@@ -38,9 +38,9 @@ pub use reason::{Reason, reason};
 pub(crate) use trial::is_loyal_until_timer;
 
 use crate::raft::{
-    AnyKind, AnyNote, Fault, MessageSummary, NoteSummary, ReplicaId, RequestError, TaskKind, Theme, Timer,
+    AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, NoteSummary, ReplicaId, RequestError, TaskKind, Timer,
 };
-use crate::sim::{Alarm, CallNote, Command, EventName, StepTrace, TraceEvent, What};
+use crate::sim::{ClientNote, ClientTimer, Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 
 /// What caused a step.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -72,7 +72,7 @@ pub enum Trigger {
     Client {
         /// The client, counted from 0.
         client: u8,
-        alarm: Alarm,
+        alarm: ClientTimer,
     },
 }
 
@@ -90,7 +90,7 @@ pub struct Explanation {
     /// Why a replica refused a request of its user.
     pub refused: Option<(ReplicaId, RequestError)>,
     /// What happened to requests of clients, each with the client or the node where it happened.
-    pub calls: Vec<(ReplicaId, CallNote)>,
+    pub calls: Vec<(ReplicaId, ClientNote)>,
     /// How many messages the step sent.
     pub sent: usize,
     /// Whether some tasks of the step have not run yet.
@@ -110,16 +110,20 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trigger = trace
         .iter()
         .find_map(|event| match event.what {
-            What::Command(command) => Some(Trigger::Command(command)),
-            What::Delivered { from, number, summary, is_wasted } => {
+            TraceEventKind::Command(command) => Some(Trigger::Command(command)),
+            TraceEventKind::Delivered { from, number, summary, is_wasted } => {
                 Some(Trigger::Delivery { from, to: event.replica, number, summary, is_wasted })
             }
-            What::Fired { event: EventName::Timer { replica, timer, .. } } => Some(Trigger::Timer { replica, timer }),
-            What::Fired { event: EventName::Client { client, alarm, .. } } => Some(Trigger::Client { client, alarm }),
-            What::Fired { event: EventName::Task { replica, .. } } => Some(Trigger::Task {
+            TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } } => {
+                Some(Trigger::Timer { replica, timer })
+            }
+            TraceEventKind::Fired { event: EventName::Client { client, alarm, .. } } => {
+                Some(Trigger::Client { client, alarm })
+            }
+            TraceEventKind::Fired { event: EventName::Task { replica, .. } } => Some(Trigger::Task {
                 replica,
                 kind: trace.iter().find_map(|event| match event.what {
-                    What::Task { kind, .. } => Some(kind),
+                    TraceEventKind::Task { kind, .. } => Some(kind),
                     _ => None,
                 }),
             }),
@@ -128,32 +132,43 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         .unwrap_or(Trigger::Began);
     let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });
     let notes = trace.iter().filter_map(|event| match event.what {
-        What::Note(note) => Some((event.replica, note)),
+        TraceEventKind::Note(note) => Some((event.replica, note)),
         _ => None,
     });
     let all: Vec<_> = notes.map(|(id, note)| (id, note, note.summary())).collect();
-    let role = all.iter().rev().find(|(.., summary)| summary.theme == Theme::Role).copied();
-    let others = all.iter().filter(|(.., summary)| summary.theme != Theme::Role);
+    let role = all.iter().rev().find(|(.., summary)| summary.theme == NoteCategory::Role).copied();
+    let others = all.iter().filter(|(.., summary)| summary.theme != NoteCategory::Role);
     let other = others.max_by_key(|(.., summary)| summary.weight).copied();
     let line = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
     let (why, then) = match (role, other.map(|(.., summary)| summary.theme)) {
         _ if matches!(trigger, Trigger::Began) => (None, None),
         // The counted answer is the reason for the new role.
-        (Some(_), Some(Theme::Count)) => (line(other), line(role)),
+        (Some(_), Some(NoteCategory::Count)) => (line(other), line(role)),
         // The node first took over the higher epoch, and then answered the candidate or the new leader.
-        (Some(_), Some(Theme::Vote | Theme::VoteRefused | Theme::Log | Theme::Cut | Theme::Refusal)) => {
-            (line(role), line(other))
-        }
+        (
+            Some(_),
+            Some(
+                NoteCategory::Vote
+                | NoteCategory::VoteRefused
+                | NoteCategory::Log
+                | NoteCategory::Cut
+                | NoteCategory::Refusal,
+            ),
+        ) => (line(role), line(other)),
         (Some(_), _) => (line(role), None),
         // The node appended entries, and learned in the same step that more entries are committed.
-        (None, Some(Theme::Commit)) => {
-            let log = all.iter().rev().find(|(.., summary)| matches!(summary.theme, Theme::Log | Theme::Cut)).copied();
+        (None, Some(NoteCategory::Commit)) => {
+            let log = all
+                .iter()
+                .rev()
+                .find(|(.., summary)| matches!(summary.theme, NoteCategory::Log | NoteCategory::Cut))
+                .copied();
             if log.is_some() { (line(log), line(other)) } else { (line(other), None) }
         }
         // A commit can trigger a snapshot.
-        (None, Some(Theme::Snapshot)) => {
-            let snapshot = all.iter().rposition(|(.., summary)| summary.theme == Theme::Snapshot).unwrap_or(0);
-            match all[..snapshot].iter().rfind(|(.., summary)| summary.theme == Theme::Commit).copied() {
+        (None, Some(NoteCategory::Snapshot)) => {
+            let snapshot = all.iter().rposition(|(.., summary)| summary.theme == NoteCategory::Snapshot).unwrap_or(0);
+            match all[..snapshot].iter().rfind(|(.., summary)| summary.theme == NoteCategory::Commit).copied() {
                 commit @ Some(_) => (line(commit), line(other)),
                 None => (line(other), None),
             }
@@ -161,29 +176,29 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         (None, _) => (line(other), None),
     };
     let fault = trace.iter().find_map(|event| match event.what {
-        What::Failed(fault, _) => Some((event.replica, fault)),
+        TraceEventKind::Failed(fault, _) => Some((event.replica, fault)),
         _ => None,
     });
     let refused = trace.iter().find_map(|event| match event.what {
-        What::Refused(why) => Some((event.replica, why)),
+        TraceEventKind::Refused(why) => Some((event.replica, why)),
         _ => None,
     });
     let call = |event: &TraceEvent| match event.what {
-        What::Call(note) => Some((event.replica, note)),
+        TraceEventKind::Call(note) => Some((event.replica, note)),
         _ => None,
     };
     let calls = trace.iter().filter_map(call).collect();
-    let sent = trace.iter().filter(|event| matches!(event.what, What::Sent { .. })).count();
+    let sent = trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
     Explanation { trigger, why, then, fault, refused, calls, sent, is_open }
 }
 
 /// Whether a step fired a node's timer by hand, directly or by running the timer's task.
 #[doc(hidden)]
 pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
-    let runs_timer = || trace.iter().any(|it| matches!(it.what, What::Task { kind: TaskKind::Timer(_), .. }));
+    let runs_timer = || trace.iter().any(|it| matches!(it.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));
     trace.iter().any(|event| match event.what {
-        What::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
-        What::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
+        TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
+        TraceEventKind::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
         _ => false,
     })
 }
@@ -200,9 +215,9 @@ mod tests {
         let event = |what| TraceEvent { at_us: 0, replica: ReplicaId(1), what };
         let summary =
             MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Asks, entries: 0 };
-        let delivered = What::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
+        let delivered = TraceEventKind::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
         let became = |to, cause| {
-            What::Note(Either::KRaft(Note::Became {
+            TraceEventKind::Note(Either::KRaft(Note::Became {
                 from: Some(RoleKind::Candidate),
                 to,
                 epoch: 1,
@@ -210,7 +225,7 @@ mod tests {
                 leader: None,
             }))
         };
-        let granted = What::Note(Either::KRaft(Note::Granted {
+        let granted = TraceEventKind::Note(Either::KRaft(Note::Granted {
             to: ReplicaId(0),
             epoch: 1,
             pre_vote: false,
@@ -223,7 +238,7 @@ mod tests {
         );
         assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
         assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
-        let counted = What::Note(Either::KRaft(Note::Counted {
+        let counted = TraceEventKind::Note(Either::KRaft(Note::Counted {
             from: ReplicaId(0),
             granted: true,
             pre_vote: false,

@@ -7,9 +7,10 @@
 use super::election::{has_quorum, votes_cast};
 use super::entry::{divergence, voting_holders};
 use crate::raft::{
-    AnyNote, Entry, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Theme, Verdict, Votes,
+    AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Verdict,
+    Votes,
 };
-use crate::sim::{Command, Property, Sim, TraceEvent, Violation, What};
+use crate::sim::{Command, Property, Sim, TraceEvent, TraceEventKind, Violation};
 
 /// How a step changed the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,28 +65,35 @@ pub enum Change {
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
     let delivered = trace.iter().find_map(|event| match event.what {
-        What::Delivered { from, summary, .. } => Some((from, summary.verdict == Verdict::Granted)),
+        TraceEventKind::Delivered { from, summary, .. } => Some((from, summary.verdict == Verdict::Granted)),
         _ => None,
     });
-    let has_command = || trace.iter().any(|event| matches!(event.what, What::Began | What::Command(_)));
+    let has_command =
+        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Began | TraceEventKind::Command(_)));
     let change = |event: &TraceEvent| {
         let id = event.replica;
         // A message that has waited for work was delivered in an earlier step.
-        let vote = if let What::Note(note) = event.what { note.vote() } else { None };
+        let vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
         let (sender, is_granted) = vote.or(delivered).unwrap_or((ReplicaId(0), false));
         Some(match event.what {
-            What::Failed(..) | What::Ended(_) => Change::Stopped(id),
-            What::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => Change::Stopped(replica),
-            What::Command(Command::Restart { replica, .. } | Command::Resume { replica }) => Change::Started(replica),
-            What::Command(Command::Partition { .. } | Command::Heal | Command::SetCut { .. }) => Change::Network,
+            TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => Change::Stopped(id),
+            TraceEventKind::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => {
+                Change::Stopped(replica)
+            }
+            TraceEventKind::Command(Command::Restart { replica, .. } | Command::Resume { replica }) => {
+                Change::Started(replica)
+            }
+            TraceEventKind::Command(Command::Partition { .. } | Command::Heal | Command::SetCut { .. }) => {
+                Change::Network
+            }
             // A restart that is not a command, such as one from a backup.
-            What::Note(note) if note.role_change().is_some_and(|it| it.from.is_none()) && !has_command() => {
+            TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.from.is_none()) && !has_command() => {
                 Change::Started(id)
             }
-            What::Note(note) => {
+            TraceEventKind::Note(note) => {
                 let role = note.role_change().filter(|change| change.from.is_some());
                 match (role, note.summary().theme) {
-                    (_, Theme::Request) => Change::Noted { by: id, note },
+                    (_, NoteCategory::Request) => Change::Noted { by: id, note },
                     (Some(change), _) if change.to == RoleKind::Leader => {
                         Change::Elected { leader: id, epoch: change.epoch }
                     }
@@ -94,17 +102,19 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     }
                     (Some(change), _) if change.from == Some(RoleKind::Leader) => Change::Deposed(id),
                     (Some(_), _) => Change::Role(id),
-                    (None, Theme::Count) => Change::Counted { candidate: id, from: sender, is_yes: is_granted },
-                    (None, Theme::Vote) => Change::Vote { by: id, to: sender, is_yes: true },
-                    (None, Theme::VoteRefused) => Change::Vote { by: id, to: sender, is_yes: false },
-                    (None, Theme::Log | Theme::Taken) => Change::Log(id),
-                    (None, Theme::Cut) => Change::Cut(id),
-                    (None, Theme::Voters | Theme::Snapshot) => Change::Noted { by: id, note },
-                    (None, Theme::Commit) if is_commit => Change::Committed { leader: id, end: note.commit()? },
-                    (None, Theme::Commit | Theme::Role | Theme::Refusal | Theme::Other) => return None,
+                    (None, NoteCategory::Count) => Change::Counted { candidate: id, from: sender, is_yes: is_granted },
+                    (None, NoteCategory::Vote) => Change::Vote { by: id, to: sender, is_yes: true },
+                    (None, NoteCategory::VoteRefused) => Change::Vote { by: id, to: sender, is_yes: false },
+                    (None, NoteCategory::Log | NoteCategory::Taken) => Change::Log(id),
+                    (None, NoteCategory::Cut) => Change::Cut(id),
+                    (None, NoteCategory::Voters | NoteCategory::Snapshot) => Change::Noted { by: id, note },
+                    (None, NoteCategory::Commit) if is_commit => Change::Committed { leader: id, end: note.commit()? },
+                    (None, NoteCategory::Commit | NoteCategory::Role | NoteCategory::Refusal | NoteCategory::Other) => {
+                        return None;
+                    }
                 }
             }
-            What::Refused(why @ (RequestError::Change(_) | RequestError::NothingNew)) => {
+            TraceEventKind::Refused(why @ (RequestError::Change(_) | RequestError::NothingNew)) => {
                 Change::Refused { by: id, why }
             }
             _ => return None,

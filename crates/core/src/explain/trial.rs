@@ -3,10 +3,10 @@
 //! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
 use crate::raft::{
-    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, Purpose, Random, Replica, ReplicaId, ReplicaSet,
-    RoleKind, Theme, Traffic, Verdict,
+    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Purpose, Random, Replica, ReplicaId,
+    ReplicaSet, RoleKind, Traffic, Verdict,
 };
-use crate::sim::{Mail, Sim};
+use crate::sim::{NetworkMessage, Sim};
 use std::collections::VecDeque;
 
 /// The length of a timeout does not matter in a trial.
@@ -102,7 +102,7 @@ impl<'a> Trial<'a> {
         flights
             .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
         for (key, flight) in flights {
-            let Mail::Peer(message) = &flight.message else { continue };
+            let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
                 (Traffic::Votes, Verdict::Asks) if key.from == self.id => self.ask(key.to, message.clone()),
@@ -171,12 +171,12 @@ pub(crate) fn is_loyal_until_timer(sim: &Sim, voter: ReplicaId, candidate: Repli
 }
 
 /// Whether a node would count a message as a vote in its current round. A late pre-vote looks much like a vote.
-pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, mail: &Mail) -> bool {
-    let (Mail::Peer(message), Some(candidate)) = (mail, sim.replica(id)) else { return false };
+pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, mail: &NetworkMessage) -> bool {
+    let (NetworkMessage::Peer(message), Some(candidate)) = (mail, sim.replica(id)) else { return false };
     let summary = message.summary();
     (summary.traffic(), summary.verdict) == (Traffic::Votes, Verdict::Granted) && {
         let effects = with_context(sim, now_us, id, |cx| candidate.clone().handle(from, message.clone(), cx));
-        effects.notes.iter().any(|note| note.summary().theme == Theme::Count)
+        effects.notes.iter().any(|note| note.summary().theme == NoteCategory::Count)
     }
 }
 

@@ -10,7 +10,7 @@ use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::Durations;
-use crate::sim::{Action, Command, EventName, Mail, Placed, Sim};
+use crate::sim::{Action, Command, EventName, NetworkMessage, Placed, Sim};
 use std::collections::BTreeSet;
 
 /// What may happen at most, so that there is an end.
@@ -198,7 +198,7 @@ fn digest(state: &State) -> u64 {
         }
     }
     let flights = sim.flights().filter_map(|(key, flight)| {
-        let Mail::Peer(message) = &flight.message else { return None };
+        let NetworkMessage::Peer(message) = &flight.message else { return None };
         let mut out = Encoder::default();
         message.encode(&mut out);
         Some([u64::from(key.from.0), u64::from(key.to.0), out.digest(0)])

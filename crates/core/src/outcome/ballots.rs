@@ -4,7 +4,7 @@
 
 use crate::explain::{is_running, reach};
 use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Voters};
-use crate::sim::{Sim, What};
+use crate::sim::{Sim, TraceEventKind};
 use serde::{Deserialize, Serialize};
 
 /// Why a candidate loses. A term without a winner has the reason of the candidate that came closest, which is the last
@@ -99,7 +99,7 @@ impl Ballots {
     /// Adds the last event of `sim`.
     pub fn observe(&mut self, sim: &Sim) {
         for event in sim.last_step() {
-            if let What::Note(note) = event.what {
+            if let TraceEventKind::Note(note) = event.what {
                 self.add_note(sim, event.replica, note);
             }
         }

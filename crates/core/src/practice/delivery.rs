@@ -5,7 +5,7 @@ use super::random::NoJitter;
 use super::run::{Run, correct_settings};
 use crate::raft::classic::{AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings};
 use crate::raft::{Context, Effects, Either, ProtocolSettings, Replica, ReplicaId, RoleKind};
-use crate::sim::{EventName, Mail};
+use crate::sim::{EventName, NetworkMessage};
 use std::cmp::Ordering;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,7 +122,7 @@ impl Delivery {
         let replica =
             run.replica(to).filter(|it| it.last_index() >= 2 && it.term() >= 2 && !sim.is_blocked(to, from))?;
         let (_, flight) = sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
-        let Mail::Peer(Either::Classic(sent)) = &flight.message else { return None };
+        let NetworkMessage::Peer(Either::Classic(sent)) = &flight.message else { return None };
         let (message, before) = (Message::of(sent)?, NodeState::of(to, replica));
         let case = classify(&before, from, &message).filter(|&case| is_wanted(case))?;
         let outcome = |settings: &ClassicSettings| {

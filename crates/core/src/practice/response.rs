@@ -5,7 +5,7 @@ use super::delivery::NodeState;
 use super::run::Run;
 use crate::raft::classic::{AppendOutcome, ClassicMessage};
 use crate::raft::{Either, Replica, ReplicaId, RoleKind};
-use crate::sim::{EventName, Mail};
+use crate::sim::{EventName, NetworkMessage};
 
 /// The request that a response answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ impl Response {
     pub(super) fn next(run: &Run, later: &Run) -> Option<Self> {
         let EventName::Delivery { from, to, number, .. } = run.sim.next_event()?.name else { return None };
         let (_, flight) = run.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
-        let Mail::Peer(Either::Classic(message)) = &flight.message else { return None };
+        let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
         let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, later.replica(to)?));
         let votes = run.replica(to)?.votes().granted;
         let next = |run: &Run| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);

@@ -4,7 +4,7 @@ use super::random::Draws;
 use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario::{Record, from_json};
-use crate::sim::{Command, FlightName, Groups, Mail, Placed, Sim, SimSettings};
+use crate::sim::{Command, FlightName, Groups, NetworkMessage, Placed, Sim, SimSettings};
 use std::sync::LazyLock;
 
 const ENTRIES_MAX: u64 = 8;
@@ -131,7 +131,10 @@ impl Run {
                         (key.from, key.to, key.number, key.is_copy) == *name
                             && matches!(
                                 flight.message,
-                                Mail::Peer(Either::Classic(ClassicMessage::AppendEntries { records: Some(_), .. }))
+                                NetworkMessage::Peer(Either::Classic(ClassicMessage::AppendEntries {
+                                    records: Some(_),
+                                    ..
+                                }))
                             )
                     })
                 };

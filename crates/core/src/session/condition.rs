@@ -3,9 +3,9 @@
 
 use super::{Jump, Session};
 use crate::explain::{Because, Question, ask, has_quorum, reach};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Theme, Voters};
+use crate::raft::{NoteCategory, Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::scenario::v1::Big;
-use crate::sim::{CallFate, Mark, Marked, TraceEvent, What, fate};
+use crate::sim::{Mark, MarkKind, RequestResult, TraceEvent, TraceEventKind, fate};
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
@@ -227,7 +227,10 @@ impl Session {
             Condition::Vanished => (0..).zip(sim.clients()).any(|(client, it)| {
                 it.requests().any(|request| {
                     let is_gone = |&taken: &_| {
-                        matches!(fate(sim, client, request.number, taken), CallFate::Lost | CallFate::Overwritten)
+                        matches!(
+                            fate(sim, client, request.number, taken),
+                            RequestResult::Lost | RequestResult::Overwritten
+                        )
                     };
                     request.taken.iter().any(is_gone)
                 })
@@ -240,7 +243,7 @@ impl Session {
             Condition::Broken => !sim.violations().is_empty(),
             Condition::Elected(count) => news().filter(|mark| Jump::Election.is_mark(mark)).count() == count as usize,
             Condition::Restarted => sim.ids().all(|id| {
-                sim.replica(id).is_some() && news().any(|mark| mark.replica == id && mark.what == Marked::Stopped)
+                sim.replica(id).is_some() && news().any(|mark| mark.replica == id && mark.what == MarkKind::Stopped)
             }),
             Condition::NothingLeft => self.next_due_us() == crate::executor::NEVER,
             Condition::Next(jump) => {
@@ -265,7 +268,7 @@ impl Session {
         let end_us =
             end_us.unwrap_or(0).max(sim.now_us()).saturating_add(2 * sim.settings().protocol.longest_timeout_us());
         let is_progress = |event: &TraceEvent| match event.what {
-            What::Note(note) => note.summary().theme != Theme::Other,
+            TraceEventKind::Note(note) => note.summary().theme != NoteCategory::Other,
             _ => false,
         };
         let mut future = sim.clone();
@@ -288,7 +291,7 @@ impl Session {
         let last = marks.iter().rev().skip_while(|mark| mark.step > here).find(leads)?;
         let before = marks.iter().take_while(|mark| mark.step < last.step).filter(leads).last()?;
         let ends = |mark: &&Mark| {
-            let is_end = matches!(mark.what, Marked::Stopped | Marked::Became { .. });
+            let is_end = matches!(mark.what, MarkKind::Stopped | MarkKind::Became { .. });
             is_end && mark.replica == before.replica && mark.step > before.step
         };
         // An old leader may still lead when the next one is elected.

@@ -5,7 +5,7 @@ use super::Session;
 use super::driver::{Budget, Driver, in_flight, is_working};
 use crate::explain::{Because, holders, is_loyal_until_timer, prospect, stored_log};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
-use crate::sim::{Command, EventName, FlightName, LinkConditions, Marked, NextEvent, PPM, Sim};
+use crate::sim::{Command, EventName, FlightName, LinkConditions, MarkKind, NextEvent, PPM, Sim};
 
 /// For each phase.
 const BUDGET: Budget = Budget(4_000);
@@ -222,7 +222,7 @@ impl Session {
                     // A node that is shutting down resigns in the event that elects it.
                     let mut marks = campaign.run.marks().iter().filter(|mark| mark.step > self.position());
                     let has_won = marks.any(|mark| {
-                        mark.replica == node && matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+                        mark.replica == node && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
                     });
                     (has_won == wins && campaign.run.position() > self.position()).then_some(campaign.run)
                 })

@@ -3,7 +3,7 @@
 use super::Session;
 use super::driver::Driver;
 use crate::raft::{ReplicaId, RoleKind};
-use crate::sim::{Command, Placed, Sim, What};
+use crate::sim::{Command, Placed, Sim, TraceEventKind};
 
 #[derive(Clone)]
 pub(crate) struct DryRun {
@@ -16,7 +16,7 @@ pub(crate) struct DryRun {
 /// The node that the last event has elected, and its term.
 pub(crate) fn elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
     sim.last_step().iter().find_map(|event| match event.what {
-        What::Note(note) => {
+        TraceEventKind::Note(note) => {
             note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica, it.epoch))
         }
         _ => None,

@@ -49,8 +49,8 @@ use crate::executor::NEVER;
 use crate::raft::{AnyDisk, DiskContents, Log, Payload, ProtocolSettings, Replica, ReplicaId, RoleKind};
 use crate::scenario::{AT_US_MAX, InputError, POSITION_MAX, Run, Start, plain_names};
 use crate::sim::{
-    Action, Command, CommandError, Digests, ExtendedEvent, Fate, History, Mark, Placed, Plan, Sim, SimSettings,
-    StepTrace, TraceEvent, What,
+    Action, Command, CommandError, Digests, ExtendedEvent, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings,
+    StepTrace, TraceEvent, TraceEventKind,
 };
 use branch::{Branch, Kept};
 use recent::Recent;
@@ -314,7 +314,7 @@ impl Session {
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
         let here = self.begun();
         let past = self.recent().take_while(move |&(step, _)| step <= here);
-        past.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, What::Sent { .. }))
+        past.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
     }
 
     /// The cluster before the last step; `None` while the run plays.
@@ -558,7 +558,7 @@ const LOOK_AHEAD: u64 = 200;
 
 fn collect_lost(lost: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
     for event in trace {
-        if let What::Sent { at_us, fate: Fate::Lost | Fate::Cut, .. } = event.what {
+        if let TraceEventKind::Sent { at_us, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {
             lost.push(LostFlight { sent: *event, at_us });
         }
     }

@@ -5,7 +5,7 @@
 
 use super::{Condition, Session};
 use crate::raft::RoleKind;
-use crate::sim::{Mark, Marked, What};
+use crate::sim::{Mark, MarkKind, TraceEventKind};
 use serde::{Deserialize, Serialize};
 
 /// A kind of event that a run can go on to, or back to.
@@ -41,10 +41,10 @@ pub enum Search {
 impl Jump {
     pub(super) fn is_mark(self, mark: &Mark) -> bool {
         match self {
-            Self::RoleChange => matches!(mark.what, Marked::Became { .. }),
-            Self::Election => matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. }),
-            Self::Commit => matches!(mark.what, Marked::Committed { .. }),
-            Self::Fault => matches!(mark.what, Marked::Fault | Marked::Stopped | Marked::Broken),
+            Self::RoleChange => matches!(mark.what, MarkKind::Became { .. }),
+            Self::Election => matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }),
+            Self::Commit => matches!(mark.what, MarkKind::Committed { .. }),
+            Self::Fault => matches!(mark.what, MarkKind::Fault | MarkKind::Stopped | MarkKind::Broken),
             Self::Message | Self::Timer => false,
         }
     }
@@ -52,7 +52,10 @@ impl Jump {
     /// Whether the last step delivered a message or fired a timer. These events are too many to be marked.
     pub(super) fn is_now(self, session: &Session) -> bool {
         session.last_step().iter().any(|event| {
-            matches!((self, event.what), (Self::Message, What::Delivered { .. }) | (Self::Timer, What::Fired { .. }))
+            matches!(
+                (self, event.what),
+                (Self::Message, TraceEventKind::Delivered { .. }) | (Self::Timer, TraceEventKind::Fired { .. })
+            )
         })
     }
 }

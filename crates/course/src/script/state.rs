@@ -3,7 +3,7 @@
 use super::{Script, id};
 use raftwerk::raft::classic::{ClassicMessage, ClassicReplica, Note, Role};
 use raftwerk::raft::{Either, Replica, RoleKind, TaskKind};
-use raftwerk::sim::{FlightName, Mail, Outcome, Property, What};
+use raftwerk::sim::{FlightName, NetworkMessage, Outcome, Property, TraceEventKind};
 
 impl Script {
     /// The messages in flight from one node to another, without those that are held.
@@ -81,13 +81,13 @@ impl Script {
     pub fn message(&self, from: u8, to: u8) -> Option<&ClassicMessage> {
         let (_, flight) =
             self.session.sim().flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to))).last()?;
-        let Mail::Peer(Either::Classic(message)) = &flight.message else { return None };
+        let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
         Some(message)
     }
 
     /// Whether a node gave this reason in the last event.
     pub fn has_noted(&self, note: Note) -> bool {
-        self.session.last_step().iter().any(|event| event.what == What::Note(Either::Classic(note)))
+        self.session.last_step().iter().any(|event| event.what == TraceEventKind::Note(Either::Classic(note)))
     }
 
     /// The tasks in a node's executor queue, with their deadlines in microseconds.

@@ -7,7 +7,7 @@ use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::{RoleKind, Traffic};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, What};
+use raftwerk::sim::{Command, TraceEventKind};
 
 /// How many events may lie between two beats.
 const STEPS_MAX: usize = 500;
@@ -97,14 +97,17 @@ impl Cue {
 impl Event {
     fn has_happened(self, session: &Session, decision: Option<Decision>) -> bool {
         let sim = session.sim();
-        let has = |node, is_it: &dyn Fn(What) -> bool| {
+        let has = |node, is_it: &dyn Fn(TraceEventKind) -> bool| {
             sim.last_step().iter().any(|event| event.replica == id(node) && is_it(event.what))
         };
         let becomes = |node, role| {
-            has(node, &|what| matches!(what, What::Note(note) if note.role_change().is_some_and(|it| it.to == role)))
+            has(
+                node,
+                &|what| matches!(what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == role)),
+            )
         };
         let is_command = |is_it: &dyn Fn(Command) -> bool| {
-            sim.last_step().iter().any(|it| matches!(it.what, What::Command(it) if is_it(it)))
+            sim.last_step().iter().any(|it| matches!(it.what, TraceEventKind::Command(it) if is_it(it)))
         };
         match self {
             Self::Still => true,
@@ -116,10 +119,13 @@ impl Event {
             Self::Healed => is_command(&|command| command == Command::Heal),
             Self::Stored(node, value) => values(sim, id(node)).any(|it| it == value),
             Self::Saved(value) => is_saved(sim, value),
-            Self::Sends(node) => {
-                has(node, &|what| matches!(what, What::Sent { summary, .. } if summary.traffic() != Traffic::Votes))
+            Self::Sends(node) => has(
+                node,
+                &|what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.traffic() != Traffic::Votes),
+            ),
+            Self::Receives(node) => {
+                has(node, &|what| matches!(what, TraceEventKind::Delivered { is_wasted: false, .. }))
             }
-            Self::Receives(node) => has(node, &|what| matches!(what, What::Delivered { is_wasted: false, .. })),
             Self::TimesOut(node) => becomes(node, RoleKind::Candidate),
             Self::Leads(node) => becomes(node, RoleKind::Leader),
             Self::Decides(node, outcome, rule) => decision

@@ -6,7 +6,9 @@
 //! Holds always: a submit is due at the moment the executor last saw, so a delayed task that was due before it runs
 //! before it; time passes for an executor only when it is shown the clock.
 
-use super::{EventExecutor, MockTime, NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, TaskQueue, Turn, Work};
+use super::{
+    DequeuedTask, EventExecutor, MockTime, NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, TaskQueue, Work,
+};
 
 /// How many outcomes an executor remembers that was not told otherwise.
 const OUTCOMES_KEPT: usize = 1_024;
@@ -64,7 +66,7 @@ impl<T: Work> MockEventExecutor<T> {
     /// Takes the earliest task if it is due, to be run by the caller and then [completed](Self::complete): a poll in
     /// two halves, for a caller that the executor belongs to.
     #[inline]
-    pub fn take_due(&mut self, time: &MockTime) -> Option<Turn<T>> {
+    pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<T>> {
         self.see(time);
         self.tasks.take_due(self.seen_us)
     }
@@ -89,7 +91,7 @@ impl<T: Work> MockEventExecutor<T> {
 
     /// Takes one waiting task out of turn, like [`take_due`](Self::take_due).
     #[inline]
-    pub fn take(&mut self, id: TaskId, time: &MockTime) -> Option<Turn<T>> {
+    pub fn take(&mut self, id: TaskId, time: &MockTime) -> Option<DequeuedTask<T>> {
         self.see(time);
         self.tasks.take(id)
     }

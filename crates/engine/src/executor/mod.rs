@@ -24,11 +24,12 @@ mod queue;
 mod tasks;
 mod time;
 
+pub use crate::compat::executor::*;
 pub use default::DefaultEventExecutor;
 pub use mock::{MockEventExecutor, advance, earliest};
 pub use order::in_order;
 pub use queue::{Handle, OrderedQueue};
-pub use tasks::{TaskQueue, Turn};
+pub use tasks::{DequeuedTask, TaskQueue};
 pub use time::{MICROS_PER_MILLI, MockTime, NEVER};
 
 /// What an executor carries: plain data, with a value or an error when it has run.

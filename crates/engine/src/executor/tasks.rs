@@ -28,7 +28,7 @@ struct Waiting<T> {
 
 /// A task taken out of the queue, to be run and then [completed](TaskQueue::complete).
 #[derive(Clone, Debug)]
-pub struct Turn<T> {
+pub struct DequeuedTask<T> {
     pub number: u64,
     /// The task; `None` if it was cancelled and only its turn was left.
     pub task: Option<T>,
@@ -181,7 +181,7 @@ impl<T: Work> TaskQueue<T> {
 
     /// Takes a waiting task out of turn, due or not, to be run and then [completed](Self::complete).
     #[inline]
-    pub fn take(&mut self, id: TaskId) -> Option<Turn<T>> {
+    pub fn take(&mut self, id: TaskId) -> Option<DequeuedTask<T>> {
         if !self.waits(id) {
             return None;
         }
@@ -197,7 +197,7 @@ impl<T: Work> TaskQueue<T> {
     }
 
     #[inline]
-    fn begin(&mut self, due_us: u64, number: u64, waiting: Waiting<T>) -> Turn<T> {
+    fn begin(&mut self, due_us: u64, number: u64, waiting: Waiting<T>) -> DequeuedTask<T> {
         let Waiting { task, queued_us } = waiting;
         if task.is_some() {
             assert!(self.running.is_none(), "one task runs at a time");
@@ -207,7 +207,7 @@ impl<T: Work> TaskQueue<T> {
         } else {
             self.settle();
         }
-        Turn { number, task, due_us, queued_us }
+        DequeuedTask { number, task, due_us, queued_us }
     }
 
     /// Whether the first task is in the line, and its key.
@@ -241,7 +241,7 @@ impl<T: Work> TaskQueue<T> {
 
     /// Takes the first task if it is due.
     #[inline]
-    pub fn take_due(&mut self, now_us: u64) -> Option<Turn<T>> {
+    pub fn take_due(&mut self, now_us: u64) -> Option<DequeuedTask<T>> {
         let (is_in_line, (due_us, number)) = self.head()?;
         if due_us > now_us {
             return None;

@@ -16,7 +16,7 @@ use super::log::{Log, SnapshotContents};
 use super::probe::Probe;
 use super::projection::{Fields, PeerView, Status, Votes};
 use super::replica::{DiskContents, Replica};
-use super::request::{Ended, RequestError, UserRequest};
+use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
 use super::voters::Voters;
 
@@ -524,7 +524,7 @@ impl Replica for AnyReplica {
     }
 
     #[inline]
-    fn ended(&self) -> Option<Ended> {
+    fn ended(&self) -> Option<ShutdownOutcome> {
         of_each!(self, it => it.ended())
     }
 

@@ -13,9 +13,9 @@ use super::client::{Environment, RaftClient};
 use super::digest::Encoder;
 use super::either::AnyMessage;
 use super::ids::ReplicaId;
-use super::request::{Ended, Fault, UserRequest};
+use super::request::{Fault, ShutdownOutcome, UserRequest};
 use super::task::{Task, TaskError, TaskKind};
-use crate::executor::{EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, Rejected, TaskId, Turn};
+use crate::executor::{DequeuedTask, EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, Rejected, TaskId};
 
 /// More tasks than this at one instant on one client is a loop, reported as a fault.
 pub const TASKS_AT_ONCE_MAX: u32 = 10_000;
@@ -52,12 +52,12 @@ pub enum DriverState {
     /// It cannot go on.
     Failed(Fault),
     /// It has shut down.
-    Ended(Ended),
+    Ended(ShutdownOutcome),
 }
 
 /// A task that was run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ran {
+pub struct CompletedTask {
     /// Its number on the executor.
     pub number: u64,
     pub kind: TaskKind,
@@ -75,7 +75,7 @@ pub struct RaftClientDriver<X> {
     /// The instant of the last task and how many ran at it.
     at_once: (u64, u32),
     /// For looking; decides nothing.
-    last_ran: Option<Ran>,
+    last_ran: Option<CompletedTask>,
 }
 
 impl<X: EventExecutor<Task>> RaftClientDriver<X> {
@@ -190,7 +190,12 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
 /// In a simulation.
 impl RaftClientDriver<MockEventExecutor<Task>> {
     /// Runs at most one due task; says which.
-    pub fn poll(&mut self, time: &MockTime, env: &mut Environment<'_>, faults: &mut dyn FaultHandler) -> Option<Ran> {
+    pub fn poll(
+        &mut self,
+        time: &MockTime,
+        env: &mut Environment<'_>,
+        faults: &mut dyn FaultHandler,
+    ) -> Option<CompletedTask> {
         let turn = self.client.take_due(time)?;
         self.run_turn(turn, env, faults)
     }
@@ -208,7 +213,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         number: u64,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
-    ) -> (Ran, bool) {
+    ) -> (CompletedTask, bool) {
         let is_quiet = self.client.poll_state_now(env);
         let ran = self.after_unqueued(number, TaskKind::PollState, 0, Ok(None), env, faults);
         (ran, is_quiet && ran.result.is_ok())
@@ -223,7 +228,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         message: AnyMessage,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
-    ) -> (Ran, u64) {
+    ) -> (CompletedTask, u64) {
         let next = self.client.handle_now(from, message, env);
         (self.after_unqueued(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
     }
@@ -240,7 +245,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         time: &MockTime,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
-    ) -> Option<(Ran, bool)> {
+    ) -> Option<(CompletedTask, bool)> {
         if !self.is_running() {
             return None;
         }
@@ -259,8 +264,8 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         result: Result<Option<u64>, TaskError>,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
-    ) -> Ran {
-        let ran = Ran { number, kind, queued_for_us, result: self.after(kind, result, env, faults) };
+    ) -> CompletedTask {
+        let ran = CompletedTask { number, kind, queued_for_us, result: self.after(kind, result, env, faults) };
         self.last_ran = Some(ran);
         ran
     }
@@ -272,19 +277,24 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         time: &MockTime,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
-    ) -> Option<Ran> {
+    ) -> Option<CompletedTask> {
         let turn = self.client.take(number, time)?;
         self.run_turn(turn, env, faults)
     }
 
-    fn run_turn(&mut self, turn: Turn<Task>, env: &mut Environment<'_>, faults: &mut dyn FaultHandler) -> Option<Ran> {
-        let Turn { number, task, queued_us, .. } = turn;
+    fn run_turn(
+        &mut self,
+        turn: DequeuedTask<Task>,
+        env: &mut Environment<'_>,
+        faults: &mut dyn FaultHandler,
+    ) -> Option<CompletedTask> {
+        let DequeuedTask { number, task, queued_us, .. } = turn;
         let task = task?;
         let kind = task.kind();
         let queued_for_us = self.client.executor().now_us().saturating_sub(queued_us);
         let result = self.run(task, env, faults);
         self.client.complete(number, result);
-        self.last_ran = Some(Ran { number, kind, queued_for_us, result });
+        self.last_ran = Some(CompletedTask { number, kind, queued_for_us, result });
         self.last_ran
     }
 
@@ -297,7 +307,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
 
     /// The task that ran last.
     #[must_use]
-    pub const fn last_ran(&self) -> Option<Ran> {
+    pub const fn last_ran(&self) -> Option<CompletedTask> {
         self.last_ran
     }
 }

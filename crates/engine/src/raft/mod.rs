@@ -31,16 +31,19 @@ mod timers;
 mod voters;
 mod writes;
 
+pub use crate::compat::raft::*;
 #[doc(hidden)]
 pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
 pub use changes::QUORUM;
 pub use classic::{Impact, Quorum, Variant};
-pub use client::{ClientSettings, Environment, Form, RaftClient, Upcoming};
+pub use client::{ClientSettings, Environment, Form, NextWork, RaftClient};
 pub use clock::LocalClock;
 pub use context::{Context, Effects, Purpose, Random};
 pub use digest::Encoder;
-pub use driver::{DriverState, Failure, FaultHandler, RaftClientDriver, Ran, SHUTDOWN_TIMEOUT_US, TASKS_AT_ONCE_MAX};
+pub use driver::{
+    CompletedTask, DriverState, Failure, FaultHandler, RaftClientDriver, SHUTDOWN_TIMEOUT_US, TASKS_AT_ONCE_MAX,
+};
 pub use edit::StateEdit;
 pub use either::{AnyKind, AnyMessage, AnyNote, Ballot, Either};
 pub use ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
@@ -49,12 +52,14 @@ pub(crate) use log::SnapshotContents;
 pub use log::{BATCH_ENTRIES, Entry, EpochEnd, Log, Payload, Records, SEGMENT_ENTRIES, encode_entry};
 pub use probe::Probe;
 pub use projection::{
-    Fields, LogEnd, MessageSummary, NoteSummary, PeerView, RoleChange, RoleKind, Status, TRAFFIC_PARTS, Theme, Traffic,
-    Value, Verdict, Votes,
+    Fields, LogEnd, MessageSummary, NoteCategory, NoteSummary, PeerView, RoleChange, RoleKind, Status, TRAFFIC_PARTS,
+    Traffic, Value, Verdict, Votes,
 };
 pub use replica::{DiskContents, Replica};
-pub use request::{Answer, AppendError, Ask, ChangeError, Ended, Fault, MemberChange, RequestError, UserRequest};
+pub use request::{
+    Answer, AppendError, Ask, ChangeError, Fault, MemberChange, RequestError, ShutdownOutcome, UserRequest,
+};
 pub use task::{Task, TaskError, TaskKind};
-pub use timers::{Armed, Timer, TimerKind, TimerTable};
+pub use timers::{Timer, TimerKind, TimerState, TimerTable};
 pub use voters::Voters;
 pub(crate) use writes::Writes;

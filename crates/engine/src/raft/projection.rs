@@ -186,7 +186,7 @@ impl LogEnd {
 
 /// What a line is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
+pub enum NoteCategory {
     /// A role was taken on.
     Role,
     /// A vote was given.
@@ -217,7 +217,7 @@ pub enum Theme {
 /// What a line is about, and how telling it is: of a step's lines the most telling one makes its sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoteSummary {
-    pub theme: Theme,
+    pub theme: NoteCategory,
     /// From 0, the more the more telling.
     pub weight: u8,
 }

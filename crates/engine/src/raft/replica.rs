@@ -6,7 +6,7 @@ use super::ids::ReplicaId;
 use super::listener::Listener;
 use super::log::Log;
 use super::projection::{Fields, PeerView, Status, Votes};
-use super::request::{Ended, RequestError, UserRequest};
+use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
 use std::fmt::Debug;
 
@@ -60,7 +60,7 @@ pub trait Replica: Clone + Debug {
     ) -> Result<Option<u64>, RequestError>;
 
     /// How a graceful shutdown has ended, if it has.
-    fn ended(&self) -> Option<Ended>;
+    fn ended(&self) -> Option<ShutdownOutcome>;
 
     fn timers(&self) -> &TimerTable;
 

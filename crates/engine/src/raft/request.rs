@@ -303,7 +303,7 @@ pub enum ChangeError {
 /// How a graceful shutdown ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ended {
+pub enum ShutdownOutcome {
     /// Somebody else leads, or nobody else is needed.
     Completed,
     /// Its time was over.

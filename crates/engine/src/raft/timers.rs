@@ -136,7 +136,7 @@ impl Timer {
 
 /// One line of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Armed {
+pub struct TimerState {
     /// When it is due, in local microseconds; [`NEVER`] while disarmed.
     pub at_us: u64,
     /// How long it was armed for, for drawing; decides nothing.
@@ -148,7 +148,7 @@ pub struct Armed {
 /// All timers of one replica.
 #[derive(Clone, Debug)]
 pub struct TimerTable {
-    lines: Vec<Armed>,
+    lines: Vec<TimerState>,
 }
 
 impl TimerTable {
@@ -156,13 +156,13 @@ impl TimerTable {
     #[must_use]
     #[inline]
     pub fn new(replicas: u8) -> Self {
-        Self { lines: vec![Armed { at_us: NEVER, length_us: 0, number: 0 }; Timer::table_len(replicas)] }
+        Self { lines: vec![TimerState { at_us: NEVER, length_us: 0, number: 0 }; Timer::table_len(replicas)] }
     }
 
     /// The line of `timer`.
     #[must_use]
     #[inline]
-    pub fn get(&self, timer: Timer) -> Armed {
+    pub fn get(&self, timer: Timer) -> TimerState {
         self.lines[timer.index()]
     }
 
@@ -229,7 +229,7 @@ impl TimerTable {
 
     /// All armed timers.
     #[inline]
-    pub fn armed(&self) -> impl Iterator<Item = (Timer, Armed)> {
+    pub fn armed(&self) -> impl Iterator<Item = (Timer, TimerState)> {
         self.lines
             .iter()
             .enumerate()
@@ -247,7 +247,7 @@ impl TimerTable {
     /// The table of a replica that has stopped: nothing is armed, and how often each timer was armed stays known.
     #[must_use]
     pub fn stopped(&self) -> Self {
-        let line = |line: &Armed| Armed { at_us: NEVER, length_us: 0, number: line.number };
+        let line = |line: &TimerState| TimerState { at_us: NEVER, length_us: 0, number: line.number };
         Self { lines: self.lines.iter().map(line).collect() }
     }
 
@@ -255,7 +255,7 @@ impl TimerTable {
     pub fn forget_times(&mut self) {
         for line in &mut self.lines {
             let is_armed = line.at_us != NEVER;
-            *line = Armed { at_us: if is_armed { 0 } else { NEVER }, length_us: 0, number: u32::from(is_armed) };
+            *line = TimerState { at_us: if is_armed { 0 } else { NEVER }, length_us: 0, number: u32::from(is_armed) };
         }
     }
 

@@ -3,7 +3,7 @@
 //! A command is data, named by what is stable under other commands: replicas, links, and events by their own numbers.
 //! Given at a position and a time it is part of the run's record, and replays.
 
-use super::clients::{Alarm, CLIENTS_MAX, ClientOptions, WAITING_MAX, client_id, client_number};
+use super::clients::{CLIENTS_MAX, ClientOptions, ClientTimer, WAITING_MAX, client_id, client_number};
 use super::settings::LinkConditions;
 use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, Timer};
 
@@ -39,7 +39,7 @@ pub enum EventName {
     Client {
         /// Whose, from 0.
         client: u8,
-        alarm: Alarm,
+        alarm: ClientTimer,
         /// How often it has been set.
         number: u32,
     },

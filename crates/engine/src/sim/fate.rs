@@ -1,12 +1,12 @@
 //! What really became of a request, by all logs: more than any client can know.
 
-use super::clients::Taken;
+use super::clients::AppendedAt;
 use super::cluster::Sim;
 use crate::raft::{Replica, ReplicaId};
 
 /// What really became of what a node took in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CallFate {
+pub enum RequestResult {
     /// It is committed.
     Committed,
     /// Something else is committed at its offset: it will never be.
@@ -19,8 +19,8 @@ pub enum CallFate {
 
 /// What really became of what a node took in, by all logs.
 #[must_use]
-pub fn fate(sim: &Sim, client: u8, number: u32, taken: Taken) -> CallFate {
-    let Taken { epoch, offset, .. } = taken;
+pub fn fate(sim: &Sim, client: u8, number: u32, taken: AppendedAt) -> RequestResult {
+    let AppendedAt { epoch, offset, .. } = taken;
     let epoch_at = |id: ReplicaId| {
         let log = sim.log(id).or_else(|| sim.disk_log(id));
         log.and_then(|log| log.get(offset)).map(|entry| entry.epoch)
@@ -30,8 +30,8 @@ pub fn fate(sim: &Sim, client: u8, number: u32, taken: Taken) -> CallFate {
     };
     if sim.ids().any(committed) {
         let is_it = sim.ever_committed(offset).is_some_and(|entry| entry.epoch == epoch);
-        return if is_it { CallFate::Committed } else { CallFate::Overwritten };
+        return if is_it { RequestResult::Committed } else { RequestResult::Overwritten };
     }
     let is_held = sim.ids().any(|id| epoch_at(id) == Some(epoch));
-    if is_held || sim.desk().holds(client, number, offset) { CallFate::Open } else { CallFate::Lost }
+    if is_held || sim.desk().holds(client, number, offset) { RequestResult::Open } else { RequestResult::Lost }
 }

@@ -18,11 +18,12 @@ mod settings;
 mod trace;
 mod work;
 
-pub use self::trace::{Mark, Marked, TraceEvent, What};
+pub use self::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
+pub use crate::compat::sim::*;
 pub use action::Action;
 pub use clients::{
-    Alarm, Ask, CLIENTS_MAX, CallNote, ClientOptions, ClientRequest, ClientState, Mail, Outcome, Reply, Says, Taken,
-    Tally, WAITING_MAX, Want, Writes, client_id, client_number,
+    AppendedAt, Ask, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
+    NetworkMessage, Outcome, Reply, ReplyStatus, Tally, WAITING_MAX, Writes, client_id, client_number,
 };
 #[doc(hidden)]
 pub use cluster::NodeState;
@@ -30,11 +31,11 @@ pub use cluster::{Digests, NextEvent, Sim};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
 #[doc(hidden)]
 pub use extended_trace::{Extended, ExtendedEvent, ExtendedNote, StepTrace};
-pub use fate::{CallFate, fate};
+pub use fate::{RequestResult, fate};
 pub use history::History;
 pub use invariants::{Property, Violation};
 pub use names::lost_name;
-pub use network::{DeliveryKey, Fate, Flight};
+pub use network::{DeliveryKey, Flight, SendOutcome};
 pub use random::{DRAWS_PER_MESSAGE, PPM, Stream, scale};
 pub use settings::{DiskSettings, Durations, Extensions, LinkConditions, SimSettings, SyncMode};
 pub use work::{DiskLoss, LossCause, NodeWork, QUEUE_MAX, WaitingTask, Work, WorkKind};

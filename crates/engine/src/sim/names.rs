@@ -2,7 +2,7 @@
 //!
 //! The package finds events by these names, so they stay as they are, whatever language the page speaks.
 
-use super::clients::{Alarm, client_number};
+use super::clients::{ClientTimer, client_number};
 use super::command::{EventName, FlightName};
 use crate::raft::{ReplicaId, Timer, TimerKind};
 use std::fmt;
@@ -71,11 +71,11 @@ const fn timer(kind: TimerKind) -> &'static str {
     }
 }
 
-const fn alarm(alarm: Alarm) -> &'static str {
+const fn alarm(alarm: ClientTimer) -> &'static str {
     match alarm {
-        Alarm::Timeout => "timeout",
-        Alarm::Retry => "retry",
-        Alarm::Next => "next request",
+        ClientTimer::Timeout => "timeout",
+        ClientTimer::Retry => "retry",
+        ClientTimer::Next => "next request",
     }
 }
 
@@ -94,7 +94,7 @@ mod tests {
             (timer(TimerKind::Election, None), "timer 3 election timeout #4"),
             (timer(TimerKind::Request, Some(one)), "timer 3 request timeout for node 1 #4"),
             (EventName::Task { replica: three, number: 9 }, "task 3 #9"),
-            (EventName::Client { client: 0, alarm: Alarm::Next, number: 5 }, "client 1 next request #5"),
+            (EventName::Client { client: 0, alarm: ClientTimer::Next, number: 5 }, "client 1 next request #5"),
         ] {
             assert_eq!(event.to_string(), name);
         }

@@ -8,7 +8,7 @@
 //!
 //! Clients of the cluster have links to and from each replica, made when they join.
 
-use super::clients::{CLIENTS_MAX, FIRST_CLIENT, Mail, client_id, client_number};
+use super::clients::{CLIENTS_MAX, FIRST_CLIENT, NetworkMessage, client_id, client_number};
 use super::command::{FlightName, Groups};
 use super::random::{PPM, Stream, scale};
 use super::settings::LinkConditions;
@@ -42,7 +42,7 @@ impl DeliveryKey {
 /// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Flight {
-    pub message: Mail,
+    pub message: NetworkMessage,
     /// When it was sent, in global microseconds.
     pub sent_us: u64,
     /// While it is held: since when, in global microseconds, and how much of its flight was left then. It does not arrive.
@@ -53,7 +53,7 @@ pub struct Flight {
 
 /// What became of a message when it was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum SendOutcome {
     Flies,
     /// It flies, and so does a copy.
     FliesTwice,
@@ -99,7 +99,7 @@ pub struct Sent {
     /// When it arrives or would have arrived, in global microseconds.
     pub at_us: u64,
     /// What became of it.
-    pub fate: Fate,
+    pub fate: SendOutcome,
 }
 
 impl Network {
@@ -153,7 +153,7 @@ impl Network {
 
     /// Sends a message at `now_us`.
     #[inline]
-    pub fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Mail, now_us: u64) -> Sent {
+    pub fn send(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage, now_us: u64) -> Sent {
         let index = self.index(from, to);
         let is_apart = self.groups.are_apart(from, to);
         let link = &mut self.links[index];
@@ -174,19 +174,19 @@ impl Network {
         }
         let is_full = self.flights.len() >= FLIGHTS_MAX;
         let fate = if link.is_cut || is_apart {
-            Fate::Cut
+            SendOutcome::Cut
         } else if is_full || scale(loss, PPM) < c.loss_ppm {
-            Fate::Lost
+            SendOutcome::Lost
         } else if scale(duplicate, PPM) < c.duplicate_ppm {
-            Fate::FliesTwice
+            SendOutcome::FliesTwice
         } else {
-            Fate::Flies
+            SendOutcome::Flies
         };
-        if fate == Fate::FliesTwice {
+        if fate == SendOutcome::FliesTwice {
             let key = DeliveryKey { at_us: at_us + flight_us(copy_latency), to, from, number, is_copy: true };
             self.place(key, Flight { message: message.clone(), sent_us: now_us, held: None, door_us: None });
         }
-        if matches!(fate, Fate::Flies | Fate::FliesTwice) {
+        if matches!(fate, SendOutcome::Flies | SendOutcome::FliesTwice) {
             let key = DeliveryKey { at_us, to, from, number, is_copy: false };
             self.place(key, Flight { message, sent_us: now_us, held: None, door_us: None });
         }

@@ -3,13 +3,15 @@
 //! A step's events are collected in a buffer that is used again for the next step. Sentences, lists and pictures are
 //! made from them when they are looked at, never before.
 
-use super::clients::CallNote;
+use super::clients::ClientNote;
 use super::command::{Command, EventName};
-use super::network::Fate;
-use crate::raft::{AnyKind, AnyNote, Ended, Fault, MessageSummary, ReplicaId, RequestError, RoleKind, TaskKind};
+use super::network::SendOutcome;
+use crate::raft::{
+    AnyKind, AnyNote, Fault, MessageSummary, ReplicaId, RequestError, RoleKind, ShutdownOutcome, TaskKind,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum What {
+pub enum TraceEventKind {
     /// The run began.
     Began,
     /// A command was carried out.
@@ -37,7 +39,7 @@ pub enum What {
     /// A request was refused by the replica.
     Refused(RequestError),
     /// Something about a request of a client of the cluster.
-    Call(CallNote),
+    Call(ClientNote),
     /// The protocol said why.
     Note(AnyNote),
     /// A message was sent.
@@ -48,7 +50,7 @@ pub enum What {
         /// When it arrives or would have, in global microseconds.
         at_us: u64,
         /// What became of it.
-        fate: Fate,
+        fate: SendOutcome,
         /// What it is.
         summary: MessageSummary<AnyKind>,
     },
@@ -57,7 +59,7 @@ pub enum What {
     /// The replica cannot go on, in this task.
     Failed(Fault, TaskKind),
     /// The replica has shut down gracefully.
-    Ended(Ended),
+    Ended(ShutdownOutcome),
 }
 
 /// One line of a trace.
@@ -67,7 +69,7 @@ pub struct TraceEvent {
     pub at_us: u64,
     /// Where; the first replica for what concerns the whole run.
     pub replica: ReplicaId,
-    pub what: What,
+    pub what: TraceEventKind,
 }
 
 /// A mark kept of the distant past, where traces are not.
@@ -78,12 +80,12 @@ pub struct Mark {
     /// When, in global microseconds.
     pub at_us: u64,
     pub replica: ReplicaId,
-    pub what: Marked,
+    pub what: MarkKind,
 }
 
 /// What a mark stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Marked {
+pub enum MarkKind {
     /// It took on a role in an epoch.
     Became { role: RoleKind, epoch: u32 },
     /// It stopped: crashed, failed, or shut down.

@@ -2,7 +2,7 @@
 
 use crate::explain::{Change, change};
 use crate::session::Session;
-use crate::sim::{Marked, TraceEvent};
+use crate::sim::{MarkKind, TraceEvent};
 
 /// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
 /// depend on how many traces are kept.
@@ -14,7 +14,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
     let marks = session.marks();
     let at = marks.partition_point(|mark| mark.step < step);
     let mut here = marks[at..].iter().take_while(|mark| mark.step == step);
-    change(trace, here.any(|mark| matches!(mark.what, Marked::Committed { .. })))
+    change(trace, here.any(|mark| matches!(mark.what, MarkKind::Committed { .. })))
 }
 
 /// The last change up to now: the position after its step, the change, and the trace of the step.

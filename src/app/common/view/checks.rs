@@ -3,7 +3,7 @@
 use super::rpc::checked;
 use crate::explain::{entry_on, is_same};
 use crate::raft::{Replica, ReplicaId, Value};
-use crate::sim::{FlightName, Mail, Sim};
+use crate::sim::{FlightName, NetworkMessage, Sim};
 
 /// A comparison of one position in two logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ impl Check {
     }
 
     /// The check that a message asks for or answers. `None` if the logs have changed since an answer.
-    pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, mail: &Mail) -> Option<Self> {
+    pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, mail: &NetworkMessage) -> Option<Self> {
         let (asker, checker, offset, answer) = match checked(mail, from) {
             Some(offset) => (from, to, offset, None),
             None => answered(mail, from).map(|(offset, passed)| (to, from, offset, Some(passed)))?,
@@ -51,8 +51,8 @@ impl Check {
 }
 
 /// The offset that the response to an AppendEntries is about, and whether the check passed.
-fn answered(mail: &Mail, from: ReplicaId) -> Option<(u64, bool)> {
-    let Mail::Peer(message) = mail else { return None };
+fn answered(mail: &NetworkMessage, from: ReplicaId) -> Option<(u64, bool)> {
+    let NetworkMessage::Peer(message) = mail else { return None };
     let mut found = None;
     message.fields(from, &mut |name, value| match (name, value) {
         ("of prevLogIndex", Value::Number(index)) => found = Some((index, false)),

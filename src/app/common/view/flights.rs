@@ -1,6 +1,6 @@
 //! Finds a message in flight or in a step, and duplicates it.
 
-use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, What};
+use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, TraceEventKind};
 
 /// How long after the original a duplicate arrives, in microseconds.
 pub const DUPLICATE_US: u32 = 20_000;
@@ -27,9 +27,11 @@ pub const fn message_of(event: EventName) -> Option<FlightName> {
 /// The message that a step delivered or dropped, or the timer that it fired.
 pub fn subject_of(trace: &[TraceEvent]) -> Option<EventName> {
     trace.iter().find_map(|it| match it.what {
-        What::Command(Command::RunNow { event }) | What::Fired { event } => Some(event),
-        What::Command(Command::Drop { from, to, number, is_copy }) => Some((from, to, number, is_copy).into()),
-        What::Delivered { from, number, .. } => Some((from, it.replica, number, false).into()),
+        TraceEventKind::Command(Command::RunNow { event }) | TraceEventKind::Fired { event } => Some(event),
+        TraceEventKind::Command(Command::Drop { from, to, number, is_copy }) => {
+            Some((from, to, number, is_copy).into())
+        }
+        TraceEventKind::Delivered { from, number, .. } => Some((from, it.replica, number, false).into()),
         _ => None,
     })
 }

@@ -1,8 +1,8 @@
 //! The events that can answer a question about a run: a win, a defeat, a commit, a loss or a violation.
 
-use crate::raft::{ReplicaId, RoleKind, Theme};
+use crate::raft::{NoteCategory, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Marked, Sim, What};
+use crate::sim::{MarkKind, Sim, TraceEventKind};
 
 /// A search ends after this many of the cluster's longest timeouts, or after this many events.
 const TIMEOUTS_MAX: u64 = 10;
@@ -62,15 +62,16 @@ impl Milestone {
         let (position, marks) = (session.position(), session.marks());
         let here = marks[marks.partition_point(|mark| mark.step < position)..].iter();
         let marked = here.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
-            Marked::Broken => Some((0, Self::Violation)),
-            Marked::Became { role: RoleKind::Leader, epoch } => {
+            MarkKind::Broken => Some((0, Self::Violation)),
+            MarkKind::Became { role: RoleKind::Leader, epoch } => {
                 Some((1, Self::Win { node: mark.replica, term: epoch }))
             }
-            Marked::Committed { .. } => Some((2, Self::Commit)),
-            Marked::Became { .. } | Marked::Stopped | Marked::Fault => None,
+            MarkKind::Committed { .. } => Some((2, Self::Commit)),
+            MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Fault => None,
         });
         let mut events = session.last_step().iter();
-        let has_loss = events.any(|event| matches!(event.what, What::Note(note) if note.summary().theme == Theme::Cut));
+        let has_loss = events
+            .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Cut));
         marked
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)

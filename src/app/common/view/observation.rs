@@ -2,21 +2,27 @@
 
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Command, Fate, TraceEvent, What};
+use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind};
 
 /// How many steps are replayed at a time in the search for a node's previous event.
 const SEARCH_STEPS: u64 = 512;
 
 fn observed_line(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
     let what = match event.what {
-        What::Command(
+        TraceEventKind::Command(
             Command::Crash { replica, .. } | Command::Restart { replica, .. } | Command::Append { replica, .. },
         ) if replica == node => event.what,
         _ if event.replica != node => return None,
-        What::Began | What::Command(_) | What::Delivered { is_wasted: true, .. } => return None,
+        TraceEventKind::Began | TraceEventKind::Command(_) | TraceEventKind::Delivered { is_wasted: true, .. } => {
+            return None;
+        }
         // The numbers of a link would reveal its lost messages.
-        What::Delivered { from, summary, .. } => What::Delivered { from, number: 0, summary, is_wasted: false },
-        What::Sent { to, summary, .. } => What::Sent { to, number: 0, at_us: event.at_us, fate: Fate::Flies, summary },
+        TraceEventKind::Delivered { from, summary, .. } => {
+            TraceEventKind::Delivered { from, number: 0, summary, is_wasted: false }
+        }
+        TraceEventKind::Sent { to, summary, .. } => {
+            TraceEventKind::Sent { to, number: 0, at_us: event.at_us, fate: SendOutcome::Flies, summary }
+        }
         other => other,
     };
     Some(TraceEvent { what, ..*event })
@@ -32,7 +38,7 @@ pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
     trace
         .iter()
         .filter_map(|event| observed_line(event, node))
-        .any(|it| !matches!(it.what, What::Task { .. } | What::Fired { .. }))
+        .any(|it| !matches!(it.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
 }
 
 /// The position after the last event of the node that ended before the current position, or else 0.

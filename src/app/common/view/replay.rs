@@ -5,7 +5,7 @@ use crate::label;
 use crate::raft::ReplicaId;
 use crate::raft::checks::{Check, record};
 use crate::session::Session;
-use crate::sim::{Action, Command, EventName, Placed, Sim, What};
+use crate::sim::{Action, Command, EventName, Placed, Sim, TraceEventKind};
 
 /// How to run an event from the state before it.
 #[derive(Clone, Copy, Debug)]
@@ -113,7 +113,7 @@ impl Transition {
     pub fn last(session: &Session) -> Option<Self> {
         let Replay { before, after, checks, .. } = Replay::past(session, session.begun())?;
         debug_assert_eq!(after.digests(), session.digests(), "the replay reaches the current state");
-        let task = after.last_step().iter().find(|event| matches!(event.what, What::Task { .. }));
+        let task = after.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Task { .. }));
         let command = action_at(session, before.steps()).filter(|_| !session.is_open() && !checks.is_empty());
         let node = task.map(|event| event.replica).or(command.map(|placed| placed.command.place()));
         Some(Self { before, node, checks })

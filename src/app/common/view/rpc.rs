@@ -4,7 +4,7 @@ use super::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{Mail, Says, Want, What, client_id};
+use crate::sim::{ClientOperation, NetworkMessage, ReplyStatus, TraceEventKind, client_id};
 use std::collections::BTreeMap;
 
 /// How many of a client's requests can still have a response in flight.
@@ -45,8 +45,8 @@ pub(crate) struct Namer {
 }
 
 /// The entries that a message carries.
-pub(crate) fn carried(mail: &Mail, from: ReplicaId) -> Option<Records> {
-    let Mail::Peer(message) = mail else { return None };
+pub(crate) fn carried(mail: &NetworkMessage, from: ReplicaId) -> Option<Records> {
+    let NetworkMessage::Peer(message) = mail else { return None };
     let mut found = None;
     message.fields(from, &mut |_, value| {
         if let Value::Records(records) = value {
@@ -57,8 +57,8 @@ pub(crate) fn carried(mail: &Mail, from: ReplicaId) -> Option<Records> {
 }
 
 /// The offset of the entry that an AppendEntries or a Fetch asks its receiver to compare.
-pub(crate) fn checked(mail: &Mail, from: ReplicaId) -> Option<u64> {
-    let Mail::Peer(message) = mail else { return None };
+pub(crate) fn checked(mail: &NetworkMessage, from: ReplicaId) -> Option<u64> {
+    let NetworkMessage::Peer(message) = mail else { return None };
     let mut end = None;
     message.fields(from, &mut |name, value| match (name, value) {
         ("prevLogIndex", Value::Number(index)) => end = Some(index),
@@ -81,7 +81,7 @@ fn earlier_request(
     let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
     let earlier = session.recent().rev().skip_while(|&(other, _)| other >= step).take(WAITED_STEPS_MAX);
     earlier.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
-        What::Delivered { from, summary, .. }
+        TraceEventKind::Delivered { from, summary, .. }
             if (from, event.replica) == link
                 && summary.verdict == Verdict::Asks
                 && is_vote(&summary) == is_vote(reply) =>
@@ -101,10 +101,10 @@ impl Namer {
             let mut request = None;
             for event in trace {
                 match event.what {
-                    What::Delivered { summary, .. } if summary.verdict == Verdict::Asks => {
+                    TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Asks => {
                         request = summary.kind.rpc();
                     }
-                    What::Sent { to, number, summary, .. }
+                    TraceEventKind::Sent { to, number, summary, .. }
                         if summary.verdict != Verdict::Asks
                             && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries")) =>
                     {
@@ -119,7 +119,8 @@ impl Namer {
         let mut keys = BTreeMap::new();
         for (client, state) in (0..).map(client_id).zip(session.sim().clients()) {
             let recent = state.requests().rev().take(RECENT_REQUESTS);
-            let reads = recent.filter(|request| matches!(request.want, Want::Read | Want::Add { .. }));
+            let reads =
+                recent.filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
             keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
         let term_prefix = wording::term_prefix(wording::words(session));
@@ -169,10 +170,10 @@ impl Namer {
     }
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
-    pub(crate) fn mail(&self, id: MessageId, mail: &Mail) -> Rpc {
+    pub(crate) fn mail(&self, id: MessageId, mail: &NetworkMessage) -> Rpc {
         let mut rpc = self.summary(id, &mail.summary());
         match mail {
-            Mail::Peer(message) if mail.summary().verdict == Verdict::Refused => {
+            NetworkMessage::Peer(message) if mail.summary().verdict == Verdict::Refused => {
                 message.fields(id.0, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => rpc.outcome = Some(format!("✗ {code}")),
                     ("divergingEpoch", Value::EpochEnd(end)) => {
@@ -182,7 +183,7 @@ impl Namer {
                     _ => {}
                 });
             }
-            Mail::Peer(_) => {
+            NetworkMessage::Peer(_) => {
                 if let Some(records) = carried(mail, id.0) {
                     let first = records.base() + self.first;
                     let last = first + records.entries().len() as u64 - 1;
@@ -193,21 +194,21 @@ impl Namer {
                     }
                 }
             }
-            Mail::Ask(ask) => {
+            NetworkMessage::Ask(ask) => {
                 rpc.title = request_name(ask.want, ask.key, ask.value);
                 rpc.name.clone_from(&rpc.title);
             }
-            Mail::Reply(reply) => match reply.says {
-                Says::Committed { .. } => rpc.outcome = Some(label!("rpc-committed")),
-                Says::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
+            NetworkMessage::Reply(reply) => match reply.says {
+                ReplyStatus::Committed { .. } => rpc.outcome = Some(label!("rpc-committed")),
+                ReplyStatus::Declined { leader: Some(leader) } if self.has_numbered_nodes => {
                     rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
                 }
-                Says::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
-                Says::Answered { value, .. } if let Some(&key) = self.keys.get(&(id.1, reply.number)) => {
+                ReplyStatus::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
+                ReplyStatus::Answered { value, .. } if let Some(&key) = self.keys.get(&(id.1, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }
-                Says::NoLonger => rpc.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::NoLonger => rpc.outcome = Some(label!("rpc-unknown")),
                 _ => {}
             },
         }
@@ -216,12 +217,12 @@ impl Namer {
 }
 
 /// The name of a client's request.
-pub(crate) fn request_name(want: Want, key: u16, value: u64) -> String {
+pub(crate) fn request_name(want: ClientOperation, key: u16, value: u64) -> String {
     match want {
-        Want::Set => language().write(key, value),
-        Want::Add { .. } => label!("rpc-increment"),
-        Want::Read => label!("rpc-read"),
-        Want::Register => "RegisterClient".to_owned(),
+        ClientOperation::Set => language().write(key, value),
+        ClientOperation::Add { .. } => label!("rpc-increment"),
+        ClientOperation::Read => label!("rpc-read"),
+        ClientOperation::Register => "RegisterClient".to_owned(),
     }
 }
 

@@ -7,7 +7,7 @@ use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, ex
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
-use crate::sim::{Action, EventName, Marked, StepTrace, What};
+use crate::sim::{Action, EventName, MarkKind, StepTrace, TraceEventKind};
 use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
 use crate::text::{Language, Sentence, Tongue, Words, current_language, select_language};
@@ -66,7 +66,7 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
 fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<Sentence> {
     let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
     let past = session.marks().iter().take_while(|mark| mark.step <= session.begun());
-    let elections = past.filter(|mark| mark.what == Marked::Became { role: RoleKind::Leader, epoch });
+    let elections = past.filter(|mark| mark.what == MarkKind::Became { role: RoleKind::Leader, epoch });
     elections.map(|mark| mark.replica).eq([node]).then(|| {
         tr!("halt-forgotten-leadership", node = language().who(node), term = phrases(session).term(epoch)).capital()
     })
@@ -82,7 +82,7 @@ fn increment(session: &Session, action: &Action) -> Option<Sentence> {
 /// A request that its client does not send yet.
 fn queued_request(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
     let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
-    let is_sent = trace.events.iter().any(|event| matches!(event.what, What::Sent { .. }));
+    let is_sent = trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
     (!is_sent).then(|| tr!("command-client-queued", client = language().who(client_id(client))).capital())
 }
 
@@ -124,7 +124,8 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static>
 
 /// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in between.
 fn delayed_command<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
-    let change = trace.iter().find(|it| matches!(it.what, What::Note(note) if note.role_change().is_some()))?;
+    let change =
+        trace.iter().find(|it| matches!(it.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
     let command = session.actions().iter().rfind(|it| {
         it.at_us < change.at_us
             && matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
@@ -132,7 +133,7 @@ fn delayed_command<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a
     })?;
     let mut later =
         (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|it| it.events);
-    let task = later.find(|it| it.replica == change.replica && matches!(it.what, What::Task { .. }))?;
+    let task = later.find(|it| it.replica == change.replica && matches!(it.what, TraceEventKind::Task { .. }))?;
     Some(session.trace_at(command.step + 1)?.events).filter(|_| task.at_us == change.at_us)
 }
 

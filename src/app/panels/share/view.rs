@@ -4,7 +4,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::explain::explain_step;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Command, Fate, StepTrace, TraceEvent, What, client_number};
+use crate::sim::{Command, SendOutcome, StepTrace, TraceEvent, TraceEventKind, client_number};
 use std::fmt::Write;
 
 /// One step, as text.
@@ -106,18 +106,18 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
         for event in trace.events {
             let me = event.replica;
             match event.what {
-                What::Delivered { from, summary, is_wasted, .. } => {
+                TraceEventKind::Delivered { from, summary, is_wasted, .. } => {
                     arrow(&mut body, from, me, if is_wasted { "-x" } else { "->>" }, &language().message(&summary));
                 }
-                What::Sent { to, summary, fate: Fate::Lost | Fate::Cut, .. } => {
+                TraceEventKind::Sent { to, summary, fate: SendOutcome::Lost | SendOutcome::Cut, .. } => {
                     arrow(&mut body, me, to, "-x", &language().message(&summary));
                 }
-                What::Command(command) => {
+                TraceEventKind::Command(command) => {
                     let over = if is_of_all(&command) { all.clone() } else { participant(command.place()) };
                     let _ =
                         writeln!(body, "  Note over {over}: {}", mermaid_text(&wording::command(session, &command)));
                 }
-                What::Note(note) => {
+                TraceEventKind::Note(note) => {
                     if let Some(change) = note.role_change() {
                         let role = language().became(wording::words(session), change.to, change.epoch);
                         let _ = writeln!(

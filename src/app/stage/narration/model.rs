@@ -9,7 +9,7 @@ use crate::app::stage::playback::model::repeats::Repeat;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::session::Session;
-use crate::sim::{Command, What, client_number};
+use crate::sim::{Command, TraceEventKind, client_number};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -30,7 +30,7 @@ fn has_changed_no_node(session: &Session) -> bool {
     session.last_step().iter().any(|event| {
         matches!(
             event.what,
-            What::Command(Command::Drop { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
+            TraceEventKind::Command(Command::Drop { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
         )
     })
 }
@@ -39,7 +39,7 @@ fn has_changed_no_node(session: &Session) -> bool {
 fn misdirected_request(session: &Session) -> Option<Sentence> {
     let (leader, _) = session.leader().filter(|_| has_changed_no_node(session))?;
     session.last_step().iter().find_map(|event| match event.what {
-        What::Sent { to, .. } if client_number(event.replica).is_some() && to != leader => {
+        TraceEventKind::Sent { to, .. } if client_number(event.replica).is_some() && to != leader => {
             Some(tr!("narration-client-searches", node = language().who(to)))
         }
         _ => None,

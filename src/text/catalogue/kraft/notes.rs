@@ -1,7 +1,7 @@
 //! Describes the decisions of a KRaft node.
 
 use crate::raft::kraft::{Cause, Note, Refusal};
-use crate::raft::{Ended, LogEnd, ReplicaId, RoleKind};
+use crate::raft::{LogEnd, ReplicaId, RoleKind, ShutdownOutcome};
 use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
 use crate::text::{Sentence, Words};
@@ -222,7 +222,7 @@ pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> 
         ),
         Note::ResignAsked { epoch, .. } => say!(locale, "kraft-resign-asked", node, epoch = locale.term(words, epoch)),
         Note::ShutdownAsked { timeout_ms } => say!(locale, "kraft-shutdown-asked", node, timeout_ms),
-        Note::ShutdownEnded { ended: Ended::TimedOut, .. } => say!(locale, "kraft-shutdown-expired", node),
+        Note::ShutdownEnded { ended: ShutdownOutcome::TimedOut, .. } => say!(locale, "kraft-shutdown-expired", node),
         Note::ShutdownEnded { leader: Some(leader), .. } if leader != node => {
             say!(locale, "kraft-shutdown-ended", node, leader)
         }

@@ -8,7 +8,7 @@ use raftwerk::decision::Outcome;
 use raftwerk::raft::classic::MessageKind;
 use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::What;
+use raftwerk::sim::TraceEventKind;
 
 const SECOND_VOTE: &str = "a second vote in one term";
 const OUTDATED_LOG: &str = "a vote for an outdated log";
@@ -30,7 +30,7 @@ fn has_pre_votes(event: &Event<'_>) -> bool {
 fn has_voted_for_another(session: &Session, event: &Event<'_>) -> bool {
     let (node, term) = (event.callout.node, event.is().epoch);
     session.sent().any(|line| {
-        matches!(line.what, What::Sent { to, summary, .. }
+        matches!(line.what, TraceEventKind::Sent { to, summary, .. }
             if line.replica == node && Some(to) != event.callout.peer && summary.kind.rpc() == Some("RequestVote")
                 && (summary.verdict, summary.epoch) == (Verdict::Granted, term))
     })

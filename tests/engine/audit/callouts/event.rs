@@ -4,7 +4,7 @@ use crate::audit::facts::{Nodes, log, needed, nodes, voter_sets};
 use crate::audit::replicas::Replicas;
 use raftwerk::raft::{AnyKind, Family, MessageSummary, ReplicaId, RoleKind, Status, Traffic, Verdict};
 use raftwerk::reports::Callout;
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Sim, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// Whether a sentence with these numbers is true.
@@ -120,7 +120,7 @@ impl Event<'_> {
         let mut sent = self.after.last_step().iter();
         self.callout.peer.map(number) == Some(node)
             && (self.is_delayed
-                || sent.any(|event| matches!(event.what, What::Sent { to, summary, .. } if number(to) == node && summary.verdict == verdict)))
+                || sent.any(|event| matches!(event.what, TraceEventKind::Sent { to, summary, .. } if number(to) == node && summary.verdict == verdict)))
     }
 
     /// Tests the candidate's last entry and the voter's, and that those are the framed ones.
@@ -145,7 +145,9 @@ impl Event<'_> {
     pub fn rejecting(&self) -> Nodes {
         let known = [self.before, self.after].into_iter().filter_map(|sim| sim.votes(self.callout.node));
         let counted = self.after.last_step().iter().filter_map(|line| match line.what {
-            What::Note(note) => note.vote().filter(|&(_, is_granted)| !is_granted).map(|(voter, _)| voter.0 + 1),
+            TraceEventKind::Note(note) => {
+                note.vote().filter(|&(_, is_granted)| !is_granted).map(|(voter, _)| voter.0 + 1)
+            }
             _ => None,
         });
         known.flat_map(|votes| nodes(votes.refused)).chain(counted).collect()

@@ -16,7 +16,7 @@ use raftwerk::raft::{Replica, RoleKind, Traffic, Verdict};
 use raftwerk::reports::Callout;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, What};
+use raftwerk::sim::{Command, Sim, TraceEventKind};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
@@ -47,8 +47,11 @@ fn normalised(text: &str, sim: &Sim) -> String {
 
 /// Whether a node speaks only of its new role, although it has also voted or changed its log.
 fn hides_second_result(event: &Event<'_>) -> bool {
-    let votes =
-        event.after.last_step().iter().filter(|line| matches!(line.what, What::Note(note) if note.ballot().is_some()));
+    let votes = event
+        .after
+        .last_step()
+        .iter()
+        .filter(|line| matches!(line.what, TraceEventKind::Note(note) if note.ballot().is_some()));
     let has_changed_log = event.is().role == RoleKind::Follower && event.is().end_offset != event.was().end_offset;
     ["I step down.", "I end my election."].contains(&event.callout.result.as_str())
         && (votes.count() == 1 || has_changed_log)
@@ -80,11 +83,11 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
 /// A decision that shows in the state or in a response, and therefore needs a callout. Snapshots and edits get none.
 fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
     let is_imposed = after.last_step().iter().any(|event| match event.what {
-        What::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
-        what => matches!(what, What::Command(Command::Edit { .. })),
+        TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
+        what => matches!(what, TraceEventKind::Command(Command::Edit { .. })),
     });
     let responds = after.last_step().iter().any(|event| {
-        matches!(event.what, What::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
+        matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
     });
     let change = after.ids().find_map(|id| {
         let [was, is] = [before.replica(id)?, after.replica(id)?].map(Replica::status);
@@ -111,7 +114,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
         replicas.observe(after);
         let earlier = received.len();
         received.extend(after.last_step().iter().filter_map(|event| {
-            let What::Delivered { from, number, summary, .. } = event.what else { return None };
+            let TraceEventKind::Delivered { from, number, summary, .. } = event.what else { return None };
             let (_, flight) =
                 before.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, event.replica, number))?;
             Some(Received { from, to: event.replica, summary, fields: arguments(&flight.message, from) })

@@ -3,7 +3,7 @@
 use super::event::{Claim, Event, LastEntry, number};
 use crate::audit::facts::log;
 use raftwerk::raft::{Replica, RoleKind, TaskKind, Verdict};
-use raftwerk::sim::What;
+use raftwerk::sim::TraceEventKind;
 
 /// The standard comparison of logs, with the word that the reason uses for it.
 fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool) -> bool {
@@ -34,7 +34,7 @@ fn has_cause(event: &Event<'_>, cause: &str) -> bool {
         .after
         .last_step()
         .iter()
-        .any(|line| matches!(line.what, What::Note(note) if format!("{note:?}").contains(cause)))
+        .any(|line| matches!(line.what, TraceEventKind::Note(note) if format!("{note:?}").contains(cause)))
 }
 
 pub static ALL: &[(&str, Claim)] = &[
@@ -202,8 +202,8 @@ pub static ALL: &[(&str, Claim)] = &[
             .after
             .last_step()
             .iter()
-            .take_while(|line| !matches!(line.what, What::Task { kind: TaskKind::Message(_), .. }));
-        let has_sent_first = earlier.any(|line| matches!(line.what, What::Sent { .. }));
+            .take_while(|line| !matches!(line.what, TraceEventKind::Task { kind: TaskKind::Message(_), .. }));
+        let has_sent_first = earlier.any(|line| matches!(line.what, TraceEventKind::Sent { .. }));
         event.got(|response| number(response.from) == values[0] && response.summary.verdict == Verdict::Refused)
             && peers.iter().any(|peer| {
                 number(peer.id) == values[0]

@@ -3,7 +3,7 @@
 use super::event::{Claim, Event, number};
 use crate::audit::facts::{Nodes, needed};
 use raftwerk::raft::{Replica, RoleKind, Verdict};
-use raftwerk::sim::{Sim, What};
+use raftwerk::sim::{Sim, TraceEventKind};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
@@ -13,7 +13,7 @@ fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
 
 /// A node with an active leader may ignore the request.
 fn denies(event: &Event<'_>, node: u64) -> bool {
-    let is_silent = event.after.last_step().iter().all(|line| !matches!(line.what, What::Sent { .. }));
+    let is_silent = event.after.last_step().iter().all(|line| !matches!(line.what, TraceEventKind::Sent { .. }));
     event.responds(node, Verdict::Refused) || is_silent && event.got(|request| number(request.from) == node)
 }
 
@@ -45,7 +45,7 @@ fn has_lost(event: &Event<'_>) -> bool {
 
 fn sends_snapshot(event: &Event<'_>) -> bool {
     event.after.last_step().iter().any(|line| {
-        matches!(line.what, What::Sent { to, summary, .. }
+        matches!(line.what, TraceEventKind::Sent { to, summary, .. }
             if Some(to) == event.callout.peer && summary.kind.rpc() == Some("InstallSnapshot"))
     })
 }

@@ -5,7 +5,7 @@ use super::recording::{Action, NodeState, Recording};
 use raftwerk::executor::MICROS_PER_MILLI;
 use raftwerk::raft::kraft::{Behaviour, KRaftSettings, VoterSource};
 use raftwerk::raft::{ClientSettings, Either, Form, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
-use raftwerk::sim::{Command, FlightName, LinkConditions, Mail, Placed, Sim, SimSettings, What};
+use raftwerk::sim::{Command, FlightName, LinkConditions, NetworkMessage, Placed, Sim, SimSettings, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// Longer than any recording.
@@ -128,11 +128,11 @@ impl Cluster {
     /// Adds the last step of the simulation to the reaction.
     fn observe(&mut self) {
         for event in self.sim.last_step() {
-            self.reaction.is_refused |= matches!(event.what, What::Refused(_));
-            let What::Sent { to, number, .. } = event.what else { continue };
+            self.reaction.is_refused |= matches!(event.what, TraceEventKind::Refused(_));
+            let TraceEventKind::Sent { to, number, .. } = event.what else { continue };
             let from = event.replica;
             let flight = self.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number));
-            let Some(Mail::Peer(Either::KRaft(message))) = flight.map(|(_, flight)| &flight.message) else {
+            let Some(NetworkMessage::Peer(Either::KRaft(message))) = flight.map(|(_, flight)| &flight.message) else {
                 panic!("a KRaft message is in flight");
             };
             let name = if notation::is_request(&message.body) {

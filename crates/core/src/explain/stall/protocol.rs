@@ -8,7 +8,7 @@ use crate::explain::because::Because;
 use crate::explain::durability::committed_end;
 use crate::explain::election::{is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
-use crate::sim::{Marked, Sim, client_id};
+use crate::sim::{MarkKind, Sim, client_id};
 
 /// Follows a client's attempts: to the leader that a node names, or else to the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
@@ -82,7 +82,7 @@ fn of_candidates(sim: &Sim, now_us: u64) -> Option<Cause> {
 fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     let window = past.window(sim);
     let elections = |node| {
-        let is_candidacy = |what| matches!(what, Marked::Became { role: RoleKind::Candidate, .. });
+        let is_candidacy = |what| matches!(what, MarkKind::Became { role: RoleKind::Candidate, .. });
         window.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
     };
     let candidates = nodes(sim, |id| elections(id) > 0)?;

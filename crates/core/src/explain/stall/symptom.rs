@@ -4,7 +4,7 @@ use super::diagnosis::{Past, Symptom};
 use crate::explain::durability::committed_end;
 use crate::raft::RoleKind;
 use crate::sim::Action;
-use crate::sim::{ClientState, Command, Mark, Marked, Sim};
+use crate::sim::{ClientState, Command, Mark, MarkKind, Sim};
 
 /// How many of the longest timeouts may pass without a leader, or without a commit while work is waiting.
 const GRACE_TIMEOUTS: u64 = 3;
@@ -20,7 +20,7 @@ const fn is_work(action: &Action) -> bool {
 }
 
 pub(super) const fn is_election(mark: &Mark) -> bool {
-    matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+    matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
 }
 
 impl<'a> Past<'a> {
@@ -40,13 +40,13 @@ impl<'a> Past<'a> {
 fn has_stepped_down(all: &[Mark], recent: &[Mark]) -> bool {
     let Some(election) = all.iter().rposition(is_election) else { return false };
     let leader = all[election].replica;
-    let ends = |mark: &Mark| mark.replica == leader && matches!(mark.what, Marked::Became { .. } | Marked::Stopped);
+    let ends = |mark: &Mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
     all[election + 1..all.len() - recent.len()].iter().all(|mark| !ends(mark))
 }
 
 /// Whether an entry or a client has been waiting for a commit since `since_us`.
 fn has_waiting_work(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
-    let is_commit = |mark: &&Mark| matches!(mark.what, Marked::Committed { .. });
+    let is_commit = |mark: &&Mark| matches!(mark.what, MarkKind::Committed { .. });
     let committed_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
     let later = &past.commands[past.commands.partition_point(|placed| placed.at_us < committed_us)..];
     let first_work_us = later.iter().find(|placed| is_work(&placed.command)).map_or(0, |placed| placed.at_us);

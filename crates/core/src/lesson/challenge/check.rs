@@ -2,9 +2,9 @@
 
 use crate::decision::Decision;
 use crate::lesson::story::{Flaw, Status, receipts};
-use crate::raft::{Ended, Replica, ReplicaId, Verdict};
+use crate::raft::{Replica, ReplicaId, ShutdownOutcome, Verdict};
 use crate::session::{Condition, Session};
-use crate::sim::{Marked, Want, What};
+use crate::sim::{ClientOperation, MarkKind, TraceEventKind};
 use serde::{Deserialize, Serialize};
 
 const SECOND_US: u64 = 1_000_000;
@@ -48,7 +48,7 @@ pub enum Check {
 }
 
 fn last_refusal(session: &Session) -> Option<Decision> {
-    let is_refusal = |what| matches!(what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+    let is_refusal = |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
     // Finding the decision repeats the event, so the trace is examined first.
     session.sim().last_step().iter().find(|event| is_refusal(event.what))?;
     let (_, decision) = Decision::since(session, session.position().checked_sub(1)?).pop()?;
@@ -65,7 +65,7 @@ impl Check {
         // The student's first action can happen at the start time itself, and the setup ends before it.
         let (setup, marks) = marks.split_at(marks.partition_point(|mark| mark.at_us < start_us));
         let latest = || marks.iter().rev();
-        let is_commit = |what| matches!(what, Marked::Committed { .. });
+        let is_commit = |what| matches!(what, MarkKind::Committed { .. });
         match *self {
             Self::Is(condition) => session.holds(condition, setup.last().map_or(0, |mark| mark.step)),
             Self::Not(ref check) => !check.holds(session, start_us),
@@ -74,13 +74,13 @@ impl Check {
             Self::CaughtUp(node) => (sim.replica(id(node)).and_then(|it| it.status().committed))
                 .is_some_and(|end| end + 1 >= sim.committed_log().end_offset()),
             Self::HasSnapshot(node) => sim.latest_snapshot(id(node)).is_some(),
-            Self::TimedOut(node) => sim.ended(id(node)) == Some(Ended::TimedOut),
+            Self::TimedOut(node) => sim.ended(id(node)) == Some(ShutdownOutcome::TimedOut),
             Self::Progress => latest()
-                .take_while(|mark| !matches!(mark.what, Marked::Fault | Marked::Stopped))
+                .take_while(|mark| !matches!(mark.what, MarkKind::Fault | MarkKind::Stopped))
                 .any(|mark| is_commit(mark.what)),
             Self::Steady(seconds) => session.leader().is_some_and(|(leader, _)| {
                 let election =
-                    latest().find(|mark| mark.replica == leader && matches!(mark.what, Marked::Became { .. }));
+                    latest().find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
                 now_us >= election.map_or(start_us, |mark| mark.at_us) + seconds * SECOND_US
             }),
             Self::Commits(count) => {
@@ -88,7 +88,7 @@ impl Check {
                 recent.filter(|mark| is_commit(mark.what)).count() as u64 >= count
             }
             Self::Returned(value) => (sim.clients().iter())
-                .any(|client| client.requests().any(|it| it.want == Want::Read && it.result == Some(value))),
+                .any(|client| client.requests().any(|it| it.want == ClientOperation::Read && it.result == Some(value))),
             Self::Sent(count) => u64::from(sim.sent().iter().sum::<u32>()) > count,
             Self::Elapsed(seconds) => now_us >= start_us + seconds * SECOND_US,
             Self::Flaw(flaw) => flaw.holds(session),

@@ -3,7 +3,7 @@
 use super::receipt::{Status, committed_values, latest_term, leaders, receipts};
 use crate::raft::RoleKind;
 use crate::session::Session;
-use crate::sim::{Marked, Sim};
+use crate::sim::{MarkKind, Sim};
 use serde::{Deserialize, Serialize};
 
 /// How long a cluster gets to recover by itself. It is enough for at least ten elections.
@@ -54,7 +54,7 @@ fn is_stuck(session: &Session) -> bool {
 fn last_won_term(session: &Session) -> u32 {
     let past = session.marks().iter().take_while(|mark| mark.step <= session.position());
     past.filter_map(|mark| match mark.what {
-        Marked::Became { role: RoleKind::Leader, epoch } => Some(epoch),
+        MarkKind::Became { role: RoleKind::Leader, epoch } => Some(epoch),
         _ => None,
     })
     .max()

@@ -13,8 +13,8 @@ use crate::raft::{
 use crate::scenario::run::{Chapter, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
 use crate::sim::{
-    Action, Alarm, CLIENTS_MAX, ClientOptions, Command, DiskSettings, Durations, EventName, Extensions, FlightName,
-    Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
+    Action, CLIENTS_MAX, ClientOptions, ClientTimer, Command, DiskSettings, Durations, EventName, Extensions,
+    FlightName, Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
 };
 
 /// The format of this module.
@@ -153,19 +153,19 @@ fn timer_in(path: &str, kind: &wire::TimerKind, peer: Option<u8>) -> Result<Time
     Ok(Timer { kind, peer })
 }
 
-const fn alarm_out(alarm: Alarm) -> wire::Alarm {
+const fn alarm_out(alarm: ClientTimer) -> wire::Alarm {
     match alarm {
-        Alarm::Timeout => wire::Alarm::Timeout,
-        Alarm::Retry => wire::Alarm::Retry,
-        Alarm::Next => wire::Alarm::Next,
+        ClientTimer::Timeout => wire::Alarm::Timeout,
+        ClientTimer::Retry => wire::Alarm::Retry,
+        ClientTimer::Next => wire::Alarm::Next,
     }
 }
 
-const fn alarm_in(alarm: &wire::Alarm) -> Alarm {
+const fn alarm_in(alarm: &wire::Alarm) -> ClientTimer {
     match alarm {
-        wire::Alarm::Timeout => Alarm::Timeout,
-        wire::Alarm::Retry => Alarm::Retry,
-        wire::Alarm::Next => Alarm::Next,
+        wire::Alarm::Timeout => ClientTimer::Timeout,
+        wire::Alarm::Retry => ClientTimer::Retry,
+        wire::Alarm::Next => ClientTimer::Next,
     }
 }
 

@@ -4,7 +4,7 @@ use super::plan::common_prefix;
 use super::strategy::{History, Stage, commit, log};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Sim, What};
+use crate::sim::{Command, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 
 /// The first and the last index that a node has gained, and whether they replaced other entries.
@@ -38,12 +38,14 @@ impl Episode {
     fn read_step(&mut self, sim: &Sim) {
         for event in sim.last_step() {
             match event.what {
-                What::Command(Command::Crash { replica, .. }) => self.crashed.insert(replica),
-                What::Command(Command::Restart { replica, .. }) => {
+                TraceEventKind::Command(Command::Crash { replica, .. }) => self.crashed.insert(replica),
+                TraceEventKind::Command(Command::Restart { replica, .. }) => {
                     self.crashed.remove(replica);
                     self.restarted.insert(replica);
                 }
-                What::Command(Command::Drop { from, to, .. }) => self.lost.entry(from).or_default().insert(to),
+                TraceEventKind::Command(Command::Drop { from, to, .. }) => {
+                    self.lost.entry(from).or_default().insert(to)
+                }
                 _ => {}
             }
         }

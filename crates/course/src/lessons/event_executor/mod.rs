@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::{Form, TaskKind, Timer, TimerKind};
-use raftwerk::sim::What;
+use raftwerk::sim::TraceEventKind;
 
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
 
@@ -34,7 +34,7 @@ fn await_commit(run: &mut Script) -> Result<Beat, String> {
 /// The tasks of the last event.
 fn tasks_run(run: &Script) -> impl Iterator<Item = TaskKind> {
     run.session.last_step().iter().filter_map(|event| match event.what {
-        What::Task { kind, .. } => Some(kind),
+        TraceEventKind::Task { kind, .. } => Some(kind),
         _ => None,
     })
 }

@@ -4,7 +4,7 @@ mod challenge;
 
 use crate::prelude::*;
 use raftwerk::raft::classic::{Note, Reads};
-use raftwerk::sim::{Mail, Says};
+use raftwerk::sim::{NetworkMessage, ReplyStatus};
 
 pub const PLAN: Plan = Plan::new(Topic::Clients, play, challenge::design).minutes(5);
 
@@ -20,10 +20,10 @@ fn misdirected(seed: u64) -> Script {
 }
 
 /// The response that is in flight to the client.
-fn response(run: &Script) -> Option<Says> {
+fn response(run: &Script) -> Option<ReplyStatus> {
     run.session.sim().flights().find_map(|(_, flight)| match flight.message {
-        Mail::Reply(reply) => Some(reply.says),
-        Mail::Ask(_) | Mail::Peer(_) => None,
+        NetworkMessage::Reply(reply) => Some(reply.says),
+        NetworkMessage::Ask(_) | NetworkMessage::Peer(_) => None,
     })
 }
 
@@ -41,7 +41,7 @@ fn read(run: &mut Script) -> Result<(Beat, Option<u64>), String> {
     let sent = run.moment().at_client(1);
     run.await_delivery(CLIENT, 2)?;
     match response(run) {
-        Some(Says::Answered { value: Some(value), .. }) => Ok((sent, Some(value))),
+        Some(ReplyStatus::Answered { value: Some(value), .. }) => Ok((sent, Some(value))),
         None => Ok((sent, None)),
         Some(other) => Err(format!("the response is a value, not {other:?}")),
     }
@@ -80,7 +80,7 @@ fn with_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
 fn play(seed: u64) -> Result<Played, String> {
     let mut run = misdirected(seed);
     let sent = run.moment();
-    run.until("a redirect to node 2", |run| response(run) == Some(Says::Declined { leader: Some(id(2)) }))?;
+    run.until("a redirect to node 2", |run| response(run) == Some(ReplyStatus::Declined { leader: Some(id(2)) }))?;
     claim(run.log(1).is_empty() && run.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
         Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])

@@ -5,7 +5,7 @@ mod challenge;
 use crate::challenges::clusters::with_timing;
 use crate::prelude::*;
 use raftwerk::raft::Verdict;
-use raftwerk::sim::{Command, TraceEvent, What};
+use raftwerk::sim::{Command, TraceEvent, TraceEventKind};
 
 pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
 
@@ -51,7 +51,7 @@ fn livelock(run: &mut Script) -> Result<Chapter, String> {
     let again = run.moment().marking(&[candidate]);
     let is_response = |event: &TraceEvent| {
         event.replica == id(candidate)
-            && matches!(event.what, What::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
+            && matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
     };
     run.until("a vote", |run| run.session.last_step().iter().any(is_response))?;
     let late = run.moment().marking(&[candidate]);

@@ -1,7 +1,7 @@
 //! Changes of the members: one voter at a time, or any set of them through a joint configuration (dissertation §4; the
 //! erratum of 2015).
 
-use super::duties::{Change, Joiner};
+use super::duties::{CatchUpProgress, Change};
 use super::leader_state::LeaderState;
 use super::members::Configuration;
 use super::note::{Cause, ChangeEnd, Note};
@@ -134,7 +134,7 @@ impl ClassicReplica {
             self.append_change(next, cx);
             return Ok(None);
         }
-        let joiner = Joiner {
+        let joiner = CatchUpProgress {
             long_rounds: 0,
             goal: self.last_index(),
             since_us: cx.now_us,

@@ -9,7 +9,7 @@ use crate::raft::ids::{ById, ReplicaId};
 
 /// A new voter that gets the log before it votes (dissertation §4.2.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Joiner {
+pub struct CatchUpProgress {
     /// How many rounds were too long so far.
     pub long_rounds: u8,
     /// The round ends when it has everything up to this index.
@@ -29,7 +29,7 @@ pub enum Change {
     CatchingUp {
         /// The configuration that is appended then.
         next: Configuration,
-        joiners: ById<Joiner>,
+        joiners: ById<CatchUpProgress>,
     },
     /// The configuration is in the log and must be committed.
     Appended,
@@ -45,7 +45,7 @@ pub struct Transfer {
 
 /// What a leader does beside replicating.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Duties {
+pub struct LeaderExtensions {
     /// The number of the latest heartbeat that had to prove something; 0 before the first.
     pub round: u32,
     /// When rounds were sent, in local microseconds, where leases are counted from there: the latest that a majority has answered,
@@ -59,7 +59,7 @@ pub struct Duties {
     pub has_told: bool,
 }
 
-impl Duties {
+impl LeaderExtensions {
     /// Writes them for a digest; nothing where there are none.
     pub(super) fn encode(&self, out: &mut Encoder) {
         let Self { round, sent_us, reads, change, transfer, has_told } = self;

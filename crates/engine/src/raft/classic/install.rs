@@ -11,7 +11,7 @@ use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
 use super::rulebook;
-use super::snapshot::{Partial, Sending, Snapshot};
+use super::snapshot::{Partial, Snapshot, SnapshotTransfer};
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
@@ -56,8 +56,8 @@ impl ClassicReplica {
     pub(super) fn send_chunk(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
         let (term, round, chunks) = (self.current_term, self.duties.round, cx.settings.snapshot_chunks);
         let (Some(it), Some(latest)) = (self.role.progress_mut(peer), &self.snapshot) else { return };
-        let Sending { snapshot, chunk } =
-            it.sending.get_or_insert_with(|| Sending { snapshot: Arc::clone(latest), chunk: 0 }).clone();
+        let SnapshotTransfer { snapshot, chunk } =
+            it.sending.get_or_insert_with(|| SnapshotTransfer { snapshot: Arc::clone(latest), chunk: 0 }).clone();
         (it.is_streaming, it.is_waiting) = (false, true);
         applied!(
             rulebook::SEND_SNAPSHOT,

@@ -3,7 +3,7 @@
 //! Indexes are the paper's: the first entry has index 1, and 0 is before it. Answers carry what their request asked
 //! about, so that nobody needs to remember requests.
 
-use super::snapshot::{Place, Snapshot};
+use super::snapshot::{LogPosition, Snapshot};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{Entry, Payload, Records, encode_entry};
@@ -19,7 +19,7 @@ pub enum ClassicMessage {
         /// The candidate's term; of a pre-vote the one to which it would raise.
         term: u32,
         /// Where its log ends.
-        last: Place,
+        last: LogPosition,
         /// Whether it only asks whether it could win (dissertation §9.6).
         pre_vote: bool,
         /// Whether the leader told it to stand (dissertation §4.2.3).
@@ -76,7 +76,7 @@ pub enum ClassicMessage {
         term: u32,
         round: u32,
         /// The last entry that the snapshot stands for.
-        last: Place,
+        last: LogPosition,
         /// Which chunk it answers.
         chunk: u8,
         /// How many chunks the follower has.
@@ -150,7 +150,7 @@ pub enum AppendOutcome {
         /// The index that was asked for.
         prev: u64,
         /// The term and index that the follower names instead, by the backtracking that is set.
-        hint: Place,
+        hint: LogPosition,
     },
     /// The sender's term is over, or it does not lead it.
     Stale,
@@ -187,7 +187,7 @@ pub enum MessageKind {
     Client,
 }
 
-fn place((term, index): Place, out: &mut Encoder) {
+fn place((term, index): LogPosition, out: &mut Encoder) {
     out.u32(term);
     out.u64(index);
 }

@@ -54,13 +54,14 @@ mod transfer;
 mod variant;
 mod waiting;
 
+pub use crate::compat::classic::*;
 pub use members::{Configuration, Members};
 pub use message::{AppendOutcome, ClassicMessage, MessageKind};
 pub use note::{Cause, ChangeEnd, Note, Refusal};
-pub use options::{Revision, RuleOptions, RuleOptions as Off};
+pub use options::{Revision, RuleOptions};
 pub use replica::ClassicReplica;
 pub use rule::Rule;
 pub use settings::{Backtracking, ClassicSettings, Reads, Rules, WhenRefused};
-pub use snapshot::{Place, Snapshot};
+pub use snapshot::{LogPosition, Snapshot};
 pub use state::{Disk, Progress, Role, Tally};
 pub use variant::{Impact, Quorum, Variant};

@@ -1,10 +1,10 @@
 //! Reason codes: why a server did what it did, with the numbers that decided it. No text.
 
 use super::members::Configuration;
-use super::snapshot::Place;
+use super::snapshot::LogPosition;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::RoleKind;
-use crate::raft::projection::{LogEnd, NoteSummary, RoleChange, Theme};
+use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
 use crate::raft::request::Answer;
 use serde::Serialize;
 
@@ -179,7 +179,7 @@ pub enum Note {
     /// A follower refused an AppendEntries: the entry before is missing, or another (§5.3).
     Mismatch {
         /// The entry that was asked for.
-        prev: Place,
+        prev: LogPosition,
         /// The term that it has there; 0 if nothing.
         has: u32,
     },
@@ -300,33 +300,33 @@ impl Note {
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
         let (theme, weight) = match self {
-            Self::Became { cause: Cause::Told | Cause::Edited, .. } => (Theme::Request, 9),
-            Self::Became { .. } => (Theme::Role, 9),
-            Self::Lost { .. } => (Theme::Other, 8),
-            Self::Granted { .. } | Self::VotedAgain { .. } => (Theme::Vote, 7),
-            Self::Refused { .. } => (Theme::VoteRefused, 7),
-            Self::Ignored { .. } => (Theme::Refusal, 7),
-            Self::Overwrote { .. } => (Theme::Cut, 7),
-            Self::Members { .. } | Self::ChangeEnded { .. } | Self::CatchingUp { .. } => (Theme::Voters, 8),
-            Self::HandsOver { .. } | Self::ToldToStand { .. } | Self::KeepsLeading { .. } => (Theme::Request, 8),
-            Self::Answered { .. } | Self::ReadWaits => (Theme::Request, 8),
+            Self::Became { cause: Cause::Told | Cause::Edited, .. } => (NoteCategory::Request, 9),
+            Self::Became { .. } => (NoteCategory::Role, 9),
+            Self::Lost { .. } => (NoteCategory::Other, 8),
+            Self::Granted { .. } | Self::VotedAgain { .. } => (NoteCategory::Vote, 7),
+            Self::Refused { .. } => (NoteCategory::VoteRefused, 7),
+            Self::Ignored { .. } => (NoteCategory::Refusal, 7),
+            Self::Overwrote { .. } => (NoteCategory::Cut, 7),
+            Self::Members { .. } | Self::ChangeEnded { .. } | Self::CatchingUp { .. } => (NoteCategory::Voters, 8),
+            Self::HandsOver { .. } | Self::ToldToStand { .. } | Self::KeepsLeading { .. } => (NoteCategory::Request, 8),
+            Self::Answered { .. } | Self::ReadWaits => (NoteCategory::Request, 8),
             Self::SnapshotTaken { .. }
             | Self::ChunkSent { .. }
             | Self::ChunkStored { .. }
             | Self::SnapshotKnown { .. }
-            | Self::SnapshotInstalled { .. } => (Theme::Snapshot, 7),
-            Self::PassedOn { .. } | Self::AsksForReadIndex { .. } => (Theme::Request, 6),
-            Self::NoVote => (Theme::Other, 3),
-            Self::Committed { .. } => (Theme::Commit, 6),
-            Self::Took { .. } => (Theme::Taken, 5),
-            Self::Counted { .. } => (Theme::Count, 5),
-            Self::NoOp { .. } | Self::Appended { .. } => (Theme::Log, 5),
-            Self::Rival { .. } | Self::Stale { .. } | Self::Mismatch { .. } => (Theme::Refusal, 4),
-            Self::Back { .. } | Self::OlderTerm { .. } => (Theme::Other, 4),
-            Self::Matched { .. } | Self::Contradicts { .. } => (Theme::Other, 3),
-            Self::InStep { .. } | Self::Heartbeats { .. } => (Theme::Other, 2),
+            | Self::SnapshotInstalled { .. } => (NoteCategory::Snapshot, 7),
+            Self::PassedOn { .. } | Self::AsksForReadIndex { .. } => (NoteCategory::Request, 6),
+            Self::NoVote => (NoteCategory::Other, 3),
+            Self::Committed { .. } => (NoteCategory::Commit, 6),
+            Self::Took { .. } => (NoteCategory::Taken, 5),
+            Self::Counted { .. } => (NoteCategory::Count, 5),
+            Self::NoOp { .. } | Self::Appended { .. } => (NoteCategory::Log, 5),
+            Self::Rival { .. } | Self::Stale { .. } | Self::Mismatch { .. } => (NoteCategory::Refusal, 4),
+            Self::Back { .. } | Self::OlderTerm { .. } => (NoteCategory::Other, 4),
+            Self::Matched { .. } | Self::Contradicts { .. } => (NoteCategory::Other, 3),
+            Self::InStep { .. } | Self::Heartbeats { .. } => (NoteCategory::Other, 2),
             Self::Late { .. } | Self::NothingNew { .. } | Self::QuorumHeard { .. } | Self::Applied { .. } => {
-                (Theme::Other, 1)
+                (NoteCategory::Other, 1)
             }
         };
         NoteSummary { theme, weight }

@@ -11,7 +11,7 @@ use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::waiting::{Read, Reader, Until, Waiting};
+use super::waiting::{Read, Reader, WaitCondition, Waiting};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -45,7 +45,7 @@ impl ClassicReplica {
         }
         self.log.append_batch(self.current_term, &[payload]);
         let index = self.last_index();
-        self.waiting.push(Waiting { ticket, until: Until::Entry { index } });
+        self.waiting.push(Waiting { ticket, until: WaitCondition::Entry { index } });
         cx.persist();
         applied!(rulebook::CLIENT_COMMAND, ["index" = index], ["term" = self.current_term]);
         cx.note(Note::Took { index, count: 1 });
@@ -74,7 +74,7 @@ impl ClassicReplica {
             }
         } else if let Some(leader) = self.known_leader() {
             applied!(rulebook::ASK_READ_INDEX, ["leaderId" = leader]);
-            self.waiting.push(Waiting { ticket, until: Until::LeaderSays { key } });
+            self.waiting.push(Waiting { ticket, until: WaitCondition::LeaderSays { key } });
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
         } else {
@@ -185,7 +185,7 @@ impl ClassicReplica {
         if self.listener.next_offset() >= index {
             self.answer_read(ticket, key, cx);
         } else {
-            self.waiting.push(Waiting { ticket, until: Until::Applied { index, key } });
+            self.waiting.push(Waiting { ticket, until: WaitCondition::Applied { index, key } });
             cx.notify();
         }
     }
@@ -202,9 +202,9 @@ impl ClassicReplica {
 
     /// The leader says what was committed when this server asked it, or that it leads no more.
     pub(super) fn on_read_index_answer(&mut self, ticket: u32, index: Option<u64>, cx: &mut Cx<'_>) {
-        let asked = |it: &Waiting| it.ticket == ticket && matches!(it.until, Until::LeaderSays { .. });
+        let asked = |it: &Waiting| it.ticket == ticket && matches!(it.until, WaitCondition::LeaderSays { .. });
         let Some(place) = self.waiting.iter().position(asked) else { return };
-        let Waiting { until: Until::LeaderSays { key }, .. } = self.waiting.remove(place) else { return };
+        let Waiting { until: WaitCondition::LeaderSays { key }, .. } = self.waiting.remove(place) else { return };
         match index {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
             None => {
@@ -220,14 +220,14 @@ impl ClassicReplica {
         let waiting = std::mem::take(&mut self.waiting);
         for it in waiting {
             match it.until {
-                Until::Entry { index } if index == now => {
+                WaitCondition::Entry { index } if index == now => {
                     let answer = match applied {
                         Applied::Value(value) => Answer::Done { offset: index, value },
                         Applied::Expired => Answer::Expired,
                     };
                     self.answer(it.ticket, answer, cx);
                 }
-                Until::Applied { index, key } if index <= now => self.answer_read(it.ticket, key, cx),
+                WaitCondition::Applied { index, key } if index <= now => self.answer_read(it.ticket, key, cx),
                 _ => self.waiting.push(it),
             }
         }
@@ -236,7 +236,7 @@ impl ClassicReplica {
     /// The server follows somebody else from now on, or is in another term: it answers whoever waited for the leader.
     pub(super) fn abort_requests(&mut self, cx: &mut Cx<'_>) {
         let reads = std::mem::take(&mut self.duties.reads);
-        if !reads.is_empty() || self.waiting.iter().any(|it| !matches!(it.until, Until::Applied { .. })) {
+        if !reads.is_empty() || self.waiting.iter().any(|it| !matches!(it.until, WaitCondition::Applied { .. })) {
             applied!(rulebook::ABORT_REQUESTS);
         }
         for read in reads {
@@ -250,9 +250,11 @@ impl ClassicReplica {
         let waiting = std::mem::take(&mut self.waiting);
         for it in waiting {
             match it.until {
-                Until::Entry { .. } => self.answer(it.ticket, Answer::Unknown, cx),
-                Until::LeaderSays { .. } => self.answer(it.ticket, Answer::NotLeader { leader: self.leader() }, cx),
-                Until::Applied { .. } => self.waiting.push(it),
+                WaitCondition::Entry { .. } => self.answer(it.ticket, Answer::Unknown, cx),
+                WaitCondition::LeaderSays { .. } => {
+                    self.answer(it.ticket, Answer::NotLeader { leader: self.leader() }, cx)
+                }
+                WaitCondition::Applied { .. } => self.waiting.push(it),
             }
         }
     }

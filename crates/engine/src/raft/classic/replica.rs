@@ -5,7 +5,7 @@
 //! whole milliseconds in [shortest, longest).
 
 use super::arguments::{AppendEntries, InstallSnapshot, RequestVote, VoteResponse};
-use super::duties::{Change, Duties};
+use super::duties::{Change, LeaderExtensions};
 use super::entry_id::EntryId;
 use super::leader_state::LeaderState;
 use super::members::Members;
@@ -15,7 +15,7 @@ use super::options::RuleOptions;
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::snapshot::{Partial, Place, Snapshot};
+use super::snapshot::{LogPosition, Partial, Snapshot};
 use super::state::{Disk, Progress, Role};
 use super::variant::Variant;
 use super::waiting::Waiting;
@@ -29,7 +29,7 @@ use crate::raft::log::{BATCH_ENTRIES, Log, Payload};
 use crate::raft::projection::{Fields, PeerView, Value};
 use crate::raft::projection::{RoleKind, Status, Votes};
 use crate::raft::replica::Replica;
-use crate::raft::request::{AppendError, Ended, RequestError, UserRequest};
+use crate::raft::request::{AppendError, RequestError, ShutdownOutcome, UserRequest};
 use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerKind, TimerTable};
 use crate::raft::voters::Voters;
@@ -67,7 +67,7 @@ pub struct ClassicReplica {
     /// A snapshot that is coming in.
     pub(super) partial: Option<Partial>,
     /// What it does as a leader beside replicating.
-    pub(super) duties: Duties,
+    pub(super) duties: LeaderExtensions,
     /// Clients that wait for an answer.
     pub(super) waiting: Vec<Waiting>,
     pub(super) listener: Listener,
@@ -156,7 +156,7 @@ impl ClassicReplica {
 
     /// Where its log ends.
     #[must_use]
-    pub fn last(&self) -> Place {
+    pub fn last(&self) -> LogPosition {
         self.last_entry().into()
     }
 
@@ -322,7 +322,7 @@ impl ClassicReplica {
         if from == RoleKind::Leader {
             applied!(rulebook::STEP_DOWN, ["currentTerm" = self.current_term]);
             self.stop_leader_work(cx);
-            self.duties = Duties::default();
+            self.duties = LeaderExtensions::default();
             self.reset_election_timer(cx);
         }
     }
@@ -371,7 +371,7 @@ impl Replica for ClassicReplica {
             is_contact_assumed: may_have_heard,
             snapshot,
             partial: None,
-            duties: Duties::default(),
+            duties: LeaderExtensions::default(),
             waiting: Vec::new(),
             listener: Listener::default(),
             timers: TimerTable::new(replicas),
@@ -541,8 +541,8 @@ impl Replica for ClassicReplica {
         }
     }
 
-    fn ended(&self) -> Option<Ended> {
-        self.has_ended.then_some(Ended::Completed)
+    fn ended(&self) -> Option<ShutdownOutcome> {
+        self.has_ended.then_some(ShutdownOutcome::Completed)
     }
 
     fn timers(&self) -> &TimerTable {

@@ -9,13 +9,13 @@ use crate::raft::log::{EpochEnd, SnapshotContents};
 use std::sync::Arc;
 
 /// Where a log ends, or an entry stands: (term, index).
-pub type Place = (u32, u64);
+pub type LogPosition = (u32, u64);
 
 /// A snapshot. It is shared and never changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// The last entry that it stands for.
-    pub last: Place,
+    pub last: LogPosition,
     /// The configuration as of there.
     pub members: Placed,
     /// What the state machine held, rising by key.
@@ -51,7 +51,7 @@ impl Snapshot {
 
 /// A snapshot that is on its way to a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sending {
+pub struct SnapshotTransfer {
     pub snapshot: Arc<Snapshot>,
     /// The chunk that was sent last, from 0.
     pub chunk: u8,

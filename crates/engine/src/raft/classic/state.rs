@@ -12,7 +12,7 @@
 //! | Follower, Candidate | Candidate | the leader hands over to it | + 1 |
 
 use super::members::Members;
-use super::snapshot::{Sending, Snapshot};
+use super::snapshot::{Snapshot, SnapshotTransfer};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::log::Log;
@@ -37,7 +37,7 @@ pub struct Progress {
     /// The latest round that it answered.
     pub round: u32,
     /// The snapshot that is on its way there; until it has arrived no AppendEntries go.
-    pub sending: Option<Sending>,
+    pub sending: Option<SnapshotTransfer>,
 }
 
 impl Progress {
@@ -134,7 +134,7 @@ impl Role {
                         out.u8(2);
                         out.u32(it.round);
                     }
-                    if let Some(Sending { snapshot, chunk }) = &it.sending {
+                    if let Some(SnapshotTransfer { snapshot, chunk }) = &it.sending {
                         out.u8(3);
                         snapshot.encode(out);
                         out.u8(*chunk);

@@ -42,7 +42,7 @@ impl Read {
 
 /// Until when a client of this server waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Until {
+pub enum WaitCondition {
     /// Its entry is applied, while this server leads.
     Entry { index: u64 },
     /// The leader says what is committed.
@@ -55,22 +55,22 @@ pub enum Until {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting {
     pub ticket: u32,
-    pub until: Until,
+    pub until: WaitCondition,
 }
 
 impl Waiting {
     pub(super) fn encode(&self, out: &mut Encoder) {
         out.u32(self.ticket);
         match self.until {
-            Until::Entry { index } => {
+            WaitCondition::Entry { index } => {
                 out.u8(0);
                 out.u64(index);
             }
-            Until::LeaderSays { key } => {
+            WaitCondition::LeaderSays { key } => {
                 out.u8(1);
                 out.u32(key.into());
             }
-            Until::Applied { index, key } => {
+            WaitCondition::Applied { index, key } => {
                 out.u8(2);
                 out.u64(index);
                 out.u32(key.into());

@@ -16,7 +16,7 @@
 mod scheduling;
 mod simulated;
 
-pub use simulated::Upcoming;
+pub use simulated::NextWork;
 
 use super::any::{AnyDisk, AnyReplica, ProtocolSettings};
 use super::clock::LocalClock;
@@ -24,7 +24,7 @@ use super::context::{Context, Effects, Random};
 use super::either::AnyMessage;
 use super::ids::ReplicaId;
 use super::replica::Replica;
-use super::request::Ended;
+use super::request::ShutdownOutcome;
 use super::task::Task;
 use super::timers::Timer;
 use crate::executor::{EventExecutor, TaskId};
@@ -186,7 +186,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// How a graceful shutdown has ended, if it has.
     #[must_use]
     #[inline]
-    pub fn ended(&self) -> Option<Ended> {
+    pub fn ended(&self) -> Option<ShutdownOutcome> {
         self.replica.ended()
     }
 

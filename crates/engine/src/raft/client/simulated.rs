@@ -1,19 +1,19 @@
 //! A Raft client on a mock executor: queue inspection, out-of-order execution and the state digest.
 
 use super::{Environment, Form, RaftClient};
-use crate::executor::{EventExecutor, MockEventExecutor, MockTime, Outcome, Turn};
+use crate::executor::{DequeuedTask, EventExecutor, MockEventExecutor, MockTime, Outcome};
 use crate::raft::digest::Encoder;
 use crate::raft::either::AnyMessage;
 use crate::raft::ids::ReplicaId;
 use crate::raft::replica::Replica;
 use crate::raft::task::{Task, TaskError, TaskKind};
-use crate::raft::timers::{Armed, Timer};
+use crate::raft::timers::{Timer, TimerState};
 
 /// What a client will do next by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Upcoming {
+pub enum NextWork {
     /// A timer goes off.
-    Timer(Timer, Armed),
+    Timer(Timer, TimerState),
     /// A task runs for which no timer is the reason.
     Task(u64, TaskKind),
 }
@@ -28,7 +28,7 @@ impl RaftClient<MockEventExecutor<Task>> {
 
     /// The timers that will wake it, with their lines of the table. A timer whose task was lost is not among them.
     #[inline]
-    pub fn waking(&self) -> impl Iterator<Item = (Timer, Armed)> {
+    pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
         let is_awake = |timer: Timer| match self.settings.form {
             Form::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
             Form::OnePoll => self.poll.is_some(),
@@ -39,7 +39,7 @@ impl RaftClient<MockEventExecutor<Task>> {
     /// What its earliest task is for.
     #[must_use]
     #[inline]
-    pub fn upcoming(&self) -> Option<(u64, Upcoming)> {
+    pub fn upcoming(&self) -> Option<(u64, NextWork)> {
         let (due_us, number, task) = self.executor.first()?;
         let is_for_timer = match task {
             Task::Timer(_) => true,
@@ -47,7 +47,7 @@ impl RaftClient<MockEventExecutor<Task>> {
             _ => false,
         };
         // Of the timers of one instant the first in their order gives the name.
-        let mut timer: Option<(Timer, Armed)> = None;
+        let mut timer: Option<(Timer, TimerState)> = None;
         if is_for_timer {
             for (next, line) in self.waking() {
                 if timer.is_none_or(|(first, known)| (line.at_us, next) < (known.at_us, first)) {
@@ -56,7 +56,7 @@ impl RaftClient<MockEventExecutor<Task>> {
             }
         }
         let timer = timer.filter(|(_, line)| self.clock.global_us(line.at_us) <= due_us);
-        let upcoming = timer.map_or(Upcoming::Task(number, task.kind()), |(timer, line)| Upcoming::Timer(timer, line));
+        let upcoming = timer.map_or(NextWork::Task(number, task.kind()), |(timer, line)| NextWork::Timer(timer, line));
         Some((due_us, upcoming))
     }
 
@@ -79,13 +79,13 @@ impl RaftClient<MockEventExecutor<Task>> {
 
     /// Takes its earliest task if it is due.
     #[inline]
-    pub fn take_due(&mut self, time: &MockTime) -> Option<Turn<Task>> {
+    pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<Task>> {
         self.executor.take_due(time)
     }
 
     /// Takes the waiting task with that number out of turn.
     #[inline]
-    pub fn take(&mut self, number: u64, time: &MockTime) -> Option<Turn<Task>> {
+    pub fn take(&mut self, number: u64, time: &MockTime) -> Option<DequeuedTask<Task>> {
         let id = self.executor.find(number)?;
         let turn = self.executor.take(id, time)?;
         self.forget(number);

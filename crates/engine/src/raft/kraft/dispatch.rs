@@ -15,7 +15,7 @@ use crate::raft::listener::Listener;
 use crate::raft::log::Log;
 use crate::raft::projection::{Fields, PeerView, Status, Votes};
 use crate::raft::replica::Replica;
-use crate::raft::request::{ChangeError, Ended, MemberChange, RequestError, UserRequest};
+use crate::raft::request::{ChangeError, MemberChange, RequestError, ShutdownOutcome, UserRequest};
 use crate::raft::timers::{Timer, TimerTable};
 
 impl Replica for KRaftReplica {
@@ -130,7 +130,7 @@ impl Replica for KRaftReplica {
         }
     }
 
-    fn ended(&self) -> Option<Ended> {
+    fn ended(&self) -> Option<ShutdownOutcome> {
         match self.shutdown {
             Some(Shutdown::Ended(ended)) => Some(ended),
             Some(Shutdown::Waits) | None => None,
@@ -242,8 +242,8 @@ impl Replica for KRaftReplica {
         out.u8(match self.shutdown {
             None => 0,
             Some(Shutdown::Waits) => 1,
-            Some(Shutdown::Ended(Ended::Completed)) => 2,
-            Some(Shutdown::Ended(Ended::TimedOut)) => 3,
+            Some(Shutdown::Ended(ShutdownOutcome::Completed)) => 2,
+            Some(Shutdown::Ended(ShutdownOutcome::TimedOut)) => 3,
         });
         out.u64(self.parked.len() as u64);
         for parked in &self.parked {

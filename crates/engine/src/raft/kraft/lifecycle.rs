@@ -14,7 +14,7 @@ use crate::raft::checks::applied;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
-use crate::raft::request::{Ended, RequestError};
+use crate::raft::request::{RequestError, ShutdownOutcome};
 use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerTable};
 use crate::raft::voters::Voters;
@@ -143,13 +143,17 @@ impl KRaftReplica {
         }
         let others_lead = self.leader().is_some_and(|leader| leader != self.id);
         let ended = if self.timers.is_expired(SHUTDOWN, cx.now_us) {
-            Ended::TimedOut
+            ShutdownOutcome::TimedOut
         } else if others_lead || !self.is_voter() || self.voters.all().len() == 1 {
-            Ended::Completed
+            ShutdownOutcome::Completed
         } else {
             return false;
         };
-        applied!(rulebook::SHUTDOWN_END, ["leaderId" = self.leader()], ["timedOut" = ended == Ended::TimedOut]);
+        applied!(
+            rulebook::SHUTDOWN_END,
+            ["leaderId" = self.leader()],
+            ["timedOut" = ended == ShutdownOutcome::TimedOut]
+        );
         self.shutdown = Some(Shutdown::Ended(ended));
         for index in 0..Timer::table_len(self.connections.len()) {
             cx.disarm(&mut self.timers, Timer::at_index(index));

@@ -3,8 +3,8 @@
 use super::message::ChangeKind;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::RoleKind;
-use crate::raft::projection::{LogEnd, NoteSummary, RoleChange, Theme};
-use crate::raft::request::{ChangeError, Ended};
+use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
+use crate::raft::request::{ChangeError, ShutdownOutcome};
 use serde::Serialize;
 
 /// Why a replica changed its role.
@@ -283,7 +283,7 @@ pub enum Note {
     },
     /// Its graceful shutdown has ended.
     ShutdownEnded {
-        ended: Ended,
+        ended: ShutdownOutcome,
         /// The leader it knows.
         leader: Option<ReplicaId>,
     },
@@ -312,46 +312,46 @@ impl Note {
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
         let (theme, weight) = match self {
-            Self::Became { .. } => (Theme::Role, 9),
-            Self::ShutdownEnded { .. } => (Theme::Other, 9),
-            Self::Lost { .. } => (Theme::Other, 8),
-            Self::Granted { .. } | Self::VotedAgain { .. } => (Theme::Vote, 7),
-            Self::Refused { .. } => (Theme::VoteRefused, 7),
-            Self::SuccessorWait { .. } => (Theme::Other, 7),
-            Self::Truncated { .. } => (Theme::Cut, 7),
-            Self::FellBack { .. } => (Theme::Other, 7),
+            Self::Became { .. } => (NoteCategory::Role, 9),
+            Self::ShutdownEnded { .. } => (NoteCategory::Other, 9),
+            Self::Lost { .. } => (NoteCategory::Other, 8),
+            Self::Granted { .. } | Self::VotedAgain { .. } => (NoteCategory::Vote, 7),
+            Self::Refused { .. } => (NoteCategory::VoteRefused, 7),
+            Self::SuccessorWait { .. } => (NoteCategory::Other, 7),
+            Self::Truncated { .. } => (NoteCategory::Cut, 7),
+            Self::FellBack { .. } => (NoteCategory::Other, 7),
             Self::VotersChanged { .. }
             | Self::ChangeRefused { .. }
             | Self::ChangeUncommitted { .. }
-            | Self::ChangeCommitted { .. } => (Theme::Voters, 8),
+            | Self::ChangeCommitted { .. } => (NoteCategory::Voters, 8),
             Self::SnapshotTaken { .. } | Self::SnapshotNeeded { .. } | Self::SnapshotLoaded { .. } => {
-                (Theme::Snapshot, 7)
+                (NoteCategory::Snapshot, 7)
             }
-            Self::ToldSnapshot { .. } => (Theme::Refusal, 5),
-            Self::SnapshotServed { .. } | Self::SnapshotPiece { .. } | Self::SnapshotGone => (Theme::Log, 4),
-            Self::ChangeAnswered { .. } => (Theme::Other, 3),
-            Self::HighWatermark { .. } => (Theme::Commit, 6),
-            Self::Drained { .. } => (Theme::Log, 6),
-            Self::ResignAsked { .. } | Self::ShutdownAsked { .. } => (Theme::Other, 6),
-            Self::AppendTaken { .. } => (Theme::Taken, 5),
-            Self::Counted { .. } => (Theme::Count, 5),
-            Self::ToldDiverging { .. } => (Theme::Refusal, 5),
-            Self::LeaderChangeAppended { .. } => (Theme::Other, 5),
-            Self::Appended { .. } => (Theme::Log, 4),
-            Self::Fenced { .. } | Self::NotLeader { .. } => (Theme::Refusal, 4),
-            Self::Served { .. } => (Theme::Other, 4),
+            Self::ToldSnapshot { .. } => (NoteCategory::Refusal, 5),
+            Self::SnapshotServed { .. } | Self::SnapshotPiece { .. } | Self::SnapshotGone => (NoteCategory::Log, 4),
+            Self::ChangeAnswered { .. } => (NoteCategory::Other, 3),
+            Self::HighWatermark { .. } => (NoteCategory::Commit, 6),
+            Self::Drained { .. } => (NoteCategory::Log, 6),
+            Self::ResignAsked { .. } | Self::ShutdownAsked { .. } => (NoteCategory::Other, 6),
+            Self::AppendTaken { .. } => (NoteCategory::Taken, 5),
+            Self::Counted { .. } => (NoteCategory::Count, 5),
+            Self::ToldDiverging { .. } => (NoteCategory::Refusal, 5),
+            Self::LeaderChangeAppended { .. } => (NoteCategory::Other, 5),
+            Self::Appended { .. } => (NoteCategory::Log, 4),
+            Self::Fenced { .. } | Self::NotLeader { .. } => (NoteCategory::Refusal, 4),
+            Self::Served { .. } => (NoteCategory::Other, 4),
             Self::HeardLeader { .. }
             | Self::Acknowledged { .. }
             | Self::HighWatermarkWaits { .. }
-            | Self::HighWatermarkStays { .. } => (Theme::Other, 3),
+            | Self::HighWatermarkStays { .. } => (NoteCategory::Other, 3),
             Self::Parked { .. } | Self::WaitOver { .. } | Self::UpToDate { .. } | Self::BeginQuorumRound { .. } => {
-                (Theme::Other, 2)
+                (NoteCategory::Other, 2)
             }
             Self::Told { .. }
             | Self::LateAnswer { .. }
             | Self::OldAnswer { .. }
             | Self::RequestTimedOut { .. }
-            | Self::BackoffOver { .. } => (Theme::Other, 1),
+            | Self::BackoffOver { .. } => (NoteCategory::Other, 1),
         };
         NoteSummary { theme, weight }
     }

@@ -13,7 +13,7 @@ use crate::raft::context::Context;
 use crate::raft::ids::ReplicaId;
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
-use crate::raft::request::Ended;
+use crate::raft::request::ShutdownOutcome;
 use crate::raft::sync_limit::SyncLimit;
 use crate::raft::timers::{Timer, TimerKind, TimerTable};
 use crate::raft::voters::Voters;
@@ -81,7 +81,7 @@ pub(super) enum Shutdown {
     /// It waits for somebody else to lead.
     Waits,
     /// It is over.
-    Ended(Ended),
+    Ended(ShutdownOutcome),
 }
 
 impl KRaftReplica {

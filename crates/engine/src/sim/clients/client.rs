@@ -4,9 +4,9 @@
 //! leader is known, and tries the next node after a timeout. It retains the last [`KEPT_MAX`] completed requests and
 //! counts all of them.
 
-use super::message::{Ask, Reply, Says, Want};
-use super::note::CallNote;
-use super::request::{ClientRequest, Outcome, Taken, Tally};
+use super::message::{Ask, ClientOperation, Reply, ReplyStatus};
+use super::note::ClientNote;
+use super::request::{AppendedAt, ClientRequest, Outcome, Tally};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::{Encoder, ReplicaId};
 use std::collections::VecDeque;
@@ -50,7 +50,7 @@ impl Default for ClientOptions {
 
 /// What a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Alarm {
+pub enum ClientTimer {
     /// The answer is late.
     Timeout,
     /// It asks again.
@@ -68,7 +68,7 @@ pub struct ClientState {
     sent: u32,
     tally: Tally,
     /// The timeout or the retry of the request on its way: when, and which.
-    alarm: (u64, Alarm),
+    alarm: (u64, ClientTimer),
     every_us: u64,
     next_us: u64,
     /// How often the timeout or the retry was set, and how often the next request was.
@@ -80,7 +80,7 @@ pub struct ClientState {
 /// What a client does: it sends, or it has something to say.
 pub(in crate::sim) enum Act {
     Send(ReplicaId, Ask),
-    Note(CallNote),
+    Note(ClientNote),
 }
 
 impl ClientState {
@@ -91,7 +91,7 @@ impl ClientState {
             requests: VecDeque::new(),
             sent: 0,
             tally: Tally { acknowledged: 0, refused: 0, unknown: 0, skipped: 0 },
-            alarm: (NEVER, Alarm::Timeout),
+            alarm: (NEVER, ClientTimer::Timeout),
             every_us: 0,
             next_us: NEVER,
             alarms: (0, 0),
@@ -129,30 +129,30 @@ impl ClientState {
     }
 
     /// Its alarms that are set: when, in global microseconds, which, and under which number.
-    pub fn alarms(&self) -> impl Iterator<Item = (u64, Alarm, u32)> {
-        [(self.alarm.0, self.alarm.1, self.alarms.0), (self.next_us, Alarm::Next, self.alarms.1)]
+    pub fn alarms(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
+        [(self.alarm.0, self.alarm.1, self.alarms.0), (self.next_us, ClientTimer::Next, self.alarms.1)]
             .into_iter()
             .filter(|(at_us, ..)| *at_us != NEVER)
     }
 
     /// The alarm that goes off first.
-    pub(in crate::sim) fn first_alarm(&self) -> (u64, Alarm) {
-        if self.next_us < self.alarm.0 { (self.next_us, Alarm::Next) } else { self.alarm }
+    pub(in crate::sim) fn first_alarm(&self) -> (u64, ClientTimer) {
+        if self.next_us < self.alarm.0 { (self.next_us, ClientTimer::Next) } else { self.alarm }
     }
 
     /// Whether that alarm is set, under that number.
-    pub(in crate::sim) fn has_alarm(&self, alarm: Alarm, number: u32) -> bool {
+    pub(in crate::sim) fn has_alarm(&self, alarm: ClientTimer, number: u32) -> bool {
         self.alarms().any(|(_, set, n)| (set, n) == (alarm, number))
     }
 
-    pub(in crate::sim) fn push_back(&mut self, alarm: Alarm, by_us: u64) {
+    pub(in crate::sim) fn push_back(&mut self, alarm: ClientTimer, by_us: u64) {
         match alarm {
-            Alarm::Next => self.next_us += by_us,
-            Alarm::Timeout | Alarm::Retry => self.alarm.0 += by_us,
+            ClientTimer::Next => self.next_us += by_us,
+            ClientTimer::Timeout | ClientTimer::Retry => self.alarm.0 += by_us,
         }
     }
 
-    fn set(&mut self, at_us: u64, alarm: Alarm) {
+    fn set(&mut self, at_us: u64, alarm: ClientTimer) {
         self.alarm = (at_us, alarm);
         self.alarms.0 = self.alarms.0.wrapping_add(1);
     }
@@ -173,12 +173,20 @@ impl ClientState {
 
     /// It has something to write, and does so as it always writes.
     pub(in crate::sim) fn write(&mut self, key: u16, value: u64, now_us: u64, acts: &mut Vec<Act>) {
-        let want = if self.options.writes == Writes::Set { Want::Set } else { Want::Add { session: 0 } };
+        let want =
+            if self.options.writes == Writes::Set { ClientOperation::Set } else { ClientOperation::Add { session: 0 } };
         self.request(want, key, value, now_us, acts);
     }
 
     /// It wants something.
-    pub(in crate::sim) fn request(&mut self, want: Want, key: u16, value: u64, now_us: u64, acts: &mut Vec<Act>) {
+    pub(in crate::sim) fn request(
+        &mut self,
+        want: ClientOperation,
+        key: u16,
+        value: u64,
+        now_us: u64,
+        acts: &mut Vec<Act>,
+    ) {
         let request = self.new_request(want, key, value);
         self.requests.push_back(request);
         if self.alarm.0 == NEVER {
@@ -186,7 +194,7 @@ impl ClientState {
         }
     }
 
-    const fn new_request(&mut self, want: Want, key: u16, value: u64) -> ClientRequest {
+    const fn new_request(&mut self, want: ClientOperation, key: u16, value: u64) -> ClientRequest {
         self.sent += 1;
         ClientRequest {
             number: self.sent,
@@ -210,9 +218,9 @@ impl ClientState {
         }
         let Some(place) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
         // A command that is to run once needs a session first.
-        let is_command = matches!(self.requests[place].want, Want::Add { .. });
+        let is_command = matches!(self.requests[place].want, ClientOperation::Add { .. });
         if is_command && self.options.writes == Writes::AddOnce && self.session == 0 {
-            let register = self.new_request(Want::Register, 0, 0);
+            let register = self.new_request(ClientOperation::Register, 0, 0);
             self.requests.insert(place, register);
         }
         self.requests[place].outcome = Outcome::Asked;
@@ -225,37 +233,44 @@ impl ClientState {
         let Some(request) = self.requests.iter_mut().find(|request| request.outcome == Outcome::Asked) else {
             return;
         };
-        if matches!(request.want, Want::Add { .. }) {
-            request.want = Want::Add { session: self.session };
+        if matches!(request.want, ClientOperation::Add { .. }) {
+            request.want = ClientOperation::Add { session: self.session };
         }
         let ClientRequest { number, want, attempts: attempt, key, value, .. } = *request;
         request.attempts += 1;
-        self.set(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, Alarm::Timeout);
-        acts.push(Act::Note(CallNote::Asked { number, attempt, to }));
+        self.set(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
+        acts.push(Act::Note(ClientNote::Asked { number, attempt, to }));
         acts.push(Act::Send(to, Ask { number, attempt, want, key, value }));
     }
 
     /// An alarm goes off.
-    pub(in crate::sim) fn wake(&mut self, alarm: Alarm, client: u8, replicas: u8, now_us: u64, acts: &mut Vec<Act>) {
+    pub(in crate::sim) fn wake(
+        &mut self,
+        alarm: ClientTimer,
+        client: u8,
+        replicas: u8,
+        now_us: u64,
+        acts: &mut Vec<Act>,
+    ) {
         match alarm {
-            Alarm::Next => {
+            ClientTimer::Next => {
                 self.next_us = now_us + self.every_us;
                 self.alarms.1 = self.alarms.1.wrapping_add(1);
                 if self.is_full() {
                     self.tally.skipped += 1;
-                    acts.push(Act::Note(CallNote::Skipped));
+                    acts.push(Act::Note(ClientNote::Skipped));
                 } else {
                     let value = if self.options.writes == Writes::Set { u64::from(self.sent) + 1 } else { 1 };
                     self.write(u16::from(client) + 1, value, now_us, acts);
                 }
             }
-            Alarm::Retry => self.send(now_us, acts),
-            Alarm::Timeout => {
+            ClientTimer::Retry => self.send(now_us, acts),
+            ClientTimer::Timeout => {
                 let by = self.believes;
                 self.believes = ReplicaId((by.0 + 1) % replicas);
                 let Some(request) = self.asked() else { return };
                 request.is_doubtful = true;
-                acts.push(Act::Note(CallNote::TimedOut { number: request.number, by }));
+                acts.push(Act::Note(ClientNote::TimedOut { number: request.number, by }));
                 if request.attempts < self.options.attempts {
                     self.send(now_us, acts);
                 } else {
@@ -278,7 +293,7 @@ impl ClientState {
         } else {
             self.tally.refused += 1;
         }
-        acts.push(Act::Note(CallNote::GaveUp { number, is_unknown }));
+        acts.push(Act::Note(ClientNote::GaveUp { number, is_unknown }));
         self.begin(now_us, acts);
     }
 
@@ -293,77 +308,77 @@ impl ClientState {
     ) {
         let number = reply.number;
         let Some(request) = self.requests.iter_mut().find(|request| request.number == number) else {
-            acts.push(Act::Note(CallNote::Stale { number }));
+            acts.push(Act::Note(ClientNote::Stale { number }));
             return;
         };
         let is_current = request.outcome == Outcome::Asked;
         match reply.says {
-            Says::Answered { offset, value } if is_current || request.outcome == Outcome::Unknown => {
+            ReplyStatus::Answered { offset, value } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
                 request.result = value;
                 let want = request.want;
-                if want == Want::Register {
+                if want == ClientOperation::Register {
                     self.session = value.and_then(|id| u32::try_from(id).ok()).unwrap_or(0);
                 }
                 self.tally.acknowledged += 1;
                 self.believes = from;
-                acts.push(Act::Note(CallNote::Heard { number, want, value }));
+                acts.push(Act::Note(ClientNote::Heard { number, want, value }));
                 if is_current {
                     self.begin(now_us, acts);
                 } else {
                     self.tally.unknown -= 1;
                 }
             }
-            Says::Expired if is_current => {
+            ReplyStatus::Expired if is_current => {
                 self.session = 0;
-                acts.push(Act::Note(CallNote::SessionEnded { number }));
+                acts.push(Act::Note(ClientNote::SessionEnded { number }));
                 self.give_up(now_us, acts);
             }
-            Says::Committed { offset } if is_current || request.outcome == Outcome::Unknown => {
+            ReplyStatus::Committed { offset } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
                 self.tally.acknowledged += 1;
                 self.believes = from;
                 if is_current {
-                    acts.push(Act::Note(CallNote::Acknowledged { number, offset }));
+                    acts.push(Act::Note(ClientNote::Acknowledged { number, offset }));
                     self.begin(now_us, acts);
                 } else {
                     self.tally.unknown -= 1;
-                    acts.push(Act::Note(CallNote::AcknowledgedLate { number, offset }));
+                    acts.push(Act::Note(ClientNote::AcknowledgedLate { number, offset }));
                 }
             }
             // Only the answer to the last attempt has something to say about where to go next.
-            _ if !is_current || reply.attempt + 1 != request.attempts || self.alarm.1 != Alarm::Timeout => {
-                acts.push(Act::Note(CallNote::Stale { number }));
+            _ if !is_current || reply.attempt + 1 != request.attempts || self.alarm.1 != ClientTimer::Timeout => {
+                acts.push(Act::Note(ClientNote::Stale { number }));
             }
             says => {
-                request.is_doubtful |= says == Says::NoLonger;
+                request.is_doubtful |= says == ReplyStatus::NoLonger;
                 let is_spent = request.attempts >= self.options.attempts;
                 let leader = match says {
-                    Says::Declined { leader } => leader.filter(|leader| *leader != from && leader.0 < replicas),
+                    ReplyStatus::Declined { leader } => leader.filter(|leader| *leader != from && leader.0 < replicas),
                     _ => None,
                 };
                 let to = match (leader, says) {
                     (Some(leader), _) => leader,
-                    (None, Says::Full) => from,
-                    (None, Says::HandsOver { to }) => to,
+                    (None, ReplyStatus::Full) => from,
+                    (None, ReplyStatus::HandsOver { to }) => to,
                     (None, _) => ReplicaId((from.0 + 1) % replicas),
                 };
                 self.believes = to;
                 if is_spent {
                     self.give_up(now_us, acts);
                 } else if leader.is_some() {
-                    acts.push(Act::Note(CallNote::Redirected { number, to }));
+                    acts.push(Act::Note(ClientNote::Redirected { number, to }));
                     self.send(now_us, acts);
                 } else {
-                    acts.push(Act::Note(CallNote::BacksOff { number, to }));
-                    self.set(now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI, Alarm::Retry);
+                    acts.push(Act::Note(ClientNote::BacksOff { number, to }));
+                    self.set(now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI, ClientTimer::Retry);
                 }
             }
         }
     }
 
     /// A node put a request somewhere: what people may know and the client does not.
-    pub(in crate::sim) fn note_taken(&mut self, number: u32, taken: Taken) {
+    pub(in crate::sim) fn note_taken(&mut self, number: u32, taken: AppendedAt) {
         if let Some(request) = self.requests.iter_mut().find(|request| request.number == number) {
             request.taken.push(taken);
         }

@@ -4,7 +4,7 @@ use crate::raft::{AnyKind, AnyMessage, Encoder, MessageSummary, ReplicaId, Verdi
 
 /// What a client wants with a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Want {
+pub enum ClientOperation {
     /// Set a key.
     Set,
     /// Add to a key; in a session, or without one (0).
@@ -15,7 +15,7 @@ pub enum Want {
     Register,
 }
 
-impl Want {
+impl ClientOperation {
     pub(super) fn encode(self, out: &mut Encoder) {
         match self {
             Self::Set => {}
@@ -36,7 +36,7 @@ pub struct Ask {
     pub number: u32,
     /// How often it was sent before.
     pub attempt: u8,
-    pub want: Want,
+    pub want: ClientOperation,
     pub key: u16,
     pub value: u64,
 }
@@ -49,12 +49,12 @@ pub struct Reply {
     /// Which of its attempts this answers, from 0.
     pub attempt: u8,
     /// What came of it.
-    pub says: Says,
+    pub says: ReplyStatus,
 }
 
 /// What came of a request, according to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum ReplyStatus {
     /// It is committed at that offset.
     Committed { offset: u64 },
     /// The node does not lead, and took nothing.
@@ -76,7 +76,7 @@ pub enum Says {
 
 /// What flies on links: between replicas, or from and to clients.
 #[derive(Clone, Debug)]
-pub enum Mail {
+pub enum NetworkMessage {
     /// Between replicas.
     Peer(AnyMessage),
     /// From a client.
@@ -100,31 +100,31 @@ impl Reply {
         out.u32(self.number);
         out.u8(self.attempt);
         match self.says {
-            Says::Committed { offset } => {
+            ReplyStatus::Committed { offset } => {
                 out.u8(0);
                 out.u64(offset);
             }
-            Says::Declined { leader } => {
+            ReplyStatus::Declined { leader } => {
                 out.u8(1);
                 out.u8(leader.map_or(u8::MAX, |id| id.0));
             }
-            Says::Full => out.u8(2),
-            Says::NoLonger => out.u8(3),
-            Says::Answered { offset, value } => {
+            ReplyStatus::Full => out.u8(2),
+            ReplyStatus::NoLonger => out.u8(3),
+            ReplyStatus::Answered { offset, value } => {
                 out.u8(4);
                 out.u64(offset);
                 out.option(value);
             }
-            Says::HandsOver { to } => {
+            ReplyStatus::HandsOver { to } => {
                 out.u8(5);
                 out.u8(to.0);
             }
-            Says::Expired => out.u8(6),
+            ReplyStatus::Expired => out.u8(6),
         }
     }
 }
 
-impl Mail {
+impl NetworkMessage {
     /// What is drawn of it.
     #[must_use]
     #[inline(always)]
@@ -133,7 +133,7 @@ impl Mail {
             Self::Peer(message) => message.summary(),
             Self::Ask(_) => MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::Asks, entries: 1 },
             Self::Reply(reply) => {
-                let is_done = matches!(reply.says, Says::Committed { .. } | Says::Answered { .. });
+                let is_done = matches!(reply.says, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
                 let verdict = if is_done { Verdict::Granted } else { Verdict::Refused };
                 MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict, entries: 0 }
             }

@@ -10,11 +10,11 @@ mod request;
 mod server;
 
 pub(super) use client::Act;
-pub use client::{Alarm, ClientOptions, ClientState, WAITING_MAX, Writes};
-pub use message::{Ask, Mail, Reply, Says, Want};
-pub use note::CallNote;
-pub use request::{ClientRequest, Outcome, Taken, Tally};
-pub(super) use server::{Call, Desk};
+pub use client::{ClientOptions, ClientState, ClientTimer, WAITING_MAX, Writes};
+pub use message::{Ask, ClientOperation, NetworkMessage, Reply, ReplyStatus};
+pub use note::ClientNote;
+pub use request::{AppendedAt, ClientRequest, Outcome, Tally};
+pub(super) use server::{Call, PendingRequests};
 
 use crate::raft::ReplicaId;
 

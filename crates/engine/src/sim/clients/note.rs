@@ -1,11 +1,11 @@
 //! Reason codes for the handling of client requests.
 
-use super::message::Want;
+use super::message::ClientOperation;
 use crate::raft::ReplicaId;
 
 /// What happened at a client or at a node's desk, as codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CallNote {
+pub enum ClientNote {
     /// The client sent a request.
     Asked {
         number: u32,
@@ -31,7 +31,7 @@ pub enum CallNote {
     /// The client heard that its request is committed.
     Acknowledged { number: u32, offset: u64 },
     /// The client heard what came of its request.
-    Heard { number: u32, want: Want, value: Option<u64> },
+    Heard { number: u32, want: ClientOperation, value: Option<u64> },
     /// The client heard that its session has ended.
     SessionEnded { number: u32 },
     /// The client heard so of a request that it had given up.

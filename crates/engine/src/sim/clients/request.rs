@@ -4,12 +4,12 @@
 //! [`fate`](crate::sim::fate()) finds the actual outcome in the logs: a duplicate of a rejected request can still be
 //! committed.
 
-use super::message::Want;
+use super::message::ClientOperation;
 use crate::raft::ReplicaId;
 
 /// Where a node put a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Taken {
+pub struct AppendedAt {
     pub by: ReplicaId,
     pub epoch: u32,
     pub offset: u64,
@@ -35,7 +35,7 @@ pub enum Outcome {
 pub struct ClientRequest {
     /// Its number at the client, from 1.
     pub number: u32,
-    pub want: Want,
+    pub want: ClientOperation,
     pub key: u16,
     pub value: u64,
     /// What came of it, where that is more than that it is committed.
@@ -47,7 +47,7 @@ pub struct ClientRequest {
     /// What the client knows.
     pub outcome: Outcome,
     /// Where nodes put it; the client knows nothing of that.
-    pub taken: Vec<Taken>,
+    pub taken: Vec<AppendedAt>,
 }
 
 impl ClientRequest {

@@ -3,8 +3,8 @@
 //! A node submits a write as an append in its current epoch. It responds when that offset is committed or when it loses
 //! leadership, so a retry can be appended twice. In Raft, the replica itself answers reads and session commands.
 
-use super::message::Says;
-use super::request::Taken;
+use super::message::ReplyStatus;
+use super::request::AppendedAt;
 use crate::raft::{AppendError, Encoder, ReplicaId, RequestError, RoleKind, Status};
 
 /// How far a node is with a request.
@@ -36,13 +36,13 @@ pub(in crate::sim) struct Call {
 
 /// What nodes have taken in from clients and not answered.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Desk {
+pub(in crate::sim) struct PendingRequests {
     open: Vec<Open>,
     /// How many tickets were given out.
     tickets: u32,
 }
 
-impl Desk {
+impl PendingRequests {
     pub(in crate::sim) const fn is_empty(&self) -> bool {
         self.open.is_empty()
     }
@@ -76,23 +76,26 @@ impl Desk {
         epoch: u32,
         result: Result<Option<u64>, RequestError>,
         leader: Option<ReplicaId>,
-    ) -> Option<(Call, Result<Taken, Says>)> {
+    ) -> Option<(Call, Result<AppendedAt, ReplyStatus>)> {
         let place = self.open.iter().position(|open| open.replica == replica && open.stage == Stage::Queued(task))?;
         let Open { call, .. } = self.open[place];
         match result {
             Ok(Some(offset)) => {
                 self.open[place].stage = Stage::Taken { epoch, offset };
-                return Some((call, Ok(Taken { by: replica, epoch, offset })));
+                return Some((call, Ok(AppendedAt { by: replica, epoch, offset })));
             }
             Ok(None) | Err(_) => self.open.remove(place),
         };
-        let says =
-            if result == Err(RequestError::Append(AppendError::Full)) { Says::Full } else { Says::Declined { leader } };
+        let says = if result == Err(RequestError::Append(AppendError::Full)) {
+            ReplyStatus::Full
+        } else {
+            ReplyStatus::Declined { leader }
+        };
         Some((call, Err(says)))
     }
 
     /// What a node can answer now, given what it is: each once.
-    pub(in crate::sim) fn answers(&mut self, replica: ReplicaId, status: &Status) -> Vec<(Call, Says)> {
+    pub(in crate::sim) fn answers(&mut self, replica: ReplicaId, status: &Status) -> Vec<(Call, ReplyStatus)> {
         let mut answers = Vec::new();
         self.open.retain(|open| {
             let Stage::Taken { epoch, offset } = open.stage else { return true };
@@ -101,11 +104,11 @@ impl Desk {
             }
             let leads = status.role == RoleKind::Leader && status.epoch == epoch;
             let says = if leads && status.committed.is_some_and(|committed| committed > offset) {
-                Says::Committed { offset }
+                ReplyStatus::Committed { offset }
             } else if leads {
                 return true;
             } else {
-                Says::NoLonger
+                ReplyStatus::NoLonger
             };
             answers.push((open.call, says));
             false

@@ -4,12 +4,12 @@ use super::{Member, Sim};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::{AnyMessage, Fault, Replica, ReplicaId, TaskKind, Timer, TimerTable, UserRequest};
 use crate::sim::action::Action;
-use crate::sim::clients::{CLIENTS_MAX, ClientState, Want, Writes, client_id, client_number};
+use crate::sim::clients::{CLIENTS_MAX, ClientOperation, ClientState, Writes, client_id, client_number};
 use crate::sim::command::{Command, CommandError, EventName, Placed};
 use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::random::ReplicaRandom;
 use crate::sim::settings::LinkConditions;
-use crate::sim::trace::What;
+use crate::sim::trace::TraceEventKind;
 use crate::sim::work::LossCause;
 
 impl Sim {
@@ -43,7 +43,7 @@ impl Sim {
         self.check(at_us, &action)?;
         self.begin(at_us);
         match action {
-            Action::Command(command) => self.trace(ReplicaId(0), What::Command(command)),
+            Action::Command(command) => self.trace(ReplicaId(0), TraceEventKind::Command(command)),
             _ => self.trace_extended(action.place(), Extended::Action(action)),
         }
         // The node whose due tasks belong to this step.
@@ -489,7 +489,9 @@ impl Sim {
             }
             Command::ClientRead { client, key } => {
                 let now_us = self.now_us();
-                self.with_cluster_client(client, |state, acts| state.request(Want::Read, key, 0, now_us, acts));
+                self.with_cluster_client(client, |state, acts| {
+                    state.request(ClientOperation::Read, key, 0, now_us, acts)
+                });
                 return None;
             }
             Command::SetRate { client, every_us } => {

@@ -10,7 +10,7 @@
 use super::workload::{Image, Workload};
 use super::{Member, Sim};
 use crate::executor::NEVER;
-use crate::raft::{AnyNote, Ran, Replica, ReplicaId, Task, TaskKind};
+use crate::raft::{AnyNote, CompletedTask, Replica, ReplicaId, Task, TaskKind};
 use crate::sim::extended_trace::ExtendedNote;
 use crate::sim::settings::Durations;
 use crate::sim::work::{Work, WorkKind};
@@ -114,7 +114,7 @@ impl Sim {
 
     /// Turns what a task did into work. This precedes its effects, because its messages may have to wait.
     #[cold]
-    pub(super) fn begin_work(&mut self, id: ReplicaId, ran: Ran) {
+    pub(super) fn begin_work(&mut self, id: ReplicaId, ran: CompletedTask) {
         let Member::Up(driver) = &self.members[id.index()] else { return };
         let (replica, load) = (driver.client().replica(), &mut self.workloads[id.index()]);
         load.has_backlog &= driver.client().inbox_len() > 0;

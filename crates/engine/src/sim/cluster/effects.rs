@@ -1,20 +1,23 @@
 //! The work after each task: safety checks, trace events, outgoing messages and client responses.
 
 use super::{Member, Scratch, Sim};
-use crate::raft::{DriverState, Ran, Replica, ReplicaId, Status, TaskError, TaskKind};
-use crate::sim::clients::Mail;
-use crate::sim::invariants::Touched;
-use crate::sim::trace::{TraceEvent, What};
+use crate::raft::{CompletedTask, DriverState, Replica, ReplicaId, Status, TaskError, TaskKind};
+use crate::sim::clients::NetworkMessage;
+use crate::sim::invariants::ChangedReplica;
+use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
     /// What follows a task: the safety properties are checked, and effects are carried out, which sends messages. `is_quiet`
     /// says that the task polled the state and there was nothing to do.
     #[inline(always)]
-    pub(super) fn carry_out_task(&mut self, id: ReplicaId, ran: Ran, is_quiet: bool) {
+    pub(super) fn carry_out_task(&mut self, id: ReplicaId, ran: CompletedTask, is_quiet: bool) {
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         self.dues_us[id.index()] = driver.client().next_due_us();
         if is_quiet {
-            self.trace(id, What::Task { number: ran.number, kind: ran.kind, queued_for_us: ran.queued_for_us });
+            self.trace(
+                id,
+                TraceEventKind::Task { number: ran.number, kind: ran.kind, queued_for_us: ran.queued_for_us },
+            );
             self.scratch.run_encoder.task(ran.number, 0);
         } else {
             self.carry_out_work(id, ran);
@@ -22,20 +25,20 @@ impl Sim {
     }
 
     /// The part of [`carry_out_task`](Self::carry_out_task) for a task that may have changed something.
-    fn carry_out_work(&mut self, id: ReplicaId, ran: Ran) {
+    fn carry_out_work(&mut self, id: ReplicaId, ran: CompletedTask) {
         if self.is_timed() {
             self.begin_work(id, ran);
         }
-        let Ran { number, kind, queued_for_us, result } = ran;
+        let CompletedTask { number, kind, queued_for_us, result } = ran;
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         let after = driver.client().replica().status();
         let ended = match driver.state() {
             DriverState::Ended(ended) => Some(ended),
             DriverState::Running | DriverState::Failed(_) => None,
         };
-        self.trace(id, What::Task { number, kind, queued_for_us });
+        self.trace(id, TraceEventKind::Task { number, kind, queued_for_us });
         if let Err(TaskError::Refused(why)) = result {
-            self.trace(id, What::Refused(why));
+            self.trace(id, TraceEventKind::Refused(why));
         }
         let kind_number = match kind {
             TaskKind::PollState => 0,
@@ -87,7 +90,7 @@ impl Sim {
             Some(Member::Down { disk, .. }) => Some(disk.log()),
             Some(Member::Moving) | None => None,
         };
-        watch.look(&Touched {
+        watch.look(&ChangedReplica {
             replica: id,
             before,
             status,
@@ -113,10 +116,14 @@ impl Sim {
     /// Persist, send, notify: timers and listeners were seen to by the client.
     pub(super) fn carry_out_effects(&mut self, id: ReplicaId) {
         if std::mem::take(&mut self.scratch.effects.persisted) {
-            self.trace(id, What::Persisted);
+            self.trace(id, TraceEventKind::Persisted);
         }
         let (at_us, Scratch { effects, trace, .. }) = (self.time.now_us(), &mut self.scratch);
-        trace.extend(effects.notes.iter().map(|&note| TraceEvent { at_us, replica: id, what: What::Note(note) }));
+        trace.extend(effects.notes.iter().map(|&note| TraceEvent {
+            at_us,
+            replica: id,
+            what: TraceEventKind::Note(note),
+        }));
         effects.notes.clear();
         effects.forgotten = None;
         if !effects.answers.is_empty() {
@@ -126,10 +133,10 @@ impl Sim {
         }
         self.scratch.effects.sends.reverse();
         while let Some((to, message)) = self.scratch.effects.sends.pop() {
-            self.send(id, to, Mail::Peer(message));
+            self.send(id, to, NetworkMessage::Peer(message));
         }
         if let Some(failure) = self.scratch.failure.take() {
-            self.trace(id, What::Failed(failure.fault, failure.task));
+            self.trace(id, TraceEventKind::Failed(failure.fault, failure.task));
             self.stop_member(id, false, Some(failure));
         }
     }

@@ -5,7 +5,7 @@
 
 use super::{Client, NextEvent, Sim};
 use crate::executor::NEVER;
-use crate::raft::{Armed, ReplicaId, TaskKind, Timer, Upcoming};
+use crate::raft::{NextWork, ReplicaId, TaskKind, Timer, TimerState};
 use crate::sim::clients::{client_id, client_number};
 use crate::sim::command::EventName;
 use crate::sim::network::DeliveryKey;
@@ -31,7 +31,7 @@ impl Sim {
                 std::cmp::Ordering::Less => true,
                 // Of one time and replica: timers, deliveries, tasks.
                 std::cmp::Ordering::Equal => {
-                    matches!(self.raft_client(best.1).and_then(Client::upcoming), Some((_, Upcoming::Task(..))))
+                    matches!(self.raft_client(best.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
                         && self.leading_work_event(best.1).is_none()
                 }
                 std::cmp::Ordering::Greater => false,
@@ -66,8 +66,8 @@ impl Sim {
         }
         let (at_us, upcoming) = self.raft_client(replica)?.upcoming()?;
         let name = match upcoming {
-            Upcoming::Timer(timer, line) => timer_name(replica, timer, line),
-            Upcoming::Task(number, _) => task_name(replica, number),
+            NextWork::Timer(timer, line) => timer_name(replica, timer, line),
+            NextWork::Task(number, _) => task_name(replica, number),
         };
         Some(NextEvent { at_us, replica, name })
     }
@@ -106,7 +106,7 @@ impl Sim {
                     name: timer_name(id, timer, line),
                 }));
                 // Tasks that stand for themselves and not for a timer.
-                let has_timer = matches!(client.upcoming(), Some((_, Upcoming::Timer(..))));
+                let has_timer = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
                 let is_alone = |kind: TaskKind| match kind {
                     TaskKind::Timer(_) => false,
                     TaskKind::Poll => !has_timer,
@@ -147,7 +147,7 @@ const fn delivery_name(key: DeliveryKey) -> EventName {
     EventName::Delivery { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }
 }
 
-const fn timer_name(replica: ReplicaId, timer: Timer, line: Armed) -> EventName {
+const fn timer_name(replica: ReplicaId, timer: Timer, line: TimerState) -> EventName {
     EventName::Timer { replica, timer, number: line.number }
 }
 

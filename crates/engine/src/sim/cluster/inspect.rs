@@ -3,10 +3,10 @@
 use super::stopped::StoppedExecutor;
 use super::{Client, Member, Sim};
 use crate::raft::{
-    AnyReplica, Ended, Entry, Failure, LocalClock, Log, RaftClient, Ran, Replica, ReplicaId, SnapshotContents, Status,
-    TRAFFIC_PARTS, TimerTable, Voters, Votes,
+    AnyReplica, CompletedTask, Entry, Failure, LocalClock, Log, RaftClient, Replica, ReplicaId, ShutdownOutcome,
+    SnapshotContents, Status, TRAFFIC_PARTS, TimerTable, Voters, Votes,
 };
-use crate::sim::clients::{ClientState, Desk};
+use crate::sim::clients::{ClientState, PendingRequests};
 use crate::sim::command::{EventName, Groups};
 use crate::sim::extended_trace::StepTrace;
 use crate::sim::invariants::Violation;
@@ -240,7 +240,7 @@ impl Sim {
 
     /// The task that ran last on a running replica's executor.
     #[must_use]
-    pub fn last_ran(&self, id: ReplicaId) -> Option<Ran> {
+    pub fn last_ran(&self, id: ReplicaId) -> Option<CompletedTask> {
         match self.members.get(id.index()) {
             Some(Member::Up(driver)) => driver.last_ran(),
             _ => None,
@@ -266,7 +266,7 @@ impl Sim {
 
     /// How a replica's graceful shutdown ended, if that is why it is down.
     #[must_use]
-    pub fn ended(&self, id: ReplicaId) -> Option<Ended> {
+    pub fn ended(&self, id: ReplicaId) -> Option<ShutdownOutcome> {
         match self.members.get(id.index()) {
             Some(Member::Down { ended, .. }) => *ended,
             _ => None,
@@ -320,7 +320,7 @@ impl Sim {
         &self.clients
     }
 
-    pub(in crate::sim) const fn desk(&self) -> &Desk {
+    pub(in crate::sim) const fn desk(&self) -> &PendingRequests {
         &self.desk
     }
 

@@ -3,10 +3,11 @@
 use super::{NextEvent, Sim};
 use crate::raft::{Answer, AnyMessage, Ask as RaftAsk, Replica, ReplicaId, RequestError, UserRequest};
 use crate::sim::clients::{
-    Act, Alarm, Ask, Call, CallNote, ClientState, Mail, Reply, Says, Want, client_id, client_number,
+    Act, Ask, Call, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
+    client_id, client_number,
 };
 use crate::sim::network::{DeliveryKey, Flight};
-use crate::sim::trace::What;
+use crate::sim::trace::TraceEventKind;
 
 impl Sim {
     pub(super) fn deliver(&mut self, key: DeliveryKey, flight: Flight, may_skip_queue: bool) {
@@ -14,17 +15,17 @@ impl Sim {
         let is_wasted = client_number(key.to).is_none() && self.raft_client(key.to).is_none();
         self.scratch.run_encoder.u8(key.from.0);
         self.scratch.run_encoder.u32(key.number);
-        self.trace(key.to, What::Delivered { from: key.from, number: key.number, summary, is_wasted });
+        self.trace(key.to, TraceEventKind::Delivered { from: key.from, number: key.number, summary, is_wasted });
         match flight.message {
-            Mail::Peer(_) if self.is_timed() && !self.admits(key.to, Some(key.from)) => {}
-            Mail::Peer(message) => {
+            NetworkMessage::Peer(_) if self.is_timed() && !self.admits(key.to, Some(key.from)) => {}
+            NetworkMessage::Peer(message) => {
                 let handled = if may_skip_queue { self.handle_now(key.from, key.to, message) } else { Err(message) };
                 if let Err(message) = handled {
                     self.receive(key.from, key.to, message);
                 }
             }
-            Mail::Ask(ask) => self.take_request(key.from, key.to, ask),
-            Mail::Reply(reply) => {
+            NetworkMessage::Ask(ask) => self.take_request(key.from, key.to, ask),
+            NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
                     self.with_cluster_client(client, |state, acts| state.hear(key.from, reply, replicas, now_us, acts));
@@ -43,8 +44,8 @@ impl Sim {
         act(&mut self.clients[usize::from(client)], &mut acts);
         for act in acts {
             match act {
-                Act::Note(note) => self.trace(client_id(client), What::Call(note)),
-                Act::Send(to, ask) => self.send(client_id(client), to, Mail::Ask(ask)),
+                Act::Note(note) => self.trace(client_id(client), TraceEventKind::Call(note)),
+                Act::Send(to, ask) => self.send(client_id(client), to, NetworkMessage::Ask(ask)),
             }
         }
     }
@@ -53,12 +54,12 @@ impl Sim {
     pub(super) fn wake_client(&mut self, client: u8) {
         let (_, alarm) = self.clients[usize::from(client)].first_alarm();
         if let Some(NextEvent { name, .. }) = self.executor_event(client_id(client)) {
-            self.trace(client_id(client), What::Fired { event: name });
+            self.trace(client_id(client), TraceEventKind::Fired { event: name });
         }
         self.ring(client, alarm);
     }
 
-    pub(super) fn ring(&mut self, client: u8, alarm: Alarm) {
+    pub(super) fn ring(&mut self, client: u8, alarm: ClientTimer) {
         let (now_us, replicas) = (self.now_us(), self.replicas());
         self.with_cluster_client(client, |state, acts| state.wake(alarm, client, replicas, now_us, acts));
     }
@@ -74,15 +75,15 @@ impl Sim {
         let call = Call { client, number, attempt };
         let by = u8::try_from(value).unwrap_or(u8::MAX);
         let asked = match want {
-            Want::Set => {
+            ClientOperation::Set => {
                 if let Some(task) = self.submit(to, UserRequest::Append { epoch, key, value, count: 1 }) {
                     self.desk.take_in(to, call, task);
                 }
                 return;
             }
-            Want::Add { session } => RaftAsk::Add { session, number, key, by },
-            Want::Read => RaftAsk::Read { key },
-            Want::Register => RaftAsk::Register,
+            ClientOperation::Add { session } => RaftAsk::Add { session, number, key, by },
+            ClientOperation::Read => RaftAsk::Read { key },
+            ClientOperation::Register => RaftAsk::Register,
         };
         if let Some(ticket) = self.ask(to, asked) {
             self.desk.promise(to, call, ticket);
@@ -107,14 +108,14 @@ impl Sim {
         }
         let Some(call) = self.desk.redeem(ticket) else { return };
         let says = match answer {
-            Answer::Done { offset, value } => Says::Answered { offset, value },
-            Answer::NotLeader { leader } => Says::Declined { leader },
-            Answer::Transferring { to } => Says::HandsOver { to },
-            Answer::Unknown => Says::NoLonger,
-            Answer::Expired => Says::Expired,
+            Answer::Done { offset, value } => ReplyStatus::Answered { offset, value },
+            Answer::NotLeader { leader } => ReplyStatus::Declined { leader },
+            Answer::Transferring { to } => ReplyStatus::HandsOver { to },
+            Answer::Unknown => ReplyStatus::NoLonger,
+            Answer::Expired => ReplyStatus::Expired,
         };
         let Call { client, number, attempt } = call;
-        self.send(replica, client_id(client), Mail::Reply(Reply { number, attempt, says }));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says }));
     }
 
     /// An append of a client was carried out or refused.
@@ -126,23 +127,23 @@ impl Sim {
             Ok(taken) => {
                 let Call { client, number, .. } = call;
                 self.clients[usize::from(client)].note_taken(number, taken);
-                self.trace(replica, What::Call(CallNote::Taken { client, number, offset: taken.offset }));
+                self.trace(replica, TraceEventKind::Call(ClientNote::Taken { client, number, offset: taken.offset }));
             }
             Err(says) => self.reply(replica, call, says),
         }
     }
 
-    pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, says: Says) {
+    pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, says: ReplyStatus) {
         let Call { client, number, attempt } = call;
         let note = match says {
-            Says::Committed { offset } => CallNote::Committed { client, number, offset },
-            Says::Declined { leader } => CallNote::Declined { client, number, leader },
-            Says::Full => CallNote::Full { client, number },
+            ReplyStatus::Committed { offset } => ClientNote::Committed { client, number, offset },
+            ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
+            ReplyStatus::Full => ClientNote::Full { client, number },
             // The Raft client says itself what it answers to the rest.
-            _ => CallNote::NoLonger { client, number },
+            _ => ClientNote::NoLonger { client, number },
         };
-        self.trace(replica, What::Call(note));
-        self.send(replica, client_id(client), Mail::Reply(Reply { number, attempt, says }));
+        self.trace(replica, TraceEventKind::Call(note));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says }));
     }
 
     /// Answers what a node can answer now.
@@ -154,11 +155,11 @@ impl Sim {
     }
 
     #[inline]
-    pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, mail: Mail) {
+    pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
         if self.is_timed() { self.send_after_work(from, to, mail) } else { self.transmit(from, to, mail) }
     }
 
-    pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, mail: Mail) {
+    pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
         let now_us = self.time.now_us();
         let summary = mail.summary();
         self.sent[summary.traffic() as usize] += 1;
@@ -167,7 +168,7 @@ impl Sim {
         out.u64(now_us);
         mail.encode(out);
         let sent = self.network.send(from, to, mail, now_us);
-        self.trace(from, What::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.fate, summary });
+        self.trace(from, TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.fate, summary });
     }
 
     /// Asks a running client for something; gives the number of the task.

@@ -22,21 +22,21 @@ mod workload;
 
 pub use digests::Digests;
 
-use super::clients::{ClientState, Desk};
+use super::clients::{ClientState, PendingRequests};
 use super::command::EventName;
 use super::extended_trace::ExtendedEvent;
-use super::invariants::Watch;
+use super::invariants::InvariantChecker;
 use super::network::Network;
 use super::random::ReplicaRandom;
 pub use standard_rules::NodeState;
 
 use super::settings::{Durations, Extensions, SimSettings};
-use super::trace::{TraceEvent, What};
+use super::trace::{TraceEvent, TraceEventKind};
 use super::work::DiskLoss;
 use crate::executor::{MockEventExecutor, MockTime, NEVER};
 use crate::raft::{
-    AnyDisk, DiskContents, Effects, Encoder, Ended, Failure, LocalClock, RaftClient, RaftClientDriver, ReplicaId,
-    Status, TRAFFIC_PARTS, Task, TimerTable,
+    AnyDisk, DiskContents, Effects, Encoder, Failure, LocalClock, RaftClient, RaftClientDriver, ReplicaId,
+    ShutdownOutcome, Status, TRAFFIC_PARTS, Task, TimerTable,
 };
 use std::sync::Arc;
 
@@ -61,7 +61,7 @@ enum Member {
     Down {
         disk: AnyDisk,
         failure: Option<Failure>,
-        ended: Option<Ended>,
+        ended: Option<ShutdownOutcome>,
         status: Status,
         /// How often its timers were armed and how many tasks it had: names of later ones go on from there.
         timers: TimerTable,
@@ -114,7 +114,7 @@ pub struct Sim {
     /// Each replica's clock, for all its lives.
     clocks: Vec<LocalClock>,
     clients: Vec<ClientState>,
-    desk: Desk,
+    desk: PendingRequests,
     steps: u64,
     /// How many messages were sent, by the part of the traffic that they belong to.
     sent: [u32; TRAFFIC_PARTS],
@@ -122,7 +122,7 @@ pub struct Sim {
     open: Option<(ReplicaId, u32)>,
     protocol_digest: u64,
     run_digest: u64,
-    watch: Watch,
+    watch: InvariantChecker,
     disk_losses: Vec<DiskLoss>,
     /// One for each node that has a sync interval, in the order of the nodes.
     syncs: Vec<periodic_sync::PeriodicSync>,
@@ -198,13 +198,13 @@ impl Sim {
             network: Network::new(replicas, settings.seed, settings.links),
             clocks: vec![LocalClock::default(); usize::from(replicas)],
             clients: Vec::new(),
-            desk: Desk::default(),
+            desk: PendingRequests::default(),
             steps: 0,
             sent: [0; TRAFFIC_PARTS],
             open: None,
             protocol_digest: 0,
             run_digest: 0,
-            watch: Watch::new(replicas),
+            watch: InvariantChecker::new(replicas),
             disk_losses: Vec::new(),
             syncs: Vec::new(),
             workloads: Vec::new(),
@@ -213,7 +213,7 @@ impl Sim {
             scratch: Scratch { encoder: Encoder::new(is_preview), ..Scratch::default() },
             settings: Arc::new(settings),
         };
-        sim.trace(ReplicaId(0), What::Began);
+        sim.trace(ReplicaId(0), TraceEventKind::Began);
         if sim.extensions.disk.durations != Durations::default() {
             sim.start_timing();
         }

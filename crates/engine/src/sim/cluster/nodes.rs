@@ -3,9 +3,11 @@
 use super::stopped::StoppedExecutor;
 use super::{Client, Driver, Member, Sim};
 use crate::executor::{MockEventExecutor, MockTime, NEVER};
-use crate::raft::{Ended, Environment, Failure, RaftClient, RaftClientDriver, Replica, ReplicaId, TimerTable};
+use crate::raft::{
+    Environment, Failure, RaftClient, RaftClientDriver, Replica, ReplicaId, ShutdownOutcome, TimerTable,
+};
 use crate::sim::clients::client_number;
-use crate::sim::trace::What;
+use crate::sim::trace::TraceEventKind;
 
 impl Sim {
     pub(super) fn start_member(&mut self, id: ReplicaId) {
@@ -69,8 +71,8 @@ impl Sim {
     }
 
     /// A client has finished: what it wrote is on disk, flushed or not.
-    pub(super) fn end_member(&mut self, id: ReplicaId, ended: Ended) {
-        self.trace(id, What::Ended(ended));
+    pub(super) fn end_member(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
+        self.trace(id, TraceEventKind::Ended(ended));
         self.stop_member(id, true, None);
     }
 

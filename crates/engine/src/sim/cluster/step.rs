@@ -10,7 +10,7 @@ use super::{Client, NextEvent, Sim};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
 use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
-use crate::sim::trace::{TraceEvent, What};
+use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
     /// Takes the next step, or what is left of an open one; false if nothing is left to do.
@@ -71,7 +71,7 @@ impl Sim {
         } else if let Some(client) = client_number(replica) {
             self.wake_client(client);
         } else if let Some(NextEvent { name, .. }) = self.executor_event(replica) {
-            self.trace(replica, What::Fired { event: name });
+            self.trace(replica, TraceEventKind::Fired { event: name });
             if self.is_timed() && self.leading_work_event(replica).is_some() {
                 self.advance_work(replica);
             }
@@ -103,7 +103,7 @@ impl Sim {
     }
 
     #[inline(always)]
-    pub(super) fn trace(&mut self, replica: ReplicaId, what: What) {
+    pub(super) fn trace(&mut self, replica: ReplicaId, what: TraceEventKind) {
         self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what });
     }
 

@@ -1,7 +1,7 @@
 //! What remains known of an executor after its node has stopped. It decides nothing and is in no digest.
 
 use crate::executor::MockEventExecutor;
-use crate::raft::{Form, RaftClientDriver, Ran, Task, TaskKind};
+use crate::raft::{CompletedTask, Form, RaftClientDriver, Task, TaskKind};
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -9,7 +9,7 @@ pub struct StoppedExecutor {
     /// The number of tasks that it ran, and of the polls among them that found nothing to do.
     pub count: u64,
     pub idle: u64,
-    pub last: Option<Ran>,
+    pub last: Option<CompletedTask>,
     /// The tasks that never ran: deadline in global microseconds, number (0 if unknown) and kind.
     pub dropped: Vec<(u64, u64, TaskKind)>,
 }

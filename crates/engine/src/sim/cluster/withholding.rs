@@ -14,7 +14,7 @@ use super::Sim;
 use super::workload::Withheld;
 use crate::executor::EventExecutor;
 use crate::raft::{Form, ReplicaId};
-use crate::sim::clients::Mail;
+use crate::sim::clients::NetworkMessage;
 use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
@@ -33,21 +33,24 @@ impl Sim {
 
     /// Sends a message now, or withholds it.
     #[cold]
-    pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, mail: Mail) {
+    pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
         let Some(load) = self.workloads.get(from.index()) else { return self.transmit(from, to, mail) };
         let (awaits_task, synced) = (load.busy().is_some(), &load.synced);
         let mut withheld = Withheld { to, mail, write: 0, awaits_task, fallback: None };
         match &withheld.mail {
             _ if load.barrier > synced.write => withheld.write = load.write,
-            Mail::Peer(message) if message.serves_records() && load.has_just_written => withheld.awaits_task = false,
-            Mail::Peer(message) if !load.is_synced() && message.acknowledged_end() > synced.end => {
+            NetworkMessage::Peer(message) if message.serves_records() && load.has_just_written => {
+                withheld.awaits_task = false
+            }
+            NetworkMessage::Peer(message) if !load.is_synced() && message.acknowledged_end() > synced.end => {
                 let wait_us = message.max_wait_us().or((!load.has_just_written).then_some(0));
                 let partial = message.acknowledging(synced.disk.log(), synced.end).filter(|_| load.is_background());
                 withheld.write = load.write;
-                withheld.fallback =
-                    wait_us.zip(partial).map(|(wait_us, it)| (self.now_us() + wait_us, synced.end, Mail::Peer(it)));
+                withheld.fallback = wait_us
+                    .zip(partial)
+                    .map(|(wait_us, it)| (self.now_us() + wait_us, synced.end, NetworkMessage::Peer(it)));
             }
-            Mail::Peer(_) | Mail::Ask(_) | Mail::Reply(_) => {}
+            NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
         }
         let Some(withheld) = self.send_if_free(from, withheld) else { return };
         if self.workloads[from.index()].withheld.len() >= QUEUE_MAX as usize {

@@ -4,7 +4,7 @@
 
 use crate::executor::NEVER;
 use crate::raft::{AnyDisk, Encoder, ReplicaId, TaskKind, Writes};
-use crate::sim::clients::Mail;
+use crate::sim::clients::NetworkMessage;
 use crate::sim::settings::{Durations, SyncMode};
 use crate::sim::work::{Work, WorkKind};
 use std::collections::VecDeque;
@@ -35,13 +35,13 @@ impl Image {
 #[derive(Clone, Debug)]
 pub(super) struct Withheld {
     pub to: ReplicaId,
-    pub mail: Mail,
+    pub mail: NetworkMessage,
     /// The write that must be synced first.
     pub write: u64,
     /// Whether the task that made it is still running.
     pub awaits_task: bool,
     /// When it is replaced by an acknowledgement of only the entries before an offset.
-    pub fallback: Option<(u64, u64, Mail)>,
+    pub fallback: Option<(u64, u64, NetworkMessage)>,
 }
 
 #[derive(Clone, Debug)]

@@ -19,7 +19,7 @@ mod released;
 
 use super::action::Action;
 use super::command::{Command, CommandError, Placed, Plan};
-use super::trace::{Mark, Marked, TraceEvent, What};
+use super::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
 use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -350,7 +350,7 @@ impl History {
         self.marks.retain(|mark| mark.step <= here);
         self.marked = self.marked.min(here);
         let last = self.marks.iter().rev().find_map(|mark| match mark.what {
-            Marked::Committed { end } => Some(end),
+            MarkKind::Committed { end } => Some(end),
             _ => None,
         });
         self.committed = last.unwrap_or(0);
@@ -474,8 +474,10 @@ impl History {
         }
         self.marked = step;
         let is_routine = |event: &TraceEvent| match &event.what {
-            What::Note(note) => note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed),
-            What::Failed(..) | What::Ended(_) | What::Command(_) => false,
+            TraceEventKind::Note(note) => {
+                note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed)
+            }
+            TraceEventKind::Failed(..) | TraceEventKind::Ended(_) | TraceEventKind::Command(_) => false,
             _ => true,
         };
         if !self.now.last_step().iter().all(is_routine) || !self.now.violations().is_empty() || self.is_extended_fault()
@@ -492,14 +494,14 @@ impl History {
     fn add_marks(&mut self, step: u64) {
         let marks = self.marks_of(step);
         for mark in &marks {
-            if let Marked::Committed { end } = mark.what {
+            if let MarkKind::Committed { end } = mark.what {
                 self.committed = end;
             }
         }
         self.marks.extend(marks);
         let broken = self.now.violations().iter().rev().take_while(|violation| violation.step == step);
         let at_us = self.now.now_us();
-        self.marks.extend(broken.map(|it| Mark { step, at_us, replica: it.replica, what: Marked::Broken }));
+        self.marks.extend(broken.map(|it| Mark { step, at_us, replica: it.replica, what: MarkKind::Broken }));
     }
 
     /// The marks of an open step so far, which a command within it would wipe from the trace.
@@ -513,23 +515,23 @@ impl History {
         let mut marks = Vec::new();
         for event in self.now.last_step() {
             let (replica, what) = match event.what {
-                What::Note(note) => match (note.role_change(), note.commit()) {
-                    (Some(change), _) => (event.replica, Marked::Became { role: change.to, epoch: change.epoch }),
+                TraceEventKind::Note(note) => match (note.role_change(), note.commit()) {
+                    (Some(change), _) => (event.replica, MarkKind::Became { role: change.to, epoch: change.epoch }),
                     (None, Some(end)) if end > committed => {
                         committed = end;
-                        (event.replica, Marked::Committed { end })
+                        (event.replica, MarkKind::Committed { end })
                     }
                     (None, _) => continue,
                 },
-                What::Failed(..) | What::Ended(_) => (event.replica, Marked::Stopped),
-                What::Command(Command::Crash { replica, .. }) => (replica, Marked::Stopped),
-                What::Command(command) if command.is_fault() => (command.place(), Marked::Fault),
+                TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => (event.replica, MarkKind::Stopped),
+                TraceEventKind::Command(Command::Crash { replica, .. }) => (replica, MarkKind::Stopped),
+                TraceEventKind::Command(command) if command.is_fault() => (command.place(), MarkKind::Fault),
                 _ => continue,
             };
             marks.push(Mark { step, at_us: event.at_us, replica, what });
         }
         if let Some(action) = self.now.last_trace().action().filter(Action::is_fault) {
-            marks.push(Mark { step, at_us: self.now.now_us(), replica: action.place(), what: Marked::Fault });
+            marks.push(Mark { step, at_us: self.now.now_us(), replica: action.place(), what: MarkKind::Fault });
         }
         marks
     }

@@ -5,7 +5,7 @@
 //! - *Leaders go on* (Raft §5.4; Kafka's MonotonicHighWatermark): a leader that moves its high watermark moves it to no less
 //!   than what any leader had.
 
-use super::property::{Property, Touched, Violation};
+use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{RoleKind, Status, Voters};
 
 /// How far leaders have come.
@@ -27,8 +27,8 @@ impl HighWatermark {
         self.highest
     }
 
-    pub(super) fn look(&mut self, it: &Touched<'_>, found: &mut Vec<Violation>) {
-        let Touched { status, before, .. } = *it;
+    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        let ChangedReplica { status, before, .. } = *it;
         if status.role == RoleKind::Leader && status.epoch >= self.led {
             self.led = status.epoch;
             self.look_at_leader(it, found);
@@ -41,7 +41,7 @@ impl HighWatermark {
         }
     }
 
-    fn look_at_leader(&mut self, it: &Touched<'_>, found: &mut Vec<Violation>) {
+    fn look_at_leader(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
         let last_voters = std::mem::replace(&mut self.last_voters, it.voters);
         // A new leader need not know how far the one before had come.
         let moved = it.status.committed.filter(|_| it.status.committed != it.before.committed);
@@ -59,7 +59,7 @@ impl HighWatermark {
         }
     }
 
-    fn is_on_majority(&self, it: &Touched<'_>) -> bool {
+    fn is_on_majority(&self, it: &ChangedReplica<'_>) -> bool {
         let has_it = |status: &Status| status.end_offset >= self.highest;
         let holders = self.voters.all().iter().filter(|id| {
             let status = if *id == it.replica { &it.status } else { &it.statuses[id.index()] };
@@ -68,7 +68,7 @@ impl HighWatermark {
         self.voters.is_majority(holders.collect())
     }
 
-    fn count_majority(&self, it: &Touched<'_>, found: &mut Vec<Violation>) {
+    fn count_majority(&self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
         if !self.is_on_majority(it) {
             found.push(it.breaks(Property::HighWatermarkOnMajority, Some(self.highest)));
         }

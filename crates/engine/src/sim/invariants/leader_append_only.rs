@@ -4,7 +4,7 @@
 //! another entry there, or none.
 
 use super::committed::is_same;
-use super::property::{Property, Touched, Violation};
+use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{Entry, ReplicaId, RoleKind};
 
 /// Where the log of each leader ended: its epoch, and its last entry with its offset.
@@ -23,8 +23,8 @@ impl LeaderAppendOnly {
         self.ends[replica.index()] = None;
     }
 
-    pub(super) fn look(&mut self, it: &Touched<'_>, found: &mut Vec<Violation>) {
-        let Touched { replica, status, log, .. } = *it;
+    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        let ChangedReplica { replica, status, log, .. } = *it;
         let end = &mut self.ends[replica.index()];
         if status.role != RoleKind::Leader {
             *end = None;

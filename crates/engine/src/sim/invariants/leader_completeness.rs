@@ -1,7 +1,7 @@
 //! Leader Completeness: a leader's log has every entry committed in an earlier term (Raft §5.4, figure 3).
 
 use super::committed::{Committed, is_same};
-use super::property::{Property, Touched, Violation};
+use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::RoleKind;
 
 /// The epoch of the last leader that was looked at.
@@ -11,8 +11,8 @@ pub(super) struct LeaderCompleteness {
 }
 
 impl LeaderCompleteness {
-    pub(super) fn look(&mut self, it: &Touched<'_>, known: &Committed, found: &mut Vec<Violation>) {
-        let Touched { status, log, .. } = *it;
+    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, known: &Committed, found: &mut Vec<Violation>) {
+        let ChangedReplica { status, log, .. } = *it;
         if status.role != RoleKind::Leader || status.epoch <= self.led {
             return;
         }

@@ -5,7 +5,7 @@
 //! say the same, and come after the same epoch. With what held before, that is the whole property.
 
 use super::committed::is_same;
-use super::property::{Property, Touched, Violation};
+use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{Log, ReplicaId};
 
 /// Up to where each replica's log is the one that was looked at last: its end and last epoch then.
@@ -26,8 +26,8 @@ impl LogMatching {
         Self { seen: vec![(0, 0); usize::from(replicas)] }
     }
 
-    pub(super) fn look(&mut self, it: &Touched<'_>, found: &mut Vec<Violation>) {
-        let Touched { replica, log, .. } = *it;
+    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        let ChangedReplica { replica, log, .. } = *it;
         let now = (log.end_offset(), log.last_epoch());
         let (end, epoch) = std::mem::replace(&mut self.seen[replica.index()], now);
         // Most events leave a log as it is.

@@ -24,13 +24,13 @@ use leader_completeness::LeaderCompleteness;
 use linearizable_reads::LinearizableReads;
 use log_matching::LogMatching;
 use monotonic::Monotonic;
-pub use property::{Property, Touched, Violation};
+pub use property::{ChangedReplica, Property, Violation};
 use same_state::SameState;
 use state_machine_safety::StateMachineSafety;
 
 /// All watchers of one run.
 #[derive(Clone, Debug)]
-pub struct Watch {
+pub struct InvariantChecker {
     election_safety: ElectionSafety,
     monotonic: Monotonic,
     leader_append_only: LeaderAppendOnly,
@@ -45,7 +45,7 @@ pub struct Watch {
     is_off: bool,
 }
 
-impl Watch {
+impl InvariantChecker {
     /// Watchers of a run with `replicas` members.
     #[must_use]
     pub fn new(replicas: u8) -> Self {
@@ -71,11 +71,11 @@ impl Watch {
     }
 
     /// Looks at a replica that an event touched.
-    pub fn look(&mut self, it: &Touched<'_>) {
+    pub fn look(&mut self, it: &ChangedReplica<'_>) {
         if self.is_off {
             return;
         }
-        let Touched { replica, status, step, .. } = *it;
+        let ChangedReplica { replica, status, step, .. } = *it;
         let found = &mut self.violations;
         found.extend(self.election_safety.look(step, replica, status));
         self.monotonic.look(step, replica, status, found);
@@ -172,7 +172,7 @@ mod tests {
     }
 
     struct Run {
-        watch: Watch,
+        watch: InvariantChecker,
         statuses: Vec<Status>,
         logs: Vec<Log>,
     }
@@ -180,7 +180,7 @@ mod tests {
     impl Run {
         fn new() -> Self {
             let empty = status(RoleKind::Follower, 0, None);
-            Self { watch: Watch::new(3), statuses: vec![empty; 3], logs: vec![Log::default(); 3] }
+            Self { watch: InvariantChecker::new(3), statuses: vec![empty; 3], logs: vec![Log::default(); 3] }
         }
 
         /// What is broken when a replica becomes that, with that log.
@@ -189,7 +189,7 @@ mod tests {
             self.logs[usize::from(id)] = log.clone();
             let seen = self.watch.violations().len();
             let logs = &self.logs;
-            let touched = Touched {
+            let touched = ChangedReplica {
                 replica: ReplicaId(id),
                 before: self.statuses[usize::from(id)],
                 status: now,

@@ -62,7 +62,7 @@ pub struct Violation {
 
 /// A replica that an event changed.
 #[derive(Clone, Copy)]
-pub struct Touched<'a> {
+pub struct ChangedReplica<'a> {
     pub replica: ReplicaId,
     /// What it was.
     pub before: Status,
@@ -81,7 +81,7 @@ pub struct Touched<'a> {
     pub step: u64,
 }
 
-impl Touched<'_> {
+impl ChangedReplica<'_> {
     /// A note that the replica broke a property.
     #[must_use]
     pub fn breaks(&self, property: Property, offset: Option<u64>) -> Violation {

@@ -4,7 +4,7 @@
 //! Entries are compared as a replica's commit passes them; a log that was cut is compared again from there.
 
 use super::committed::{Committed, is_same};
-use super::property::{Property, Touched, Violation};
+use super::property::{ChangedReplica, Property, Violation};
 
 /// Up to where each replica has been compared.
 #[derive(Clone, Debug)]
@@ -17,8 +17,8 @@ impl StateMachineSafety {
         Self { compared: vec![0; usize::from(replicas)] }
     }
 
-    pub(super) fn look(&mut self, it: &Touched<'_>, known: &mut Committed, found: &mut Vec<Violation>) {
-        let Touched { replica, status, committed_log: log, .. } = *it;
+    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, known: &mut Committed, found: &mut Vec<Violation>) {
+        let ChangedReplica { replica, status, committed_log: log, .. } = *it;
         let compared = self.compared[replica.index()].min(status.end_offset);
         let committed = status.committed.unwrap_or(0);
         // A snapshot stands for what is before the log's start.

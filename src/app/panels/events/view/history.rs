@@ -3,9 +3,9 @@
 use crate::app::common::view::message_filter::Sieve;
 use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
-use crate::raft::{Theme, Traffic, Verdict};
+use crate::raft::{NoteCategory, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{StepTrace, What};
+use crate::sim::{StepTrace, TraceEventKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventLine {
@@ -24,25 +24,32 @@ pub struct EventLine {
 impl Sieve {
     fn lets_through(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
         let trace = step.events;
-        let has = |wanted: &[Theme]| {
-            trace.iter().any(|event| matches!(event.what, What::Note(note) if wanted.contains(&note.summary().theme)))
+        let has = |wanted: &[NoteCategory]| {
+            trace
+                .iter()
+                .any(|event| matches!(event.what, TraceEventKind::Note(note) if wanted.contains(&note.summary().theme)))
         };
         let is_answer_to_campaign = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
                 if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
         };
         let is_kind = match self.kind {
-            1 => has(&[Theme::Role]),
-            2 => has(&[Theme::Vote, Theme::VoteRefused, Theme::Count]) || is_answer_to_campaign(&explanation.trigger),
-            3 => has(&[Theme::VoteRefused, Theme::Refusal]),
-            4 => has(&[Theme::Commit]),
-            5 => has(&[Theme::Log, Theme::Cut, Theme::Taken]),
+            1 => has(&[NoteCategory::Role]),
+            2 => {
+                has(&[NoteCategory::Vote, NoteCategory::VoteRefused, NoteCategory::Count])
+                    || is_answer_to_campaign(&explanation.trigger)
+            }
+            3 => has(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
+            4 => has(&[NoteCategory::Commit]),
+            5 => has(&[NoteCategory::Log, NoteCategory::Cut, NoteCategory::Taken]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || step.action().is_some()
-                    || trace.iter().any(|event| matches!(event.what, What::Failed(..) | What::Ended(_)))
+                    || trace
+                        .iter()
+                        .any(|event| matches!(event.what, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
             }
-            7 => trace.iter().any(|event| matches!(event.what, What::Call(_))),
+            7 => trace.iter().any(|event| matches!(event.what, TraceEventKind::Call(_))),
             _ => true,
         };
         is_kind && self.replica.is_none_or(|id| step.involves(id))

@@ -2,9 +2,9 @@
 
 use super::rows::NextEvent;
 use crate::app::common::view::wording::{self, language};
-use crate::raft::{AnyNote, Ballot, Replica, ReplicaId, RoleKind, Status, Theme, Verdict};
+use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Status, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, EventName, ExtendedNote, Placed, Sim, What};
+use crate::sim::{Command, EventName, ExtendedNote, Placed, Sim, TraceEventKind};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -23,12 +23,17 @@ struct Effects<'a> {
 
 impl Effects<'_> {
     fn notes(&self) -> impl DoubleEndedIterator<Item = AnyNote> {
-        self.after.last_step().iter().filter_map(|it| if let What::Note(note) = it.what { Some(note) } else { None })
+        self.after
+            .last_step()
+            .iter()
+            .filter_map(|it| if let TraceEventKind::Note(note) = it.what { Some(note) } else { None })
     }
 
     fn sent(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
-        events.filter_map(|it| if let What::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None })
+        events.filter_map(
+            |it| if let TraceEventKind::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None },
+        )
     }
 
     /// The votes that a node has received, and those that it needs.
@@ -78,7 +83,7 @@ impl Effects<'_> {
 
     /// The receipt of such a response.
     fn count(&self, node: Sentence) -> Option<Sentence> {
-        let note = self.notes().rfind(|it| it.summary().theme == Theme::Count && it.vote().is_some())?;
+        let note = self.notes().rfind(|it| it.summary().theme == NoteCategory::Count && it.vote().is_some())?;
         let (votes, need) = self.tally(self.id).filter(|_| self.is.role == self.was.role)?;
         Some(match note.vote()? {
             (_, false) => tr!("preview-count-rejection", node = node),
@@ -94,7 +99,7 @@ impl Effects<'_> {
         Some(match self.notes().filter_map(|note| note.role_change()).next_back().map(|it| it.to) {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
             Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = say.term(is.epoch)),
-            _ if self.notes().any(|it| it.summary().theme == Theme::Cut) => {
+            _ if self.notes().any(|it| it.summary().theme == NoteCategory::Cut) => {
                 tr!(for say, "preview-truncates", node = node, entries_word = say.1.entries)
             }
             // A leader's commit is news to the cluster, and a follower's is not.

@@ -9,7 +9,7 @@ use crate::executor::NEVER;
 use crate::label;
 use crate::raft::Value;
 use crate::session::Session;
-use crate::sim::{Command, EventName, Flight, FlightName, Mail, Sim, client_number};
+use crate::sim::{Command, EventName, Flight, FlightName, NetworkMessage, Sim, client_number};
 
 /// How much later a delayed timer fires, in microseconds.
 const DELAY_US: u32 = 500_000;
@@ -63,7 +63,9 @@ pub fn timer_actions(event: EventName) -> Vec<(&'static str, Option<Command>)> {
 /// The arguments of a message in flight: `term 1, candidateId 3, …`.
 #[must_use]
 pub fn arguments(session: &Session, name: FlightName) -> String {
-    let Some(Flight { message: Mail::Peer(message), .. }) = find(session.sim(), name) else { return String::new() };
+    let Some(Flight { message: NetworkMessage::Peer(message), .. }) = find(session.sim(), name) else {
+        return String::new();
+    };
     let mut fields = Vec::new();
     message.fields(name.0, &mut |name, it| fields.push((name, it)));
     if let Some(sender) = message.summary().kind.sender_field() {

@@ -7,9 +7,9 @@ use crate::app::common::view::disk_work::duration;
 use crate::app::common::view::rpc::{MessageId, Namer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{AnyKind, Ended, Fault, Form, MessageSummary, ReplicaId, RoleKind, TaskKind};
+use crate::raft::{AnyKind, Fault, Form, MessageSummary, ReplicaId, RoleKind, ShutdownOutcome, TaskKind};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
@@ -133,10 +133,10 @@ impl<'a> LaneReader<'a> {
         let events = traces.iter().flat_map(|&trace| trace.iter().map(move |event| (trace, event)));
         for (order, (trace, event)) in (0..).zip(events).filter(|(_, (_, event))| event.replica == id) {
             match event.what {
-                What::Delivered { from, number, summary, is_wasted: false } => {
+                TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
                     delivered = Some(self.message((from, id, number), &summary, true));
                 }
-                What::Task { kind, .. } => {
+                TraceEventKind::Task { kind, .. } => {
                     let name = task_name(self.session, kind, trace);
                     let detail = purpose(kind).unwrap_or_else(|| language().time(event.at_us));
                     let mut card = Card::new(name, detail, State::Ran, order);
@@ -147,12 +147,12 @@ impl<'a> LaneReader<'a> {
                     }
                     cards.push(card);
                 }
-                What::Failed(..) => {
+                TraceEventKind::Failed(..) => {
                     if let Some(card) = cards.last_mut() {
                         (card.state, card.detail) = (State::Failed, label!("executor-failed"));
                     }
                 }
-                What::Sent { to, number, summary, .. } => {
+                TraceEventKind::Sent { to, number, summary, .. } => {
                     if let Some(card) = cards.last_mut() {
                         card.sent.push(self.message((id, to, number), &summary, false));
                     }
@@ -200,8 +200,8 @@ impl<'a> LaneReader<'a> {
     fn notes(&self, node: &NodeExecutor) -> Vec<String> {
         let sim = self.session.sim();
         let end = match sim.ended(node.id) {
-            Some(Ended::Completed) => Some(label!("executor-shutdown-completed")),
-            Some(Ended::TimedOut) => Some(label!("executor-shutdown-timed-out")),
+            Some(ShutdownOutcome::Completed) => Some(label!("executor-shutdown-completed")),
+            Some(ShutdownOutcome::TimedOut) => Some(label!("executor-shutdown-timed-out")),
             None => sim.fault(node.id).map(|failure| {
                 label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
             }),

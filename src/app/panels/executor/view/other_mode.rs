@@ -6,7 +6,7 @@
 use super::queues::{Executors, Mode};
 use crate::raft::Form;
 use crate::session::Session;
-use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, What};
+use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, TraceEventKind};
 
 /// The longest run that is mirrored, in events. Stepping back replays the mirror from the start.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -30,13 +30,13 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
     let is_delivery = |next: &NextEvent| matches!(next.name, EventName::Delivery { .. });
     let is_due = |next: &NextEvent| match cause.what {
         _ if next.at_us != cause.at_us => next.at_us < cause.at_us,
-        What::Command(_) => false,
-        What::Delivered { .. } => next.replica <= cause.replica,
+        TraceEventKind::Command(_) => false,
+        TraceEventKind::Delivered { .. } => next.replica <= cause.replica,
         _ => next.replica <= cause.replica && !is_delivery(next),
     };
     while let Some(next) = sim.next_event().filter(is_due) {
         let is_counterpart = (next.at_us, next.replica) == (cause.at_us, cause.replica)
-            && is_delivery(&next) == matches!(cause.what, What::Delivered { .. });
+            && is_delivery(&next) == matches!(cause.what, TraceEventKind::Delivered { .. });
         if is_counterpart && tasks > 0 {
             let step = sim.steps();
             while sim.steps() == step && sim.tasks_into() < tasks && sim.step_task() {}
@@ -48,7 +48,7 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
             break;
         }
     }
-    if let What::Command(command) = cause.what
+    if let TraceEventKind::Command(command) = cause.what
         // Task numbers mean nothing in the other mode.
         && !matches!(command, Command::Cancel { .. } | Command::RunNow { event: EventName::Task { .. } })
         && sim.apply(Placed::by_hand(sim.steps(), cause.at_us, command)).is_ok()

@@ -8,7 +8,7 @@ use crate::label;
 use crate::lesson::beat::TaskMark;
 use crate::raft::{Form, ReplicaSet, TaskKind, Timer, TimerKind};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 /// How many events supply the tasks that have run. No screen has room for more.
 const PAST_EVENTS: usize = 6;
@@ -55,7 +55,8 @@ pub struct Focus {
 /// The index of a node in focus, or else of one whose task has just failed, that is blocked by work, or that has just
 /// run a task.
 fn followed(mode: &Mode, focus: Focus) -> usize {
-    let has_failed = |id| mode.trace.iter().any(|event| event.replica == id && matches!(event.what, What::Failed(..)));
+    let has_failed =
+        |id| mode.trace.iter().any(|event| event.replica == id && matches!(event.what, TraceEventKind::Failed(..)));
     let rank = |node: &NodeExecutor| {
         let is_in_focus = focus.nodes.contains(node.id);
         (!is_in_focus, !has_failed(node.id), node.busy.is_none(), node.is_stopped, node.queues.ran.is_empty())

@@ -4,7 +4,7 @@ use crate::app::common::view::disk_work::Progress;
 use crate::app::common::view::wording::{self, language};
 use crate::raft::{Form, ReplicaId, TaskKind};
 use crate::session::Session;
-use crate::sim::{Command, Sim, TraceEvent, What};
+use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
 use crate::tr;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,9 +73,9 @@ pub(super) fn task_name(session: &Session, kind: TaskKind, trace: &[TraceEvent])
         TaskKind::PollListeners => "poll-listeners".into(),
         TaskKind::Message(from) | TaskKind::Arrival(from) => tr!("task-message", from = language().mark(from)),
         TaskKind::Request => match trace.first().map(|event| event.what) {
-            Some(What::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
-            Some(What::Command(Command::Resign { .. })) => tr!("task-resign"),
-            Some(What::Command(Command::Append { .. })) => tr!("task-append"),
+            Some(TraceEventKind::Command(Command::Shutdown { .. })) => tr!("task-shutdown"),
+            Some(TraceEventKind::Command(Command::Resign { .. })) => tr!("task-resign"),
+            Some(TraceEventKind::Command(Command::Append { .. })) => tr!("task-append"),
             _ => tr!("task-request"),
         },
         TaskKind::Timer(_) => language().task(kind),
@@ -90,7 +90,9 @@ impl Reader<'_> {
 
     fn ran(&self, id: ReplicaId) -> Vec<Task> {
         let task = |event: &TraceEvent| match event.what {
-            What::Task { number, kind, .. } if event.replica == id => Some(self.task((event.at_us, number, kind))),
+            TraceEventKind::Task { number, kind, .. } if event.replica == id => {
+                Some(self.task((event.at_us, number, kind)))
+            }
             _ => None,
         };
         self.trace.iter().filter_map(task).collect()

@@ -7,7 +7,7 @@ use crate::app::common::view::replay::Transition;
 use crate::raft::{Family, Form, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Stream, What, scale};
+use crate::sim::{Action, Command, Stream, TraceEventKind, scale};
 
 const STAGE: (f64, f64) = (60.0, 24.0);
 
@@ -86,7 +86,8 @@ fn replicate(session: &mut Session) -> usize {
     loop {
         assert!(session.step());
         let event = session.last_step()[0];
-        if matches!(event.what, What::Delivered { summary, .. } if summary.kind.rpc() == Some("AppendEntries")) {
+        if matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("AppendEntries"))
+        {
             return event.replica.index();
         }
     }

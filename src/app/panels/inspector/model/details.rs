@@ -16,7 +16,7 @@ use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, EventName, FlightName, LinkConditions, Want, What, client_id, fate};
+use crate::sim::{ClientOperation, Command, EventName, FlightName, LinkConditions, TraceEventKind, client_id, fate};
 use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
 
@@ -219,7 +219,7 @@ fn log_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
 /// The answer in which a node gave or refused its vote last.
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
     let answers = session.sent().filter_map(|event| match event.what {
-        What::Sent { to, number, summary, .. }
+        TraceEventKind::Sent { to, number, summary, .. }
             if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
         {
             Some((id, to, number, false))
@@ -352,7 +352,7 @@ fn client(session: &Session, client: u8) -> Option<Details> {
         vec![
             request_name(request.want, request.key, request.value),
             language().outcome(words, request.outcome),
-            if truth.is_empty() && request.want == Want::Set {
+            if truth.is_empty() && request.want == ClientOperation::Set {
                 label!("details-not-accepted")
             } else {
                 truth.join(", ")

@@ -4,7 +4,7 @@
 //! messages sent on its own delivery. Only events with retained traces are searched.
 use crate::app::common::view::rpc::MessageId;
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 /// A message's part in a thread.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,14 +37,14 @@ const CONSEQUENCES_MAX: usize = 300;
 /// The message that caused a step by its arrival, if one did.
 fn trigger(trace: &[TraceEvent]) -> Option<MessageId> {
     trace.iter().find_map(|event| match event.what {
-        What::Delivered { from, number, .. } => Some((from, event.replica, number)),
+        TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })
 }
 
 fn sent(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
     trace.iter().filter_map(|event| match event.what {
-        What::Sent { to, number, .. } => Some((event.replica, to, number)),
+        TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
         _ => None,
     })
 }

@@ -7,7 +7,7 @@ use crate::label;
 use crate::raft::checks::RuleName;
 use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId, RoleKind, Status, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{FlightName, Mail, Sim};
+use crate::sim::{FlightName, NetworkMessage, Sim};
 
 /// What a row compares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -282,7 +282,7 @@ impl Arrival<'_> {
 
 /// The rows for a message that is in flight in `sim`, without the results of any checks.
 pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightName) -> Vec<Comparison> {
-    let Some(Mail::Peer(message)) = find(sim, name).map(|flight| &flight.message) else { return Vec::new() };
+    let Some(NetworkMessage::Peer(message)) = find(sim, name).map(|flight| &flight.message) else { return Vec::new() };
     let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.compare(name, value)).collect();

@@ -13,7 +13,7 @@ use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::decision::{deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
 use crate::session::Session;
-use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, What, client_number};
+use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, TraceEventKind, client_number};
 use crate::text::Sentence;
 use crate::{label, tr};
 
@@ -99,7 +99,7 @@ impl EventView {
             rule.values.clear();
         }
         let sent = replay.after.last_step().iter().filter_map(|event| match event.what {
-            What::Sent { to, number, .. } => Some((event.replica, to, number, false)),
+            TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
             _ => None,
         });
         let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
@@ -117,7 +117,7 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
     // The preview of a fatal error lacks its reason.
     let preview = effect(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
     let Some(mut effect) = preview else {
-        let commands = trace.events.iter().take_while(|event| matches!(event.what, What::Command(_))).count();
+        let commands = trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
         return wording::describe(session, StepTrace::new(&trace.events[commands..], trace.extended), false);
     };
     let bare_name = language().mark(id).parts;
@@ -145,7 +145,8 @@ pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
         let duplicate = (from, to, number, true);
         *is_copy = find(before, duplicate).is_some() && find(after, duplicate).is_none();
     }
-    let is_dropped = after.last_step().iter().any(|event| matches!(event.what, What::Command(Command::Drop { .. })));
+    let is_dropped =
+        after.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Drop { .. })));
     Some(if is_dropped {
         EventView::new(session, before, name, When::Dropped(number))
     } else {

@@ -4,7 +4,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::{Payload, Replica, ReplicaId, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{EventName, Mail, Sim, TraceEvent, What};
+use crate::sim::{EventName, NetworkMessage, Sim, TraceEvent, TraceEventKind};
 use crate::text::{Field, Language};
 
 /// A field and its value.
@@ -150,14 +150,14 @@ pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
         };
         let sent = |event: &TraceEvent| {
             event.replica == from
-                && matches!(event.what, What::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
+                && matches!(event.what, TraceEventKind::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
         };
         let (step, trace) = session.recent().find(|(_, trace)| trace.iter().any(sent))?;
         let then = session.after_step(step)?;
         in_flight(session, &then, name).or_else(|| {
             // The network lost the message at once, so it was never in flight.
             trace.iter().find(|event| sent(event)).and_then(|event| match event.what {
-                What::Sent { summary, .. } => Some(MessageView {
+                TraceEventKind::Sent { summary, .. } => Some(MessageView {
                     line: wording::plain(session, &language().pending(name, Some(&summary))),
                     is_refusal: summary.verdict == Verdict::Refused,
                     rows: vec![own(Field::Fate, language().lost()), own(Field::Name, name.to_string())],
@@ -187,7 +187,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
     let summary = flight.message.summary();
     let words = language.words_of(sim);
     let mut rows = match &flight.message {
-        Mail::Peer(message) => {
+        NetworkMessage::Peer(message) => {
             let mut rows = Vec::new();
             message.fields(from, &mut |name, it| {
                 rows.push(row(language.protocol_field(name), value(language, session, it)));
@@ -197,7 +197,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
             );
             rows
         }
-        Mail::Ask(ask) => vec![
+        NetworkMessage::Ask(ask) => vec![
             row(language.field(Field::Request), ask.number.to_string()),
             row(language.field(Field::Attempt), (u16::from(ask.attempt) + 1).to_string()),
             row(
@@ -205,7 +205,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
                 wording::plain(session, &language.payload(Payload::Set { key: ask.key, value: ask.value })),
             ),
         ],
-        Mail::Reply(reply) => vec![
+        NetworkMessage::Reply(reply) => vec![
             row(language.field(Field::Request), reply.number.to_string()),
             row(language.field(Field::Says), wording::plain(session, &language.reply(words, reply.says))),
         ],

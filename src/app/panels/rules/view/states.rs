@@ -6,7 +6,7 @@ use crate::label;
 use crate::raft::RoleKind::{self, Candidate, Follower, Leader, Prospective, Resigned, Unattached};
 use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
-use crate::sim::What;
+use crate::sim::TraceEventKind;
 
 pub const SIZE: Point = (420.0, 180.0);
 /// Where the transitions that are possible in every state begin.
@@ -99,7 +99,7 @@ pub struct StateDiagram {
 /// The changes of role in the last event. A start is none, and only a candidate enters its own state again.
 fn transitions(session: &Session) -> impl Iterator<Item = (ReplicaId, RoleKind, RoleKind)> {
     session.last_step().iter().filter_map(|event| {
-        let What::Note(note) = event.what else { return None };
+        let TraceEventKind::Note(note) = event.what else { return None };
         let change = note.role_change()?;
         let from = change.from.filter(|&from| from != change.to || from == Candidate)?;
         Some((event.replica, from, change.to))

@@ -6,7 +6,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{ReplicaId, TaskKind};
 use crate::session::Session;
-use crate::sim::{ExtendedNote, Marked, WorkKind};
+use crate::sim::{ExtendedNote, MarkKind, WorkKind};
 
 /// A sync, an apply or a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ fn spans(session: &Session, first: u64, last: u64) -> Vec<Span> {
             }
         }
         let marks = &session.marks()[session.marks().partition_point(|mark| mark.step < step)..];
-        for stop in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.what == Marked::Stopped) {
+        for stop in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.what == MarkKind::Stopped) {
             spans.iter_mut().filter(|it| it.node == stop.replica).for_each(|it| it.end = it.end.or(Some(step)));
         }
     }

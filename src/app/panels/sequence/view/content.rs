@@ -8,7 +8,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
 use crate::session::Session;
-use crate::sim::{Command, EventName, Fate, Marked, TraceEvent, What, client_id};
+use crate::sim::{Command, EventName, MarkKind, SendOutcome, TraceEvent, TraceEventKind, client_id};
 use std::collections::BTreeMap;
 
 /// The most messages in flight that the diagram shows. The rest are counted.
@@ -69,17 +69,17 @@ pub struct Sequence {
 
 fn note(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
     let (id, message) = match trace.first()?.what {
-        What::Fired { event: EventName::Timer { replica, timer, .. } }
-        | What::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
+        TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } }
+        | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
             return Some((replica, wording::plain(session, &language().task(TaskKind::Timer(timer)))));
         }
-        What::Command(Command::Append { replica, key, value, .. }) => {
+        TraceEventKind::Command(Command::Append { replica, key, value, .. }) => {
             return Some((replica, language().write(key, value)));
         }
-        What::Command(Command::Crash { replica, .. }) => (replica, "sequence-crash"),
-        What::Command(Command::Restart { replica, .. }) => (replica, "sequence-restart"),
-        What::Command(Command::Pause { replica }) => (replica, "sequence-pause"),
-        What::Command(Command::Resume { replica }) => (replica, "sequence-resume"),
+        TraceEventKind::Command(Command::Crash { replica, .. }) => (replica, "sequence-crash"),
+        TraceEventKind::Command(Command::Restart { replica, .. }) => (replica, "sequence-restart"),
+        TraceEventKind::Command(Command::Pause { replica }) => (replica, "sequence-pause"),
+        TraceEventKind::Command(Command::Resume { replica }) => (replica, "sequence-resume"),
         _ => return None,
     };
     Some((id, label!(message)))
@@ -94,9 +94,9 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
     let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
     for mark in session.marks().iter().take_while(|mark| mark.step <= last) {
         let phase = match mark.what {
-            Marked::Became { role, epoch } => (Some(role), epoch),
-            Marked::Stopped => (None, 0),
-            Marked::Committed { .. } | Marked::Fault | Marked::Broken => continue,
+            MarkKind::Became { role, epoch } => (Some(role), epoch),
+            MarkKind::Stopped => (None, 0),
+            MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Broken => continue,
         };
         let phases = &mut lifelines[mark.replica.index()].phases;
         if mark.step < first {
@@ -112,7 +112,7 @@ fn window(session: &Session, count: usize, hidden: Kinds) -> Vec<(u64, &[TraceEv
     let here = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
         let mut kinds = trace.iter().filter_map(|event| match &event.what {
-            What::Sent { summary, .. } | What::Delivered { summary, .. } => Some(kind(summary)),
+            TraceEventKind::Sent { summary, .. } | TraceEventKind::Delivered { summary, .. } => Some(kind(summary)),
             _ => None,
         });
         step == here || kinds.clone().next().is_none() || kinds.any(|kind| !hidden.has(kind))
@@ -134,17 +134,17 @@ pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
     let mut ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
     for (step, event) in window.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
         match event.what {
-            What::Sent { to, number, fate, summary, .. } => {
+            TraceEventKind::Sent { to, number, fate, summary, .. } => {
                 sent.insert((event.replica, to, number), step);
-                if matches!(fate, Fate::Lost | Fate::Cut) {
+                if matches!(fate, SendOutcome::Lost | SendOutcome::Cut) {
                     ends.push(((event.replica, to, number), summary, End::Lost(step)));
                 }
             }
-            What::Delivered { from, number, summary, is_wasted } => {
+            TraceEventKind::Delivered { from, number, summary, is_wasted } => {
                 let end = if is_wasted { End::Lost(step) } else { End::Delivered(step) };
                 ends.push(((from, event.replica, number), summary, end));
             }
-            What::Command(Command::Drop { from, to, number, .. }) => {
+            TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
                 let id = (from, to, number);
                 let before = session.after_step(step - 1);
                 let dropped =

@@ -5,7 +5,7 @@ use crate::explain::{Explanation, Trigger, explain_step};
 use crate::label;
 use crate::raft::RoleKind;
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEvent, What};
+use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 use crate::text::{Part, Sentence};
 
 /// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
@@ -49,9 +49,9 @@ pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
 /// The action of a step, or else its deciding note. A delivery reads the same whether or not it was made by hand.
 pub(super) fn describe(session: &Session, step: u64) -> Sentence {
     let as_if_due = |event: &TraceEvent| match event.what {
-        What::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
-        What::Command(Command::RunNow { event: name }) => {
-            Some(TraceEvent { what: What::Fired { event: name }, ..*event })
+        TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
+        TraceEventKind::Command(Command::RunNow { event: name }) => {
+            Some(TraceEvent { what: TraceEventKind::Fired { event: name }, ..*event })
         }
         _ => Some(*event),
     };
@@ -61,7 +61,7 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         let trace = StepTrace::new(&events, whole.extended);
         let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, false);
         let resumed_role = events.iter().find_map(|event| {
-            let What::Note(note) = event.what else { return None };
+            let TraceEventKind::Note(note) = event.what else { return None };
             let role = note.role_change().filter(|it| it.from.is_none())?;
             matches!(role.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });

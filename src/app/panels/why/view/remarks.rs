@@ -8,9 +8,9 @@ use crate::app::common::view::wording::{self, language};
 use crate::cause::{
     Blame, Chain, Claim, Difference, Effect, Event, Factor, Link, Loss, Premise, Remark, Topic, Variable,
 };
-use crate::raft::{AnyNote, QUORUM, RoleKind, Theme, Value};
+use crate::raft::{AnyNote, NoteCategory, QUORUM, RoleKind, Value};
 use crate::session::Session;
-use crate::sim::{Property, What};
+use crate::sim::{Property, TraceEventKind};
 use crate::text::{Phrases, Sentence};
 use crate::{label, tr};
 
@@ -127,13 +127,13 @@ fn rule(session: &Session, link: &Link) -> Option<&'static str> {
         }
         Event::StartedElection { .. } | Event::RequestedPreVotes { .. } => note.role_change().is_some(),
         Event::Elected { .. } => note.role_change().is_some_and(|it| it.to == RoleKind::Leader),
-        Event::Committed { .. } => note.summary().theme == Theme::Commit,
+        Event::Committed { .. } => note.summary().theme == NoteCategory::Commit,
         _ => false,
     };
     let mut rule = None;
     session.visit_traces(link.step, link.step, &mut |_, trace| {
         let own = trace.events.iter().find_map(|event| match event.what {
-            What::Note(note) if is_meant(&note) => Some(language().rule_of(&note)),
+            TraceEventKind::Note(note) if is_meant(&note) => Some(language().rule_of(&note)),
             _ => None,
         });
         rule = own.or_else(|| wording::rule(session, trace));

@@ -30,7 +30,7 @@ use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
 use crate::app::stage::timeline::view::reigns::{other_branches, reigns};
 use crate::app::stage::toolbar::model::{Tools, buttons};
 use crate::session::Session;
-use crate::sim::What;
+use crate::sim::TraceEventKind;
 use std::rc::Rc;
 
 pub struct RunSource<'a> {
@@ -103,7 +103,7 @@ impl Source for RunSource<'_> {
         let Some(session) = self.run.session else { return Vec::new() };
         let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
         let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
-            What::Delivered { from, number, .. } => Some((from, event.replica, number)),
+            TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
             _ => None,
         });
         delivered.collect()

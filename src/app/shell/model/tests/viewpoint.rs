@@ -15,7 +15,7 @@ use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::seeds::seeds;
 use crate::session::Session;
-use crate::sim::{Command, Groups, What};
+use crate::sim::{Command, Groups, TraceEventKind};
 
 /// Everything that the page draws or speaks of a run in the view of a node.
 fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
@@ -144,8 +144,8 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
         assert_eq!(count(&tab), start + expected);
         let (page, node) = (tab.page(), ReplicaId(1));
         let messages = page.session().unwrap().last_step().iter().filter_map(|it| match it.what {
-            What::Delivered { from, .. } => Some((from, node)),
-            What::Sent { to, .. } => Some((node, to)),
+            TraceEventKind::Delivered { from, .. } => Some((from, node)),
+            TraceEventKind::Sent { to, .. } => Some((node, to)),
             _ => None,
         });
         assert!(page.scene.as_ref().unwrap().flights.iter().map(|it| (it.from, it.to)).eq(messages));

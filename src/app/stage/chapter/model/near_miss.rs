@@ -5,7 +5,7 @@ use crate::lesson::challenge::{Challenge, Check, Tool};
 use crate::lesson::story::leaders;
 use crate::raft::Payload;
 use crate::session::{Condition, Session};
-use crate::sim::{Sim, Want};
+use crate::sim::{ClientOperation, Sim};
 
 fn latest_committed_value(sim: &Sim) -> Option<u64> {
     let log = sim.committed_log();
@@ -17,7 +17,7 @@ fn latest_committed_value(sim: &Sim) -> Option<u64> {
 
 /// A read violates nothing if it has every write that was committed when it began.
 fn last_read(sim: &Sim) -> Option<String> {
-    let value = sim.clients().first()?.requests().rfind(|request| request.want == Want::Read)?.result?;
+    let value = sim.clients().first()?.requests().rfind(|request| request.want == ClientOperation::Read)?.result?;
     let latest = latest_committed_value(sim)?;
     Some(if value == latest {
         label!("near-miss-latest", value = value)

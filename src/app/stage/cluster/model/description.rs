@@ -8,7 +8,7 @@ use crate::explain::Question;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
-use crate::sim::{FlightName, Sim, TraceEvent, What};
+use crate::sim::{FlightName, Sim, TraceEvent, TraceEventKind};
 use crate::text::{Sentence, capital};
 
 pub struct Description {
@@ -26,7 +26,9 @@ pub fn sides(sim: &Sim) -> Vec<ReplicaSet> {
 /// Describes the step that sent a message, if its trace is still kept.
 fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
     let sends = |event: &TraceEvent| match event.what {
-        What::Sent { to: receiver, number: sent, .. } => (event.replica, receiver, sent) == (from, to, number),
+        TraceEventKind::Sent { to: receiver, number: sent, .. } => {
+            (event.replica, receiver, sent) == (from, to, number)
+        }
         _ => false,
     };
     let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends))?;

@@ -3,9 +3,9 @@
 //! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.
 
 use super::placement::Rect;
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Theme, Voters};
+use crate::raft::{NoteCategory, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, What};
+use crate::sim::{Sim, TraceEvent, TraceEventKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Response {
@@ -48,7 +48,7 @@ pub struct PlacedBallot {
 
 fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
     trace.iter().any(|event| match event.what {
-        What::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
+        TraceEventKind::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
         _ => false,
     })
 }
@@ -73,7 +73,11 @@ impl Ballot {
         let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events
             .filter_map(|event| match event.what {
-                What::Note(note) if event.replica == leader && note.summary().theme == Theme::Count => note.vote(),
+                TraceEventKind::Note(note)
+                    if event.replica == leader && note.summary().theme == NoteCategory::Count =>
+                {
+                    note.vote()
+                }
                 _ => None,
             })
             .collect();

@@ -6,7 +6,7 @@ use crate::app::common::view::rpc::{Namer, Rpc, carried, describe};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, FlightName, What};
+use crate::sim::{Command, FlightName, TraceEventKind};
 use std::rc::Rc;
 
 /// How a message looks.
@@ -132,7 +132,7 @@ fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     last.take(COMMANDS_BACK).filter_map(move |(placed, _)| {
         let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
         let sent = session.sent().find_map(|event| match event.what {
-            What::Sent { to: whom, number: n, at_us, summary, .. }
+            TraceEventKind::Sent { to: whom, number: n, at_us, summary, .. }
                 if (event.replica, whom, n) == (from, to, number) =>
             {
                 Some((event.at_us, at_us, summary))
@@ -175,7 +175,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         })
         .collect();
     for lost in session.lost() {
-        if let What::Sent { to, number, at_us, summary, .. } = lost.sent.what {
+        if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost.sent.what {
             let rpc = namer.summary((lost.sent.replica, to, number), &summary);
             let flies = flight(&rpc, (lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
             all.push(Flight { lost: Some(None), ..flies });

@@ -4,17 +4,17 @@ use super::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaId;
-use crate::sim::{ClientRequest, Outcome, Property, Sim, Want, client_id};
+use crate::sim::{ClientOperation, ClientRequest, Outcome, Property, Sim, client_id};
 
 fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
     let asked = match request.want {
-        Want::Set => language().write(request.key, request.value),
-        Want::Add { .. } => label!("receipt-add", amount = request.value),
-        Want::Read => label!("receipt-read"),
-        Want::Register => label!("receipt-register"),
+        ClientOperation::Set => language().write(request.key, request.value),
+        ClientOperation::Add { .. } => label!("receipt-add", amount = request.value),
+        ClientOperation::Read => label!("receipt-read"),
+        ClientOperation::Register => label!("receipt-register"),
     };
     let is_stale = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
-    let (answer, state) = match (request.outcome, request.result.filter(|_| request.want == Want::Read)) {
+    let (answer, state) = match (request.outcome, request.result.filter(|_| request.want == ClientOperation::Read)) {
         (Outcome::Acknowledged { .. }, Some(value)) if is_stale => {
             (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
         }

@@ -10,7 +10,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Timer, TimerKind};
 use crate::session::{Jump, Session};
-use crate::sim::{Sim, Want, client_id};
+use crate::sim::{ClientOperation, Sim, client_id};
 use std::rc::Rc;
 
 /// The most entries that a log shows under a node.
@@ -348,10 +348,14 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     let outcome = last.map(|request| request.outcome);
     let next = language().write(0, next_value(sim));
     let name = match last.map(|request| (request.want, request)) {
-        Some((Want::Read, _)) => crate::label!("client-last-read"),
-        Some((Want::Register, _)) | None => language().client_knows(None),
-        Some((Want::Add { .. }, it)) => language().client_knows(Some((crate::label!("client-increment"), it.outcome))),
-        Some((Want::Set, it)) => language().client_knows(Some((language().write(it.key, it.value), it.outcome))),
+        Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
+        Some((ClientOperation::Register, _)) | None => language().client_knows(None),
+        Some((ClientOperation::Add { .. }, it)) => {
+            language().client_knows(Some((crate::label!("client-increment"), it.outcome)))
+        }
+        Some((ClientOperation::Set, it)) => {
+            language().client_knows(Some((language().write(it.key, it.value), it.outcome)))
+        }
     };
     Some(Client {
         name,

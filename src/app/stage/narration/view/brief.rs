@@ -3,9 +3,9 @@
 use super::disks;
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write, is_forced_timeout};
-use crate::raft::{Entry, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Theme};
+use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Sim, StepTrace, TraceEvent, What, client_id};
+use crate::sim::{Command, Sim, StepTrace, TraceEvent, TraceEventKind, client_id};
 use crate::text::{Around, Sentence};
 use crate::tr;
 
@@ -82,7 +82,7 @@ pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
 /// The brief for a change of the network, unless it is whole or the general wording of a partition fits.
 fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
     let link = trace.iter().find_map(|event| match event.what {
-        What::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
+        TraceEventKind::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
         _ => None,
     });
     let between = |message, (from, to)| {
@@ -131,15 +131,16 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
     let language = wording::language();
     let words = wording::words(session);
     let phrases = wording::step_phrases(session, trace);
-    let mut notes = trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
+    let mut notes =
+        trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-    let has = |is_it: fn(&What) -> bool| trace.iter().any(|event| is_it(&event.what));
+    let has = |is_it: fn(&TraceEventKind) -> bool| trace.iter().any(|event| is_it(&event.what));
     let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
     let has_two_sets = session.sim().voters().both().is_some();
     let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
     let about = |message, id| phrases.about(message, ReplicaSet::only(id));
     let brief = match change {
-        _ if has(|what| matches!(what, What::Failed(..))) => {
+        _ if has(|what| matches!(what, TraceEventKind::Failed(..))) => {
             wording::describe(session, StepTrace::new(trace, &[]), false)
         }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
@@ -153,7 +154,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             let (node, term) = (language.who(id), phrases.term(role.epoch));
             match role.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
-                _ if has(|what| matches!(what, What::Delivered { .. })) => phrases.note(id, &note),
+                _ if has(|what| matches!(what, TraceEventKind::Delivered { .. })) => phrases.note(id, &note),
                 RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
                 // A follower that fetches has a fetch timeout instead of an election timeout.
                 _ if words.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),
@@ -177,9 +178,8 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             tr!(for phrases, "brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
-        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => {
-            phrases.note(id, &notes.find(|note| matches!(note.summary().theme, Theme::Log | Theme::Taken))?)
-        }
+        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases
+            .note(id, &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::Taken))?),
         Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
             phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }
@@ -188,11 +188,13 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
         }
         Change::Started(id) if is_first_start(session, id) => about("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,
-        Change::Stopped(id) if has(|what| matches!(what, What::Command(Command::Pause { .. }))) => {
+        Change::Stopped(id) if has(|what| matches!(what, TraceEventKind::Command(Command::Pause { .. }))) => {
             about("brief-paused", id)
         }
         Change::Stopped(id) if has_two_sets => about("brief-down", id),
-        Change::Started(id) if has(|what| matches!(what, What::Command(Command::Restart { is_wiped: true, .. }))) => {
+        Change::Started(id)
+            if has(|what| matches!(what, TraceEventKind::Command(Command::Restart { is_wiped: true, .. }))) =>
+        {
             about("brief-wiped", id)
         }
         _ => return None,

@@ -1,26 +1,28 @@
 //! The description of the last event in the protocol view.
 
 use crate::app::common::view::wording;
-use crate::raft::Theme;
+use crate::raft::NoteCategory;
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, What};
+use crate::sim::{Command, EventName, StepTrace, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
 
 /// If the last event delivered a vote: the earlier event in which the voter decided, and its reason.
 fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
     let reply = session.last_step().iter().find_map(|event| match event.what {
-        What::Delivered { from, number, .. } => Some((from, event.replica, number)),
+        TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })?;
     let (step, trace) = session.recent().rev().find(|(_, trace)| {
         trace.iter().any(|event| {
-            matches!(event.what, What::Sent { to, number, summary, .. }
+            matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
                 if (event.replica, to, number) == reply && summary.verdict != crate::raft::Verdict::Asks)
         })
     })?;
     trace.iter().find_map(|event| match event.what {
-        What::Note(note) if matches!(note.summary().theme, Theme::Vote | Theme::VoteRefused) => {
+        TraceEventKind::Note(note)
+            if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused) =>
+        {
             Some((step, wording::phrases(session).note(event.replica, &note)))
         }
         _ => None,
@@ -32,7 +34,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
 pub fn last_event(session: &Session) -> Sentence {
     let trace = match session.last_step() {
         [first, rest @ ..]
-            if matches!(first.what, What::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
+            if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
         {
             rest
         }

@@ -6,7 +6,7 @@ use crate::explain::durability::has_guarantees;
 use crate::explain::{Change, committed_entry, is_superseded, stored_log};
 use crate::raft::{Entry, Log, Payload, ReplicaId};
 use crate::session::Session;
-use crate::sim::{Outcome, Sim, What, client_number};
+use crate::sim::{Outcome, Sim, TraceEventKind, client_number};
 use crate::text::{Part, Phrases, Sentence, Thing};
 use crate::tr;
 
@@ -61,7 +61,7 @@ fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
 fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
     let here = session.begun();
     for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > here) {
-        if step + STEPS_BACK <= here || trace.iter().any(|event| matches!(event.what, What::Command(_))) {
+        if step + STEPS_BACK <= here || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
             return None;
         }
         match change_at(session, step, trace) {

@@ -4,7 +4,7 @@ use super::disks;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
 use crate::raft::ReplicaSet;
 use crate::session::Session;
-use crate::sim::{ClientRequest, Outcome, Want};
+use crate::sim::{ClientOperation, ClientRequest, Outcome};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -135,7 +135,8 @@ pub(super) fn describe(phrases: Phrases<'_>, stall: Stall) -> Sentence {
 pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> {
     let run = session.base();
     let lacks_majority = stall.symptom == Symptom::CannotCommit || matches!(stall.cause, Cause::IsolatedLeader { .. });
-    let is_waiting = |request: &ClientRequest| (request.want, request.outcome) == (Want::Read, Outcome::Asked);
+    let is_waiting =
+        |request: &ClientRequest| (request.want, request.outcome) == (ClientOperation::Read, Outcome::Asked);
     let has_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
     (lacks_majority && has_read && !run.has_local_reads() && run.protocol.changes().is_empty())
         .then(|| if run.protocol.has_leases() { tr!("stall-lease-read") } else { tr!("stall-read") })

@@ -13,7 +13,7 @@ use crate::explain::{Change, entry_on, is_same, stored_log};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
-use crate::sim::{Command, FlightName, Sim, What};
+use crate::sim::{Command, FlightName, Sim, TraceEventKind};
 
 /// How many entries at the end of a log are compared to find what the last event changed.
 const CHANGES_MAX: u64 = 64;
@@ -61,7 +61,7 @@ pub fn expects_entries(session: &Session) -> bool {
 /// The entries that the last event appended, replaced or removed.
 pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)> {
     // Numbering the initial entries is not a change to the logs.
-    if session.last_step().iter().any(|event| matches!(event.what, What::Command(Command::NumberEntries))) {
+    if session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::NumberEntries))) {
         return Vec::new();
     }
     let now = session.sim();

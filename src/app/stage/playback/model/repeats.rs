@@ -6,7 +6,7 @@ use crate::app::common::view::changes::{STEPS_BACK, change_at};
 use crate::explain::Change;
 use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
-use crate::sim::{TraceEvent, What};
+use crate::sim::{TraceEvent, TraceEventKind};
 
 /// What the events of a run have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,16 +27,17 @@ pub enum Repeat {
 }
 
 fn is_rejection(event: &TraceEvent) -> bool {
-    matches!(event.what, What::Sent { summary, .. } if summary.verdict == Verdict::Refused)
+    matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused)
 }
 
 impl Repeat {
     fn of(change: Change, trace: &[TraceEvent]) -> Option<Self> {
-        let mut notes =
-            trace.iter().filter_map(|event| if let What::Note(note) = event.what { Some(note) } else { None });
+        let mut notes = trace
+            .iter()
+            .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
         // A command is the user's own move, and a node that gives up a role has more to say.
-        let is_plain = !trace.iter().any(|event| matches!(event.what, What::Command(_)))
+        let is_plain = !trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
             && notes
                 .clone()
                 .filter_map(|note| note.role_change())

@@ -5,7 +5,7 @@ use crate::app::stage::cluster::view::scene::Scene;
 use crate::explain::Change;
 use crate::raft::RoleKind;
 use crate::session::Session;
-use crate::sim::Marked;
+use crate::sim::MarkKind;
 use std::rc::Rc;
 use unicode_width::UnicodeWidthChar;
 
@@ -46,7 +46,7 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
         all.map(|it| it.flight_us.1.saturating_sub(it.flight_us.0)).min().map(float)
     };
     let has_led = session.marks().iter().any(|mark| {
-        mark.step < session.position() && matches!(mark.what, Marked::Became { role: RoleKind::Leader, .. })
+        mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
     });
     if let Some(flight_us) = shortest(&mut flying().filter(|it| is_news(it))) {
         return flight_us / FLIGHT_MS[usize::from(has_led)];

@@ -11,7 +11,7 @@ use crate::label;
 use crate::lesson::story::{self, Bid, Bidder, Flaw, Status, TRIP_US, Vocabulary, bids, is_saved, leaders, receipts};
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;
-use crate::sim::{Sim, What, client_id};
+use crate::sim::{Sim, TraceEventKind, client_id};
 
 pub fn reachable_leaders(sim: &Sim, bidder: Bidder) -> impl Iterator<Item = ReplicaId> {
     leaders(sim).map(|(id, _)| id).filter(move |&id| bidder.reaches(id, sim.groups()))
@@ -83,7 +83,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     let events = past.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
     let commits = events
         .take_while(|(_, event)| event.at_us + TRIP_US > session.playhead_us())
-        .filter(|(_, event)| matches!(event.what, What::Note(note) if note.commit().is_some()));
+        .filter(|(_, event)| matches!(event.what, TraceEventKind::Note(note) if note.commit().is_some()));
     let answers = commits.filter_map(|(step, event)| {
         let (before, after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
         let is_answered = move |bid: &Bid| {

@@ -11,7 +11,7 @@ use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, va
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::What;
+use crate::sim::TraceEventKind;
 
 struct Narrator<'a> {
     session: &'a Session,
@@ -163,7 +163,7 @@ impl Narrator<'_> {
     /// A new candidate, or a leader that has just received a bid and cannot save it. Neither has made a check yet.
     fn wait(&self) -> Option<Callout> {
         let (session, sim) = (self.session, self.session.sim());
-        let is_candidacy = |what| matches!(what, What::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate));
+        let is_candidacy = |what| matches!(what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate));
         let (node, outcome, result, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
             Some(event) if self.vocabulary >= Vocabulary::Votes => (
                 event.replica,

@@ -5,7 +5,7 @@ use crate::app::common::view::changes::{STEPS_BACK, change_at};
 use crate::app::common::view::flights::subject_of;
 use crate::app::common::view::rpc::Namer;
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEvent, What};
+use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 
 /// How many events are listed in each direction.
 const REACH: usize = 30;
@@ -40,7 +40,7 @@ pub fn nearby_events(session: &Session, has_routine: bool, has_future: bool) -> 
     let namer = namer(session);
     let event = |(step, trace): (u64, StepTrace<'_>)| {
         let change = change_at(session, step, trace.events);
-        let is_action = |it: &TraceEvent| matches!(it.what, What::Command(command) if !matches!(command, Command::AddClient { .. }));
+        let is_action = |it: &TraceEvent| matches!(it.what, TraceEventKind::Command(command) if !matches!(command, Command::AddClient { .. }));
         let is_listed = has_routine
             || step == here
             || change.is_some()

@@ -5,10 +5,11 @@ use crate::app::common::view::rpc::Namer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
 use crate::label;
-use crate::raft::{Ask, ReplicaId, TaskKind, Theme, Verdict};
+use crate::raft::{Ask, NoteCategory, ReplicaId, TaskKind, Verdict};
 use crate::session::Session;
 use crate::sim::{
-    Action, Alarm, Command, EventName, ExtendedNote, StepTrace, TraceEvent, What, WorkKind, client_number,
+    Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind,
+    client_number,
 };
 
 /// The Fluent id of a name, its node, and the other node that it concerns.
@@ -81,7 +82,7 @@ fn action_name(action: Action) -> Option<Name> {
 }
 
 fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
-    let is_pre_vote = trace.iter().any(|event| matches!(event.what, What::Note(note) if note.is_pre_vote()));
+    let is_pre_vote = trace.iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
     let is_timeout = matches!(subject_of(trace), Some(EventName::Timer { .. }));
     let alone = |id, node| (id, node, node);
     Some(match change {
@@ -99,7 +100,9 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
         Change::Started(node) => alone("timeline-starts", node),
         Change::Committed { leader, .. } => alone("timeline-commits", leader),
         Change::Log(node)
-            if trace.iter().any(|it| matches!(it.what, What::Note(note) if note.summary().theme == Theme::Log)) =>
+            if trace.iter().any(
+                |it| matches!(it.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Log),
+            ) =>
         {
             alone("timeline-appends", node)
         }
@@ -131,7 +134,7 @@ fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<
     let node = participant(session, event.replica);
     let task = |kind| wording::plain(session, &language().task(kind));
     let trigger = match event.what {
-        What::Delivered { from, number, summary, .. } => {
+        TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc = summary.kind.rpc().map(|_| namer.summary((from, event.replica, number), &summary).name);
             let message = match (rpc, summary.verdict) {
                 (Some(rpc), Verdict::Asks) => rpc,
@@ -146,15 +149,15 @@ fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<
                 message = message
             ));
         }
-        What::Fired { event } | What::Command(Command::RunNow { event }) => match event {
+        TraceEventKind::Fired { event } | TraceEventKind::Command(Command::RunNow { event }) => match event {
             EventName::Timer { timer, .. } => task(TaskKind::Timer(timer)),
-            EventName::Client { alarm: Alarm::Timeout, .. } => label!("timer-timeout"),
-            EventName::Client { alarm: Alarm::Retry, .. } => label!("timer-retry"),
-            EventName::Client { alarm: Alarm::Next, .. } => label!("timer-next-request"),
+            EventName::Client { alarm: ClientTimer::Timeout, .. } => label!("timer-timeout"),
+            EventName::Client { alarm: ClientTimer::Retry, .. } => label!("timer-retry"),
+            EventName::Client { alarm: ClientTimer::Next, .. } => label!("timer-next-request"),
             EventName::Delivery { .. } | EventName::Task { .. } => return None,
         },
-        What::Task { kind, .. } => task(kind),
-        What::Sent { .. } => return Some(label!("timeline-sends", node = node)),
+        TraceEventKind::Task { kind, .. } => task(kind),
+        TraceEventKind::Sent { .. } => return Some(label!("timeline-sends", node = node)),
         _ => return None,
     };
     Some(label!("timeline-trigger", node = node, trigger = trigger))
@@ -164,7 +167,7 @@ pub(crate) fn short_name(session: &Session, namer: &Namer, change: Option<Change
     let text =
         |(id, node, other): Name| label!(id, node = participant(session, node), other = participant(session, other));
     let command = trace.events.iter().find_map(|event| match event.what {
-        What::Command(command) => Some(command.into()),
+        TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
     let notable = trace.action().or(command).and_then(action_name).or_else(|| change_name(change?, trace.events));

@@ -4,7 +4,7 @@ use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Mark, Marked};
+use crate::sim::{Mark, MarkKind};
 
 /// Into how many parts marks divide the line.
 const PARTS: u64 = 6;
@@ -58,13 +58,13 @@ impl Reigns {
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
         let (language, words, mut line) = (wording::language(), wording::words(session), Self::default());
         let end_of = |place: usize, node: ReplicaId| {
-            let ends = |what: Marked| matches!(what, Marked::Became { .. } | Marked::Stopped);
+            let ends = |what: MarkKind| matches!(what, MarkKind::Became { .. } | MarkKind::Stopped);
             let next = marks[place + 1..].iter().find(|mark| mark.replica == node && ends(mark.what));
             next.map_or(ends_us, |mark| mark.at_us)
         };
         for (place, mark) in marks.iter().enumerate() {
             match mark.what {
-                Marked::Became { role: RoleKind::Leader, epoch } => {
+                MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, line.row(mark.at_us));
                     let span_us = (mark.at_us, end_of(place, node));
                     line.reigns.push(Reign {
@@ -75,11 +75,11 @@ impl Reigns {
                         row,
                     });
                 }
-                Marked::Became { role: RoleKind::Candidate, epoch } => {
+                MarkKind::Became { role: RoleKind::Candidate, epoch } => {
                     line.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row: line.row(mark.at_us) });
                 }
-                Marked::Broken => line.broken_us = line.broken_us.or(Some(mark.at_us)),
-                Marked::Became { .. } | Marked::Stopped | Marked::Committed { .. } | Marked::Fault => {}
+                MarkKind::Broken => line.broken_us = line.broken_us.or(Some(mark.at_us)),
+                MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Committed { .. } | MarkKind::Fault => {}
             }
         }
         line

@@ -6,7 +6,7 @@ use crate::explain::{Change, change};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, TraceEvent, What};
+use crate::sim::{Action, Command, Placed, TraceEvent, TraceEventKind};
 
 /// An event of the node.
 #[derive(Clone, Debug)]
@@ -90,14 +90,17 @@ impl Observations {
 fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
     let own = is_event_of(trace, node).then(|| observed(trace, node))?;
     let received = own.iter().find_map(|event| match event.what {
-        What::Delivered { from, summary, .. } => Some((from, summary)),
+        TraceEventKind::Delivered { from, summary, .. } => Some((from, summary)),
         _ => None,
     });
-    let is_stop = own
-        .iter()
-        .any(|event| matches!(event.what, What::Command(Command::Crash { .. }) | What::Failed(..) | What::Ended(_)));
+    let is_stop = own.iter().any(|event| {
+        matches!(
+            event.what,
+            TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
+        )
+    });
     let change = change(&own, true);
-    let notes = own[1..].iter().filter(|event| change.is_some() && matches!(event.what, What::Note(_)));
+    let notes = own[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
     Some(Observation {
         step,
         at_us: own[0].at_us,

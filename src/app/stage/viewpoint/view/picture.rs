@@ -15,7 +15,7 @@ use crate::executor::NEVER;
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
-use crate::sim::{FlightName, TraceEvent, What, client_number};
+use crate::sim::{FlightName, TraceEvent, TraceEventKind, client_number};
 use std::rc::Rc;
 
 /// The role that a request shows its sender to have had.
@@ -94,8 +94,8 @@ fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight
     let namer = Namer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {
         let (from, to, summary, flight_us) = match event.what {
-            What::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
-            What::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
+            TraceEventKind::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
+            TraceEventKind::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
             _ => return None,
         };
         let rpc = namer.summary((from, to, number), &summary);
@@ -117,7 +117,7 @@ impl Picture {
     /// With a message that the node has received, but has yet to handle. Its sender keeps the role that it claims, because
     /// the node has not judged that claim yet.
     pub fn receiving(session: &Session, seen: &Observations, name @ (from, to, ..): FlightName) -> Option<Self> {
-        let what = What::Delivered {
+        let what = TraceEventKind::Delivered {
             from,
             number: 0,
             summary: find(session.sim(), name)?.message.summary(),
@@ -137,7 +137,7 @@ impl Picture {
             trace
                 .iter()
                 .find_map(|event| match event.what {
-                    What::Delivered { from, summary, .. } if from == id => Some((summary, event.at_us)),
+                    TraceEventKind::Delivered { from, summary, .. } if from == id => Some((summary, event.at_us)),
                     _ => None,
                 })
                 .or_else(|| seen.last_heard(id))

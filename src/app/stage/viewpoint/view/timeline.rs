@@ -7,7 +7,7 @@ use crate::app::stage::timeline::view::reigns::Reigns;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Mark, Marked, StepTrace};
+use crate::sim::{Mark, MarkKind, StepTrace};
 
 /// How many of the latest events are listed.
 const EVENTS_MAX: usize = 30;
@@ -25,9 +25,10 @@ pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> 
 }
 
 pub fn own_reigns(session: &Session, node: ReplicaId) -> Reigns {
-    let is_own = |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != Marked::Broken;
+    let is_own =
+        |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;
     let mut marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
-    marks.drain(..marks.iter().rposition(|mark| mark.what == Marked::Stopped).unwrap_or(0));
+    marks.drain(..marks.iter().rposition(|mark| mark.what == MarkKind::Stopped).unwrap_or(0));
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     Reigns { known_us: now_us, ..Reigns::of_marks(session, &marks, now_us) }
         .fitted(timeout_us, now_us.saturating_add(timeout_us))

@@ -240,7 +240,7 @@ fn a_million_payloads_do_no_harm() {
 
 /// Little that says it is much.
 #[test]
-fn d41_what_unpacks_to_more_than_a_run_may_be_is_refused_with_the_limit() {
+fn what_unpacks_to_more_than_a_run_may_be_is_refused_with_the_limit() {
     let _alone = alone();
     let mut packed = compress_to_vec(&vec![0; 200_000_000], 9);
     assert!(packed.len() < 300_000);

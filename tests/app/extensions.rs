@@ -20,7 +20,7 @@ fn branches(session: &Session) -> Vec<Run> {
 }
 
 #[test]
-fn r12_a_saved_run_keeps_its_extensions_in_every_branch() {
+fn a_saved_run_keeps_its_extensions_in_every_branch() {
     for family in Family::ALL {
         let mut tab = Tab::at(&Origin::default(), &lost_write(family).run().to_link());
         let session = tab.page.runs.session_mut().unwrap();
@@ -44,7 +44,7 @@ fn r12_a_saved_run_keeps_its_extensions_in_every_branch() {
 }
 
 #[test]
-fn r12_the_other_protocol_a_state_table_and_a_walkthrough_keep_the_setting() {
+fn the_other_protocol_a_state_table_and_a_walkthrough_keep_the_setting() {
     for family in Family::ALL {
         let session = lost_write(family);
         assert_eq!(Step::at(&session).open().unwrap().digests(), session.digests());
@@ -58,7 +58,7 @@ fn r12_the_other_protocol_a_state_table_and_a_walkthrough_keep_the_setting() {
 }
 
 #[test]
-fn r12_an_action_and_a_note_are_described_wherever_steps_are() {
+fn an_action_and_a_note_are_described_wherever_steps_are() {
     for (family, entries) in [(Family::Classic, "2 entries"), (Family::KRaft, "2 records")] {
         let mut session = elected(family, 0);
         let time = say::language().time(session.playhead_us());

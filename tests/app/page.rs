@@ -53,7 +53,7 @@ fn the_next_visit_finds_the_run_of_the_last_one() {
 }
 
 #[test]
-fn d43_a_browser_that_keeps_nothing_is_mentioned_once() {
+fn a_browser_that_keeps_nothing_is_mentioned_once() {
     let mut outside = Storage { is_full: true, ..Storage::default() };
     let mut page = Page::new("", &mut outside);
     page.update(Msg::Act(Act::Crash(ReplicaId(1))), 0, &mut outside);
@@ -65,7 +65,7 @@ fn d43_a_browser_that_keeps_nothing_is_mentioned_once() {
 }
 
 #[test]
-fn d42_nothing_of_a_link_stays_when_another_one_is_opened() {
+fn nothing_of_a_link_stays_when_another_one_is_opened() {
     let mut outside = Storage::default();
     let other = link::encode(&Record { seed: 9, ..Record::newcomer() });
     let mut page = Page::new(&other, &mut outside);
@@ -155,7 +155,7 @@ fn cutting_off_and_joining_ends_where_it_began() {
 }
 
 #[test]
-fn d44_a_run_too_large_for_a_link_is_not_kept_and_harms_nothing() {
+fn a_run_too_large_for_a_link_is_not_kept_and_harms_nothing() {
     let mut outside = Storage::default();
     let before = moment(&elected(&mut outside));
     // Text that cannot be packed: each letter depends on all before it.

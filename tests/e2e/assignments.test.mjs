@@ -177,7 +177,7 @@ test("a second tab shows the first answer, and a second student has their own wo
   await done();
 });
 
-test("F15 without storage, a student is warned, is asked before a reload, and can still hand in", async () => {
+test("without storage, a student is warned, is asked before a reload, and can still hand in", async () => {
   const script = () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; };
   const { page, done } = await start(STUDENT, { script });
   await enter(page, "007");
@@ -271,7 +271,7 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
   });
 }
 
-test("F10 a title may contain what looks like the start of a link", async () => {
+test("a title may contain what looks like the start of a link", async () => {
   for (const title of ["Homework #1. Elections", "#1.AAEBAQECyAEBAAEDrAID"]) {
     const { page, done } = await start(`?title=${encodeURIComponent(title)}&assignment=${BOND.code}`);
     await page.getByRole("heading", { name: title }).waitFor();
@@ -279,7 +279,7 @@ test("F10 a title may contain what looks like the start of a link", async () => 
   }
 });
 
-test("F15 a complete result can be removed from the table of students", async () => {
+test("a complete result can be removed from the table of students", async () => {
   const { page, done } = await start(`${STUDENT}&collect`);
   await choose(page, { "all.txt": `${ZHANG.result}\n${BOND.result}` });
   await button(page.getByRole("row", { name: /^007/ }), "Remove").click();
@@ -293,7 +293,7 @@ const mail = (type, text) => [
   "", btoa(text), "",
 ].join("\r\n");
 
-test("F13 only mail loads the reader, and an attachment without a result is named", async () => {
+test("only mail loads the reader, and an attachment without a result is named", async () => {
   const { page, done } = await start(`${STUDENT}&collect`);
   let workers = 0;
   page.on("worker", () => { workers += 1; });
@@ -309,7 +309,7 @@ test("F13 only mail loads the reader, and an attachment without a result is name
   await done();
 });
 
-test("F13 without a network, plain results are graded and each mail is named", async () => {
+test("without a network, plain results are graded and each mail is named", async () => {
   const own = await serve();
   const { page, context } = await open(browser, `${own.address}${STUDENT}&collect`, { real: true });
   await page.waitForLoadState("networkidle").finally(own.close);

@@ -33,7 +33,7 @@ async function write(page, ...texts) {
   }
 }
 
-test("F02 the correct choice stays correct while it is reworded and moved", async (t) => {
+test("the correct choice stays correct while it is reworded and moved", async (t) => {
   const page = await visit(t);
   await write(page, "Who wins?");
   await page.getByText("Choices and answer").click();
@@ -67,7 +67,7 @@ test("no typed text is lost while renders are slow", async (t) => {
   assert.deepEqual(await values(page.locator(".choice-row [type=text]")), ["One", "Two", "None", ""]);
 });
 
-test("F03 keys and buttons undo deletions in a walkthrough, also after a reload", async (t) => {
+test("keys and buttons undo deletions in a walkthrough, also after a reload", async (t) => {
   const page = await visit(t);
   await write(page, "one", "two");
   await button(page, "Delete step").click();
@@ -87,7 +87,7 @@ test("F03 keys and buttons undo deletions in a walkthrough, also after a reload"
   }
 });
 
-test("F03 a pasted column fills its column, and typed cells outlast an edit of the pasted logs", async (t) => {
+test("a pasted column fills its column, and typed cells outlast an edit of the pasted logs", async (t) => {
   const page = await visit(t);
   await menu(page, "Custom initial state");
   await page.getByLabel("Paste logs").fill("S1: 1 1 2\nS2: 1 1\nS3: 1");
@@ -104,7 +104,7 @@ test("F03 a pasted column fills its column, and typed cells outlast an edit of t
   assert.deepEqual(await column(page, "name"), ["S1", "S2", "S3"]);
 });
 
-test("F03 with full storage, the draft survives a lesson, and the browser asks before it is lost", async (t) => {
+test("with full storage, the draft survives a lesson, and the browser asks before it is lost", async (t) => {
   const page = await visit(t);
   await write(page, "saved");
   await page.evaluate(() => {
@@ -127,7 +127,7 @@ test("F03 with full storage, the draft survives a lesson, and the browser asks b
   assert.deepEqual(await notes(page), ["saved and more"]);
 });
 
-test("F04 on a first visit, a received table survives Esc, Back and reloads, and Share offers it", async (t) => {
+test("on a first visit, a received table survives Esc, Back and reloads, and Share offers it", async (t) => {
   const page = await visit(t, TABLE, { lessons: true });
   const received = await column(page, "log");
   await press(page, "Escape");
@@ -146,7 +146,7 @@ test("F04 on a first visit, a received table survives Esc, Back and reloads, and
   assert.deepEqual(await column(await visit(t, await field(page, "Link to this table").inputValue()), "log"), edited);
 });
 
-test("F04 an edited copy and a dropped walkthrough return after a reload", async (t) => {
+test("an edited copy and a dropped walkthrough return after a reload", async (t) => {
   const page = await visit(t, WALKTHROUGH, { lessons: true });
   await menu(page, "Walkthrough");
   await page.getByLabel("Note or question").fill("Edited");
@@ -162,7 +162,7 @@ test("F04 an edited copy and a dropped walkthrough return after a reload", async
   await page.locator(".walkthrough").getByText("Who wins?").waitFor();
 });
 
-test("F05 Share offers the lesson on screen, not the draft", async (t) => {
+test("Share offers the lesson on screen, not the draft", async (t) => {
   const page = await visit(t);
   await write(page, "Secret");
   await page.goto(new URL("?lesson=two-leaders", page.url()).href);

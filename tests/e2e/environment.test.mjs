@@ -27,7 +27,7 @@ test("a missing script is reported", async (t) => {
   await page.getByText("Raftwerk did not load").waitFor();
 });
 
-test("W21 a policy that blocks WebAssembly or the worker is named", async (t) => {
+test("a policy that blocks WebAssembly or the worker is named", async (t) => {
   await (await visit(t, "", withPolicy("script-src 'self'"))).getByText("must add 'wasm-unsafe-eval'").waitFor();
   for (const policy of ["worker-src 'none'", "require-trusted-types-for 'script'"]) {
     const page = await visit(t, "", withPolicy(policy));
@@ -39,7 +39,7 @@ test("W21 a policy that blocks WebAssembly or the worker is named", async (t) =>
   }
 });
 
-test("W21 a sandboxed embed shows its link and leaves the host's history alone", async (t) => {
+test("a sandboxed embed shows its link and leaves the host's history alone", async (t) => {
   const body = `<iframe src="./?embed" width="640" height="460" sandbox="allow-scripts allow-same-origin"></iframe>`;
   const page = await visit(t, "host", { real: true, before: (it) => it.route("**/host", (route) => route.fulfill({ body, contentType: "text/html" })) });
   const frame = page.frameLocator("iframe");
@@ -52,13 +52,13 @@ test("W21 a sandboxed embed shows its link and leaves the host's history alone",
   assert.equal(await page.evaluate(() => history.length), length);
 });
 
-test("W21 an embed that has not started prints its URL", async (t) => {
+test("an embed that has not started prints its URL", async (t) => {
   const page = await visit(t, "?embed", { real: true, before: (it) => it.route("**/*.wasm", () => {}) });
   await page.emulateMedia({ media: "print" });
   await page.getByText(`Open it at ${page.url()}`).waitFor();
 });
 
-test("W20 language tags", async (t) => {
+test("language tags", async (t) => {
   const cases = [["zh-CN", ["en"], "zh"], ["constructor", ["fr"], "en"], ["", ["zh-TW", "en"], "en"], ["", ["zh-TW"], "zh"], ["EN-gb", ["zh"], "en"]];
   for (const [asked, preferred, expected] of cases) {
     const script = `Object.defineProperty(navigator, "languages", { value: ${JSON.stringify(preferred)} })`;
@@ -117,7 +117,7 @@ async function openTab(page, query = "") {
   return tab;
 }
 
-test("W10 a deleted offline copy is restored, and another copy on the origin leaves it alone", async (t) => {
+test("a deleted offline copy is restored, and another copy on the origin leaves it alone", async (t) => {
   const { page, publish } = await visitCopies(t);
   const first = page.url();
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
@@ -153,7 +153,7 @@ test("a language that cannot be downloaded is reported, and can be selected agai
   await button(page, "设置").waitFor();
 });
 
-test("W08 an update reloads only the tab that asks, and is offered to the first tab too", async (t) => {
+test("an update reloads only the tab that asks, and is offered to the first tab too", async (t) => {
   const { page, publish } = await visitCopies(t);
   const [bystander, updater] = [await page.context().newPage(), await page.context().newPage()];
   for (const tab of [bystander, updater]) {
@@ -170,7 +170,7 @@ test("W08 an update reloads only the tab that asks, and is offered to the first 
   }
 });
 
-test("F07 every screen offers an update, and the offer outlasts notices and a reload", async (t) => {
+test("every screen offers an update, and the offer outlasts notices and a reload", async (t) => {
   const { page, publish } = await visitCopies(t);
   const [home, practice] = [new URL(".", page.url()).href, await page.context().newPage()];
   await practice.goto(`${home}?practice=vote&seed=1`);

@@ -7,7 +7,7 @@ import { LINKS, download, openScenario, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
-test("W05 W17 W18 images from a phone are complete, named and independent of injected styles", async (t) => {
+test("images from a phone are complete, named and independent of injected styles", async (t) => {
   const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 } });
   const names = ["controller-1", "controller-2", "controller-3", "controller-4", "שלום עולם"];
   await openScenario(page, { title: "两个领导者", names });
@@ -60,14 +60,14 @@ test("an image contains the node table, in the page's font", async (t) => {
   }
 });
 
-test("W05 a video from a phone has content", async (t) => {
+test("a video from a phone has content", async (t) => {
   const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 } });
   await ask(page, "step");
   await openShare(page);
   assert.ok((await download(page, "Video")).bytes.length > 10_000);
 });
 
-test("W14 without a clipboard each button selects its own text", async (t) => {
+test("without a clipboard each button selects its own text", async (t) => {
   const script = () => Object.defineProperty(Navigator.prototype, "clipboard", { get: () => undefined });
   const page = await visit(t, "?lesson=two-leaders", { script });
   await page.locator(".lesson").waitFor();
@@ -79,7 +79,7 @@ test("W14 without a clipboard each button selects its own text", async (t) => {
   }
 });
 
-test("F08 a diagram that Mermaid does not render names the range that fits", async (t) => {
+test("a diagram that Mermaid does not render names the range that fits", async (t) => {
   const page = await visit(t, LINKS.election, { real: true });
   await openShare(page);
   const length = async (end) => {
@@ -96,7 +96,7 @@ test("F08 a diagram that Mermaid does not render names the range that fits", asy
   assert.ok(await length((Number(end) + 0.001).toFixed(3)) > 50_000);
 });
 
-test("F05 links on a loopback address are marked as local, and others are not", async (t) => {
+test("links on a loopback address are marked as local, and others are not", async (t) => {
   const page = await visit(t, LINKS.election, { real: true, before: () => {} });
   const home = page.url().split("#")[0];
   // The browser gets the same files under another host name, without a request to that host.

@@ -7,7 +7,7 @@ import { openScenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
-test("W12 a double click answers once", async (t) => {
+test("a double click answers once", async (t) => {
   const page = await visit(t, "?lesson=who-leads");
   await skipBeats(page);
   await node(page, 3).dblclick();
@@ -15,7 +15,7 @@ test("W12 a double click answers once", async (t) => {
   assert.equal(await inspector(page).count(), 0);
 });
 
-test("W12 three quick presses advance one chapter", async (t) => {
+test("three quick presses advance one chapter", async (t) => {
   const page = await visit(t, "?lesson=leader-dies");
   await page.locator(".lesson").waitFor();
   for (let press = 0; press < 3; press += 1) {
@@ -25,7 +25,7 @@ test("W12 three quick presses advance one chapter", async (t) => {
   assert.equal(await page.locator(".lesson progress").getAttribute("value"), "2");
 });
 
-test("W19 the focus stays in the lesson", async (t) => {
+test("the focus stays in the lesson", async (t) => {
   const page = await visit(t, "?lesson=how-many-may-fail");
   await button(page, "yes").focus();
   for (const next of [page.locator(".lesson .primary"), button(page, "Just show me")]) {
@@ -36,7 +36,7 @@ test("W19 the focus stays in the lesson", async (t) => {
   }
 });
 
-test("W19 W21 a field accepts input methods and dropped files", async (t) => {
+test("a field accepts input methods and dropped files", async (t) => {
   const page = await visit(t);
   await menu(page, /^Custom initial state/);
   const field = page.locator(".node-grid .log input").first();
@@ -46,7 +46,7 @@ test("W19 W21 a field accepts input methods and dropped files", async (t) => {
   await openScenario(page, { title: "Dropped" }, ".node-grid .log input >> nth=0");
 });
 
-test("W13 pinching zooms and does not partition the cluster", async (t) => {
+test("pinching zooms and does not partition the cluster", async (t) => {
   const page = await visit(t, "", { real: true, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   await node(page, 1).waitFor();
   const before = await moment(page);
@@ -80,7 +80,7 @@ function translate(method) {
 }
 
 for (const [method, url] of [["replace", "?view=protocol"], ["script", ""], ["merge", ""], ["replace", "?lesson=who-leads"]]) {
-  test(`W09 a translated page shows the same text as an untranslated one: ${method} ${url}`, async (t) => {
+  test(`a translated page shows the same text as an untranslated one: ${method} ${url}`, async (t) => {
     const pages = [await visit(t, url), await visit(t, url)];
     for (const page of pages) await node(page, 1).waitFor();
     const seen = new Set();

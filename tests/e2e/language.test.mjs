@@ -57,7 +57,7 @@ test("the lesson search finds a variable of the paper", async (t) => {
   assert.equal(await page.getByRole("link", { name: /How is a leader elected/ }).count(), 0);
 });
 
-test("R13 a counterexample is in the language of the page", async (t) => {
+test("a counterexample is in the language of the page", async (t) => {
   const page = await visit(t);
   await switchToChinese(page);
   await button(page, /^如果/).click();

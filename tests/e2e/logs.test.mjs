@@ -24,7 +24,7 @@ function drop(page, files, repeat = 1) {
   }, [contents, repeat]);
 }
 
-test("L17 logs open on the election table, and a row leads to the protocol view and a simulation", async () => {
+test("logs open on the election table, and a row leads to the protocol view and a simulation", async () => {
   const { page, done } = await visit();
   const log = (node) => data(`etcd-json/n${node}.log`);
   await drop(page, { "n4.log": log(4), "n3.log.gz": gzipSync(log(3)), "n2.log": log(2), "n1.log": log(1) });
@@ -48,7 +48,7 @@ test("L17 logs open on the election table, and a row leads to the protocol view 
   await done();
 });
 
-test("L05 L18 a test run can be selected, and a violation quotes its evidence", async () => {
+test("a test run can be selected, and a violation quotes its evidence", async () => {
   const { page, done } = await visit();
   await go(page, "Check logs");
   await button(page, "Show an example").click();
@@ -86,7 +86,7 @@ test("a recording leads with its first violation, whose proof fits the first scr
   await done();
 });
 
-test("W15 L20 a refused file is named and loses nothing, patterns apply, and a fenced scenario is not a log", async () => {
+test("a refused file is named and loses nothing, patterns apply, and a fenced scenario is not a log", async () => {
   const { page, done } = await visit();
   await drop(page, { "out.txt": "S4 votes for S1 at T1\rS4 votes for S2 at T1" });
   await page.getByText("Unknown log format").waitFor();
@@ -105,7 +105,7 @@ test("W15 L20 a refused file is named and loses nothing, patterns apply, and a f
   await done();
 });
 
-test("L21 a large import shows progress and can be cancelled", async () => {
+test("a large import shows progress and can be cancelled", async () => {
   const { page, done } = await visit();
   const before = await headline(page);
   await drop(page, { "big.log.gz": gzipSync(`${"unrelated ".repeat(20)}\n`.repeat(10_000)) }, 900);
@@ -141,7 +141,7 @@ test("the log readers load on first use, and then work offline", async () => {
 });
 
 for (const serviceWorkers of ["allow", "block"]) {
-  test(`F07 the first import without a server says that it needs one (service workers: ${serviceWorkers})`, async () => {
+  test(`the first import without a server says that it needs one (service workers: ${serviceWorkers})`, async () => {
     const own = await serve();
     const { page, context } = await open(browser, own.address, { real: true, serviceWorkers });
     try {

@@ -40,7 +40,7 @@ for (const [place, query, selector, give] of [
   ["a lesson", "?lesson=who-leads", ".lesson progress[value='1']", paste],
   ["the practice page", "?practice=vote&seed=1", "main :text('Problem 1')", dropFile],
 ]) {
-  test(`F14 every kind of link opens its screen from ${place}`, async (t) => {
+  test(`every kind of link opens its screen from ${place}`, async (t) => {
     const page = await visit(t, query, REAL);
     for (const [link, screen] of SCREENS) {
       await shows(page, selector);
@@ -51,7 +51,7 @@ for (const [place, query, selector, give] of [
   });
 }
 
-test("F14 a link opens from a sentence, markup, a shortcut file and a mail filter's redirect", async (t) => {
+test("a link opens from a sentence, markup, a shortcut file and a mail filter's redirect", async (t) => {
   const page = await visit(t, "", REAL);
   const link = released.assignment;
   for (const text of [
@@ -72,7 +72,7 @@ test("F14 a link opens from a sentence, markup, a shortcut file and a mail filte
   await openScenario(page, { title: `See ${HOST}?lesson=timing` });
 });
 
-test("F14 the fields for logs and results open a link, but keep a mail that quotes one", async (t) => {
+test("the fields for logs and results open a link, but keep a mail that quotes one", async (t) => {
   const page = await visit(t, "", REAL);
   await menu(page, "Custom initial state");
   await paste(page, `${released.assignment}&collect`, ".setting-up textarea");
@@ -93,7 +93,7 @@ test("a damaged link changes nothing, and Back returns from an intact one", asyn
   await node(page, 25).waitFor();
 });
 
-test("F14 Back returns from a trial to the results and their link", async (t) => {
+test("Back returns from a trial to the results and their link", async (t) => {
   const page = await visit(t, released.experiment.slice(HOST.length), REAL);
   const [table, url] = [await page.locator(RESULTS).textContent(), page.url()];
   await page.locator(".figure tbody td:nth-of-type(2) button").click();
@@ -103,7 +103,7 @@ test("F14 Back returns from a trial to the results and their link", async (t) =>
 });
 
 for (const [origin, url] of [["a new experiment", ""], ["an edited link", released.experiment.slice(HOST.length)]]) {
-  test(`F14 a reload keeps the form and the results of ${origin}`, async (t) => {
+  test(`a reload keeps the form and the results of ${origin}`, async (t) => {
     const page = await visit(t, url, REAL);
     await (url ? shows(page, RESULTS) : whatIf(page, "Experiment"));
     const [trials, latency] = [page.getByLabel(/^Trials/), page.getByRole("textbox", { name: "Latency (ms)" })];

@@ -28,7 +28,7 @@ async function paste(page, text) {
  */
 const shows = (page, text) => until(page, text, () => page.getByText(text).first().isVisible());
 
-test("F01 Ctrl+V right after opening fills the table, and unused text is marked as text", async (t) => {
+test("Ctrl+V right after opening fills the table, and unused text is marked as text", async (t) => {
   const page = await visit(t, "", CLIPBOARD);
   await paste(page, "Consider the <i>following</i> logs:\nS1: (1,1) (1,2) (2,3)\nS2: (1,1) (1,2)\nS3: (1,1)");
   await shows(page, "Read 3 nodes.");
@@ -40,7 +40,7 @@ test("F01 Ctrl+V right after opening fills the table, and unused text is marked 
   await until(page, "the run", async () => (await logs(page)).join("/") === "1 1 2/1 1/1");
 });
 
-test("F11 the keyboard gives a column its meaning, and nothing uses the table before it is confirmed", async (t) => {
+test("the keyboard gives a column its meaning, and nothing uses the table before it is confirmed", async (t) => {
   const page = await visit(t, "", CLIPBOARD);
   await paste(page, "Knoten;Amtszeit;Anzahl\nA;2;3\nB;2;3\nC;1;2");
   await page.getByLabel("Paste logs").focus();

@@ -38,7 +38,7 @@ async function get(name, options = {}) {
   return { status: response.statusCode, headers: response.headers, socket, body: await buffer(response) };
 }
 
-test("F06 files are compressed for the clients that accept it", async () => {
+test("files are compressed for the clients that accept it", async () => {
   const [plain, small] = [await get(wasm), await get(wasm, { headers: { "accept-encoding": "gzip, br" } })];
   assert.ok(plain.body.equals(readFileSync(join(site, wasm))) && gunzipSync(small.body).equals(plain.body));
   assert.ok(small.body.length < plain.body.length / 2);
@@ -48,7 +48,7 @@ test("F06 files are compressed for the clients that accept it", async () => {
   assert.equal((await get(wasm, { headers: { "accept-encoding": "gzip;q=0" } })).headers["content-encoding"], undefined);
 });
 
-test("F06 F17 hashed files and the log reader are immutable, and a 304 repeats the caching headers", async () => {
+test("hashed files and the log reader are immutable, and a 304 repeats the caching headers", async () => {
   const hashed = readdirSync(site).filter((name) => /^(page|icon|raftwerk-page|raftwerk-logs)-.*\.(css|svg|js|wasm)$/.test(name));
   assert.equal(hashed.length, 6);
   for (const name of [...hashed, "", "?lesson=two-leaders", "boot.js", "offline.js", "lessons/all.json", "besley-700.woff2"]) {
@@ -71,7 +71,7 @@ test("errors are not cached", async () => {
 });
 
 // A client waits for a timeout only if the connections that the server keeps alive use up its descriptors.
-test("F06 200 clients with six keep-alive connections each leave descriptors free", async (t) => {
+test("200 clients with six keep-alive connections each leave descriptors free", async (t) => {
   const agents = Array.from({ length: 200 }, () => new Agent({ keepAlive: true, maxSockets: 6 }));
   t.after(() => agents.forEach((agent) => agent.destroy()));
   const names = readdirSync(join(site, "bridge")).filter((name) => name.endsWith(".js")).slice(0, 12);
@@ -84,14 +84,14 @@ test("F06 200 clients with six keep-alive connections each leave descriptors fre
   if (process.platform !== "win32") assert.ok(kept.length > 0 && kept.length <= DESCRIPTORS / 2, `${kept.length} were kept`);
 });
 
-test("F06 connections that browsers open in advance make room before their 30 seconds are over", { timeout: 29_000 }, async (t) => {
+test("connections that browsers open in advance make room before their 30 seconds are over", { timeout: 29_000 }, async (t) => {
   const unused = Array.from({ length: 1_200 }, () => connect(port, "127.0.0.1").resume());
   t.after(() => unused.forEach((socket) => socket.destroy()));
   await Promise.all(unused.map((socket) => once(socket, "connect")));
   assert.equal((await get("")).status, 200);
 });
 
-test("F06 without a service worker, a second lesson transfers under 100 kB", async (t) => {
+test("without a service worker, a second lesson transfers under 100 kB", async (t) => {
   // The relay counts every byte that the server sends, including headers.
   let bytes = 0;
   const relay = createServer((client) => {

@@ -8,7 +8,7 @@ import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs
 const visit = setUp();
 const reload = async (page) => { await page.reload(); await ready(page); };
 
-test("W01 W18 each tab reloads its own run; saved runs are listed by title and can be deleted and restored", async (t) => {
+test("each tab reloads its own run; saved runs are listed by title and can be deleted and restored", async (t) => {
   const page = await visit(t);
   await openScenario(page, { title: "Left" });
   const other = await page.context().newPage();
@@ -29,7 +29,7 @@ test("W01 W18 each tab reloads its own run; saved runs are listed by title and c
   await page.waitForFunction(() => document.title.startsWith("Right"));
 });
 
-test("W03 full storage stays unchanged, and the run is offered as a file", async (t) => {
+test("full storage stays unchanged, and the run is offered as a file", async (t) => {
   const page = await visit(t);
   await openScenario(page, { title: "Saved" });
   await page.evaluate(() => {
@@ -45,14 +45,14 @@ test("W03 full storage stays unchanged, and the run is offered as a file", async
   assert.deepEqual(await stored(), before);
 });
 
-test("W04 an embed stays an embed", async (t) => {
+test("an embed stays an embed", async (t) => {
   const page = await visit(t, "?embed&other=1");
   await ask(page, { scenario: scenario() });
   const entries = await page.evaluate(() => localStorage.length + sessionStorage.length);
   assert.deepEqual([new URL(page.url()).search, entries], ["?embed&other=1", 0]);
 });
 
-test("W07 the answer of a first visit survives a reload", async (t) => {
+test("the answer of a first visit survives a reload", async (t) => {
   const page = await visit(t, "?lesson=who-leads", { lessons: true });
   await page.getByRole("button", { name: "Skip to the question" }).click();
   await page.locator("[data-node='2']").click();
@@ -63,14 +63,14 @@ test("W07 the answer of a first visit survives a reload", async (t) => {
   await answer.waitFor();
 });
 
-test("W16 an escaped # and appended punctuation are repaired", async (t) => {
+test("an escaped # and appended punctuation are repaired", async (t) => {
   const page = await visit(t);
   const { link } = await ask(page, "step");
   assert.equal(await moment(await visit(t, `?projector%23${link}。`)), link);
   await (await visit(t, "?lesson=two-leaders，然后")).locator(".lesson").waitFor();
 });
 
-test("W21 a closed overlay leaves no history entry and does not bring back an old link", async (t) => {
+test("a closed overlay leaves no history entry and does not bring back an old link", async (t) => {
   const page = await visit(t);
   const shared = await moment(page);
   await openScenario(page, { title: "Mine" });

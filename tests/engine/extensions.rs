@@ -18,7 +18,7 @@ fn extended_actions(run: &Run) -> Vec<Action> {
 }
 
 #[test]
-fn r12_an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
+fn an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
     for family in Family::ALL {
         let mut session = elected(family, 5_000);
         let position = session.position();
@@ -43,7 +43,7 @@ fn r12_an_action_is_a_step_that_can_be_undone_and_starts_a_branch() {
 }
 
 #[test]
-fn r12_an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
+fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
     for family in Family::ALL {
         let mut session = elected(family, 5_000);
         let plan = Plan { at_us: 8_000_000, command: set_interval(2, 0) };
@@ -59,7 +59,7 @@ fn r12_an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
 }
 
 #[test]
-fn r12_the_released_lists_of_commands_follow_the_history() {
+fn the_released_lists_of_commands_follow_the_history() {
     let mut session = elected(Family::Classic, 0);
     let count = session.commands().len();
     session.perform(set_interval(1, 9_000)).unwrap();
@@ -70,7 +70,7 @@ fn r12_the_released_lists_of_commands_follow_the_history() {
 }
 
 #[test]
-fn r12_shrinking_keeps_the_extensions_that_a_violation_needs_and_no_others() {
+fn shrinking_keeps_the_extensions_that_a_violation_needs_and_no_others() {
     for family in Family::ALL {
         let session = lost_write(family);
         assert!(Found::here(&session).is_none(), "the released type cannot hold this run");
@@ -86,7 +86,7 @@ fn r12_shrinking_keeps_the_extensions_that_a_violation_needs_and_no_others() {
 }
 
 #[test]
-fn r12_a_search_uses_the_extensions_of_its_cluster() {
+fn a_search_uses_the_extensions_of_its_cluster() {
     for family in Family::ALL {
         let search = |interval_us| {
             let cluster = elected(family, interval_us).base().clone();
@@ -98,7 +98,7 @@ fn r12_a_search_uses_the_extensions_of_its_cluster() {
 }
 
 #[test]
-fn r12_the_trials_of_an_experiment_have_the_extensions_of_its_base_run() {
+fn the_trials_of_an_experiment_have_the_extensions_of_its_base_run() {
     for (family, other) in [(Family::Classic, ProtocolName::Kraft), (Family::KRaft, ProtocolName::Classic)] {
         let mut session = elected(family, 5_000);
         session.perform(set_interval(1, 9_000)).unwrap();

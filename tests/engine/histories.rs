@@ -121,7 +121,7 @@ fn typed(logs: &[&str]) -> Table {
 }
 
 #[test]
-fn q30_and_the_figures_of_the_paper_have_histories() {
+fn and_the_figures_of_the_paper_have_histories() {
     let figure_7 = [
         "1 1 1 4 4 5 5 6 6 6",
         "1 1 1 4 4 5 5 6 6",

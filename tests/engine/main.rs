@@ -18,7 +18,7 @@ mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 
-mod asking;
+mod questions;
 mod audit;
 mod branches;
 mod causes;
@@ -31,7 +31,7 @@ mod executors;
 mod experiments;
 mod extensions;
 mod figures;
-mod forms;
+mod executor_modes;
 mod histories;
 mod hunt;
 mod interventions;

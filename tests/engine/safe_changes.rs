@@ -90,7 +90,7 @@ impl Schedule {
 }
 
 #[test]
-fn e19_no_safe_change_fails_on_a_script_with_restarts_snapshots_or_a_joining_node() {
+fn no_safe_change_fails_on_a_script_with_restarts_snapshots_or_a_joining_node() {
     for schedule in sample(Schedule::all().iter().flat_map(Schedule::variations)) {
         if let Some(link) = schedule.violation(schedule.standard()) {
             // A forced timeout breaks the lease's assumption about clocks.
@@ -129,7 +129,7 @@ fn is_violated(run: &Run, protocol: ProtocolSettings) -> bool {
 }
 
 #[test]
-fn e19_no_safe_change_fails_on_a_stored_counterexample_or_a_figure() {
+fn no_safe_change_fails_on_a_stored_counterexample_or_a_figure() {
     let stored = ["raft", "variants"].into_iter().flat_map(|name| {
         serde_json::from_str::<BTreeMap<String, String>>(&files::read(format!("lessons/rules/{name}.json")))
             .expect("links")

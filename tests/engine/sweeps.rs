@@ -27,7 +27,7 @@ fn cluster() -> Session {
 }
 
 #[test]
-fn q38_about_18_percent_of_elections_split_the_vote() {
+fn about_18_percent_of_elections_split_the_vote() {
     let setting = json!({ "nodes": 5, "election_timeout_ms": [200, 300], "latency_ms": [20, 20] });
     let report = report(&Run::of(Family::PAPER).into_new_run(), json!({ "trials": 2_000, "settings": [setting] }));
     let share = Summary::of(report.trials()).split_vote.share;
@@ -36,7 +36,7 @@ fn q38_about_18_percent_of_elections_split_the_vote() {
 }
 
 #[test]
-fn c14_a_typed_timer_and_the_current_links_are_kept() {
+fn a_typed_timer_and_the_current_links_are_kept() {
     let mut session = cluster();
     let conditions = LinkConditions { latency_min_us: 5_000, latency_max_us: 5_000, ..LinkConditions::default() };
     session.act(Command::SetLink { link: None, conditions }).unwrap();

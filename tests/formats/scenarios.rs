@@ -121,7 +121,7 @@ fn starts_that_contradict_themselves_name_their_field() {
 }
 
 #[test]
-fn b19_64_bit_seeds_are_told_apart() {
+fn seeds_of_64_bits_are_told_apart() {
     let run = |seed| {
         let mut session = Session::open(raftwerk::scenario::Record { seed, ..Default::default() }).expect("it opens");
         for _ in 0..50 {

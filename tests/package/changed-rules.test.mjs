@@ -10,7 +10,7 @@ function elected(protocol) {
   return run;
 }
 
-test("E20 a trace has each event once, with its own kind and notes", () => {
+test("a trace has each event once, with its own kind and notes", () => {
   const rows = (run) => run.trace(1, 5).map(({ step, kind, notes }) => [step, kind, notes.map(({ code }) => code)]);
   for (const [standard, changed] of [
     [{ classic: {} }, { classic: { off: ["catch_up"] } }],
@@ -23,7 +23,7 @@ test("E20 a trace has each event once, with its own kind and notes", () => {
   }
 });
 
-test("R13 an explanation states no rule that the run does not follow", () => {
+test("an explanation states no rule that the run does not follow", () => {
   const rule = (classic) => {
     const run = elected({ classic });
     return run.explain(run.position()).rule;

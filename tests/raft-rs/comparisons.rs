@@ -8,5 +8,5 @@ mod lab;
 #[path = "../common/seeds.rs"]
 mod seeds;
 
-mod second_opinion;
+mod differential;
 mod tikv;

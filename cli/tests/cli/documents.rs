@@ -38,7 +38,7 @@ fn experiment_url() -> String {
 }
 
 #[test]
-fn f09_every_document_with_a_run_is_read_by_every_command() {
+fn every_document_with_a_run_is_read_by_every_command() {
     let released = std::fs::read_to_string("../tests/golden/documents.txt").unwrap();
     let fragments: Vec<String> = released.lines().map(str::to_owned).chain([table(["1 1 2", "1 1", "1"])]).collect();
     let urls = fragments.iter().flat_map(|it| [format!("{PAGE}#{it}\r\n"), format!("{PAGE}?view=protocol%23{it}).")]);
@@ -53,7 +53,7 @@ fn f09_every_document_with_a_run_is_read_by_every_command() {
 }
 
 #[test]
-fn f09_a_state_table_starts_its_run_and_keeps_its_link() {
+fn a_state_table_starts_its_run_and_keeps_its_link() {
     let fragment = table(["1 1 2", "1 1", "1"]);
     let run = raftwerk(&["run", &fragment, "--json", "--events", "0"], "");
     assert!(run.stderr.contains("state table"), "{}", run.stderr);
@@ -64,7 +64,7 @@ fn f09_a_state_table_starts_its_run_and_keeps_its_link() {
 }
 
 #[test]
-fn f09_an_unfinished_state_table_has_a_link_but_no_run() {
+fn an_unfinished_state_table_has_a_link_but_no_run() {
     let fragment = table(["1 oops", "1", "1"]);
     let run = raftwerk(&["run", &fragment], "");
     assert_eq!(run.status, 2);
@@ -73,7 +73,7 @@ fn f09_an_unfinished_state_table_has_a_link_but_no_run() {
 }
 
 #[test]
-fn f09_a_saved_run_gives_its_current_branch() {
+fn a_saved_run_gives_its_current_branch() {
     let (session, file) = saved_run();
     let fragment = link::encode(&session.record());
     assert_eq!(raftwerk(&["link", "-", "--json"], &file).json()["fragment"], fragment);
@@ -82,7 +82,7 @@ fn f09_a_saved_run_gives_its_current_branch() {
 }
 
 #[test]
-fn f09_an_experiment_link_keeps_its_design() {
+fn an_experiment_link_keeps_its_design() {
     let csv = |args: &[&str]| raftwerk(&[&["experiment", "--csv"], args].concat(), "").stdout;
     let (url, base) = (experiment_url(), link::encode(&Record::newcomer().into_new_run()));
     let expected =
@@ -95,7 +95,7 @@ fn f09_an_experiment_link_keeps_its_design() {
 }
 
 #[test]
-fn f09_a_document_without_a_run_is_named() {
+fn a_document_without_a_run_is_named() {
     let (session, _) = saved_run();
     let events = raftwerk::view::export::as_json_lines(&raftwerk::view::export::lines(&session, 1, 3));
     let cases = [

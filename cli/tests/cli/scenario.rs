@@ -46,7 +46,7 @@ fn mermaid_output_is_a_sequence_diagram() {
 }
 
 #[test]
-fn f08_a_diagram_that_mermaid_does_not_render_names_the_events_that_fit() {
+fn a_diagram_that_mermaid_does_not_render_names_the_events_that_fit() {
     for (file, events, status) in [("scenarios/newcomer.json", "3000", 0), ("scenarios/kraft.json", "10001", 2)] {
         let diagram = |events: &str| raftwerk(&["run", file, "--format", "mermaid", "--events", events], "");
         let long = diagram(events);

@@ -11,14 +11,14 @@ fn a_correct_log_passes() {
 }
 
 #[test]
-fn l15_a_rejected_line_is_not_a_success() {
+fn a_rejected_line_is_not_a_success() {
     let result =
         raftwerk(&["trace", "-", "--json"], format!("{FIRST_LEADER}\n{}", SECOND_LEADER.replace("leader", "boss")));
     assert_eq!((result.status, result.json()["unread"][0]["line"].as_u64()), (2, Some(2)));
 }
 
 #[test]
-fn l05_one_test_run_can_be_selected() {
+fn one_test_run_can_be_selected() {
     let status = |only| raftwerk(&["trace", "tests/trace/data/cases/L05-several-tests.log", "--only", only], "").status;
     assert_eq!(["first", "second", "third"].map(status), [0, 1, 2]);
 }

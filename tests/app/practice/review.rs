@@ -33,7 +33,7 @@ fn reviewed(problem: &Problem, change: impl FnOnce(&mut Values)) -> Vec<&'static
 }
 
 #[test]
-fn c08_a_wrong_term_does_not_count_against_the_log_comparison() {
+fn a_wrong_term_does_not_count_against_the_log_comparison() {
     let problem = Problem::generate(Kind::Vote, 20_261_103).unwrap();
     assert_eq!(reviewed(&problem, |it| *it = vec![vec![0], vec![5]]), ["higher-term"]);
     assert_eq!(reviewed(&problem, |it| it[0] = vec![1]), ["up-to-date"]);

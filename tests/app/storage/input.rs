@@ -8,7 +8,7 @@ use raftwerk::text::Failure;
 use raftwerk::view::export::lines;
 
 #[test]
-fn w16_appended_text_is_ignored_if_the_checksum_matches() {
+fn appended_text_is_ignored_if_the_checksum_matches() {
     let fragment = link::encode(&Record { seed: 99, ..Record::newcomer() });
     for tail in ["。", "%E3%80%82", "，然后看第三课", "&shareTo=weixin", "?utm_source=x", "_", ". See"] {
         assert_eq!(Tab::at(&Origin::default(), &format!("#{fragment}{tail}")).session().settings().seed, 99);
@@ -20,7 +20,7 @@ fn w16_appended_text_is_ignored_if_the_checksum_matches() {
 }
 
 #[test]
-fn w17_an_export_is_complete_or_refused() {
+fn an_export_is_complete_or_refused() {
     let session = Session::newcomer();
     let (run, first, last) = range(&session, "3", "10").unwrap();
     let events = lines(&run, first, last);
@@ -34,7 +34,7 @@ fn w17_an_export_is_complete_or_refused() {
 }
 
 #[test]
-fn w18_file_names_keep_any_script() {
+fn file_names_keep_any_script() {
     assert_eq!(["两个领导者", "../Ärger: 2", "?!"].map(file_name), ["两个领导者", "ärger-2", "raftwerk"]);
 }
 

@@ -23,7 +23,7 @@ fn answers(tab: &Tab) -> Vec<Option<Guess>> {
 }
 
 #[test]
-fn w07_every_step_survives_a_reload_and_continues_in_another_tab() {
+fn every_step_survives_a_reload_and_continues_in_another_tab() {
     let place = |tab: &Tab| (tab.course().place(), tab.course().stage(), answers(tab), tab.session().digests());
     for name in ["who-leads", "two-leaders", "write-done"] {
         let origin = Origin::default();
@@ -90,7 +90,7 @@ fn unsaved_answers_are_reported_and_saved_later() {
 }
 
 #[test]
-fn u22_next_during_playback_stops_at_the_question() {
+fn next_during_playback_stops_at_the_question() {
     let mut tab = lesson(&Origin::default(), "write-done", 0);
     let mut questions = 0;
     while !tab.course().is_over() {
@@ -101,7 +101,7 @@ fn u22_next_during_playback_stops_at_the_question() {
 }
 
 #[test]
-fn w12_input_without_effect_leaves_the_lesson_alone() {
+fn input_without_effect_leaves_the_lesson_alone() {
     let mut tab = lesson(&Origin::default(), "who-leads", 1);
     let before = tab.course().clone();
     tab.send(Msg::Futures(FuturesMsg::Undo));
@@ -111,7 +111,7 @@ fn w12_input_without_effect_leaves_the_lesson_alone() {
 }
 
 #[test]
-fn w07_a_reload_says_that_the_log_must_be_opened_again() {
+fn a_reload_says_that_the_log_must_be_opened_again() {
     let mut tab = Tab::new(&Origin::default());
     tab.paste(EXAMPLE);
     tab.paste("word");

@@ -24,7 +24,7 @@ fn edit(tab: &mut Tab, msg: DocumentMsg) {
 }
 
 #[test]
-fn f01_logs_pasted_outside_the_fields_go_to_the_editor() {
+fn logs_pasted_outside_the_fields_go_to_the_editor() {
     for text in ["S1: 1 1 2\nS2: 1", "S1,1,1,2\nS2,1", r#"{"S1": [1, 1, 2], "S2": [1]}"#] {
         let mut tab = editor();
         tab.paste(text);
@@ -46,7 +46,7 @@ fn can_start(tab: &Tab) -> bool {
 }
 
 #[test]
-fn f11_only_a_confirmation_releases_an_inferred_table() {
+fn only_a_confirmation_releases_an_inferred_table() {
     let detours: [fn(&mut Tab); 8] = [
         |tab| {
             *tab = Tab::new(&tab.browser.origin);
@@ -98,7 +98,7 @@ fn an_answer_outlasts_typing_but_a_confirmation_does_not() {
 }
 
 #[test]
-fn f16_a_violation_is_reported_only_for_a_confirmed_table() {
+fn a_violation_is_reported_only_for_a_confirmed_table() {
     let mut tab = editor();
     tab.paste("A: 5 3\nB: 4 3");
     assert_eq!(tab.editor().outcome.findings, []);

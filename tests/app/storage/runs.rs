@@ -22,7 +22,7 @@ fn branch_off(tab: &mut Tab) {
 }
 
 #[test]
-fn w01_each_run_has_one_entry_and_each_tab_reloads_its_own() {
+fn each_run_has_one_entry_and_each_tab_reloads_its_own() {
     let origin = Origin::default();
     let (mut left, mut right) = (Tab::new(&origin), Tab::new(&origin));
     for title in ["a", "b", "c", "left"] {
@@ -62,7 +62,7 @@ fn conflicting_edits_become_two_runs() {
 }
 
 #[test]
-fn w02_branches_survive_a_reload() {
+fn branches_survive_a_reload() {
     let mut tab = Tab::new(&Origin::default());
     branch_off(&mut tab);
     tab.send(Msg::Futures(FuturesMsg::Name(0, "two\tcrashes".into())));
@@ -77,7 +77,7 @@ fn w02_branches_survive_a_reload() {
 }
 
 #[test]
-fn w03_a_failed_write_changes_nothing_and_offers_a_complete_backup() {
+fn a_failed_write_changes_nothing_and_offers_a_complete_backup() {
     let origin = release_storage();
     let mut tab = Tab::new(&origin);
     let stored = origin.borrow().clone();
@@ -122,7 +122,7 @@ fn an_invalid_backup_is_rejected() {
 }
 
 #[test]
-fn w07_edits_to_a_shared_run_survive_a_reload() {
+fn edits_to_a_shared_run_survive_a_reload() {
     let edits: [fn(&mut Tab); 2] = [|tab| tab.toggle(1), |tab| tab.send(Msg::Title("mine".into()))];
     for edit in edits {
         let mut tab = Tab::at(&Origin::default(), &link::encode(&Record::default()));

@@ -26,7 +26,7 @@ fn paste_cells(tab: &mut Tab, row: usize, columns: &[Column], text: &str) {
 }
 
 #[test]
-fn f03_a_pasted_column_fills_that_column() {
+fn a_pasted_column_fills_that_column() {
     for text in ["3\n3\n2", "3\r\n3\r\n2\r\n", "3\r3\r2", "\u{feff}currentTerm\n3\n3\n2\n"] {
         let mut tab = table(LOGS);
         paste_cells(&mut tab, 0, &[Column::Term], text);
@@ -73,7 +73,7 @@ fn whole_tables_and_single_values_are_not_cells() {
 }
 
 #[test]
-fn f03_editing_the_pasted_text_keeps_typed_cells() {
+fn editing_the_pasted_text_keeps_typed_cells() {
     let mut tab = table(LOGS);
     tab.write_cell(1, Column::Term, "7");
     let mut edited = tab.editor().table.clone();
@@ -142,7 +142,7 @@ fn only_an_unedited_or_started_table_follows_the_run() {
 }
 
 #[test]
-fn f12_loading_a_state_or_starting_a_run_keeps_the_draft() {
+fn loading_a_state_or_starting_a_run_keeps_the_draft() {
     for edit in [EditorMsg::LoadMoment, EditorMsg::LoadStart, EditorMsg::Start] {
         let mut tab = table(LOGS);
         let (typed, drafts) = (tab.editor().clone(), tab.drafts("table"));
@@ -169,7 +169,7 @@ fn an_invalid_setting_survives_and_can_be_undone() {
 }
 
 #[test]
-fn f04_a_received_table_survives_escape_and_a_reload() {
+fn a_received_table_survives_escape_and_a_reload() {
     let mut tab = Tab::at(&Origin::default(), LINK);
     let received = tab.editor().clone();
     assert_eq!(tab.column(Column::Name), ["S1", "S2", "S3"]);

@@ -25,7 +25,7 @@ fn received() -> Walkthrough {
 }
 
 #[test]
-fn f02_rewording_a_choice_keeps_it_correct() {
+fn rewording_a_choice_keeps_it_correct() {
     let rewordings: [(_, &[&str]); 2] = [
         (["Node 1", "Node 1 or 2"], &["Node 1 or ", "Node 1 o", "Node 1 ", "Node 1", "Node 1 a", "Node 1 and 3"]),
         (["3", "4"], &["", "5"]),
@@ -76,7 +76,7 @@ proptest! {
 }
 
 #[test]
-fn f03_deleting_a_draft_twice_can_be_undone() {
+fn deleting_a_draft_twice_can_be_undone() {
     let mut tab = draft(&["one", "two"]);
     let stored = tab.drafts("walkthrough");
     (0..2).for_each(|_| tab.document(DocumentMsg::Delete));
@@ -98,7 +98,7 @@ fn a_deleted_draft_is_restored_beside_newer_work() {
 }
 
 #[test]
-fn f03_a_deleted_step_returns_after_selecting_and_switching() {
+fn a_deleted_step_returns_after_selecting_and_switching() {
     let mut tab = draft(&["one", "two", "three"]);
     tab.author(AuthorMsg::Delete(1));
     tab.author(AuthorMsg::Select(0));
@@ -138,7 +138,7 @@ fn the_keys_undo_whichever_was_edited_last() {
 }
 
 #[test]
-fn f03_leaving_an_unsaved_draft_asks_first() {
+fn leaving_an_unsaved_draft_asks_first() {
     let mut tab = draft(&["saved"]);
     assert!(!tab.page.has_unsaved_draft());
     tab.browser.failures = u8::MAX;
@@ -188,7 +188,7 @@ fn damaged_tab_storage_loses_no_draft() {
 }
 
 #[test]
-fn f04_an_edited_copy_returns_after_a_reload() {
+fn an_edited_copy_returns_after_a_reload() {
     let mut tab = Tab::at(&Origin::default(), &received().link().unwrap());
     tab.author(AuthorMsg::Open);
     tab.write_note("edited");
@@ -213,7 +213,7 @@ fn opening_a_walkthrough_again_adds_no_identical_draft() {
 }
 
 #[test]
-fn f04_a_dropped_walkthrough_returns_to_its_step() {
+fn a_dropped_walkthrough_returns_to_its_step() {
     let mut tab = Tab::new(&Origin::default());
     tab.paste(&received().to_file());
     tab.reload();
@@ -226,7 +226,7 @@ fn f04_a_dropped_walkthrough_returns_to_its_step() {
 }
 
 #[test]
-fn f05_share_starts_with_what_is_on_screen() {
+fn share_starts_with_what_is_on_screen() {
     let shared = |tab: &mut Tab| {
         tab.show(Panel::Share);
         (tab.page.shared_walkthrough().map(|it| it.steps[0].note.clone()), tab.page.shared_table().cloned())

@@ -35,12 +35,12 @@ fn lines(rows: Vec<Forecast>) -> Vec<String> {
 }
 
 #[test]
-fn e14_a_late_vote_belongs_to_the_election_that_is_already_won() {
+fn a_late_vote_belongs_to_the_election_that_is_already_won() {
     assert_eq!(rules(cases::late_vote()), ["✓ raft-current-election term 1 = currentTerm 1", "→ raft-already-won"]);
 }
 
 #[test]
-fn e14_the_deciding_rule_is_listed() {
+fn the_deciding_rule_is_listed() {
     let joint = "✗ raft-check-quorum heardFrom [1, 4, 5], C_old [1, 2, 3], C_new [1, 4, 5]";
     assert_lists(cases::joint_without_old_majority(true), joint);
     assert_lists(cases::transfer_vote(), "→ raft-transfer-vote candidateId 2");
@@ -58,19 +58,19 @@ fn e14_the_deciding_rule_is_listed() {
 }
 
 #[test]
-fn c04_a_granted_vote_and_a_lease_read_are_explained() {
+fn a_granted_vote_and_a_lease_read_are_explained() {
     assert_lists(cases::transfer_vote(), "→ raft-grant-vote votedFor 2");
     assert_lists(cases::lease_read(), "✓ raft-lease remainingMs");
 }
 
 #[test]
-fn e15_pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
+fn pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
     let rows = lines(elections(&open_link(cases::SLOW_PRE_VOTE)));
     assert!(rows.iter().all(|row| row.starts_with('✗') && row.contains("at least 3000 ms")), "{rows:#?}");
 }
 
 #[test]
-fn e15_loyalty_to_a_crashed_leader_ends() {
+fn loyalty_to_a_crashed_leader_ends() {
     let run = open_link(cases::CRASHED_KRAFT_LEADER);
     let rows = lines(elections(&run));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 3"), "{rows:#?}");
@@ -80,7 +80,7 @@ fn e15_loyalty_to_a_crashed_leader_ends() {
 }
 
 #[test]
-fn e15_an_unaware_voter_and_a_stale_leader_are_named() {
+fn an_unaware_voter_and_a_stale_leader_are_named() {
     let rows = lines(elections(&open_link(cases::UNAWARE_VOTER)));
     assert!(rows[0].starts_with("✗ Node 1 · Node 3 has not learned of becoming a voter."), "{rows:#?}");
     let rows = lines(elections(&cases::deposed_leader()));
@@ -88,7 +88,7 @@ fn e15_an_unaware_voter_and_a_stale_leader_are_named() {
 }
 
 #[test]
-fn e16_promises_depend_on_their_assumptions() {
+fn promises_depend_on_their_assumptions() {
     let rows = lines(entries(&cases::commit_without_own_term()));
     assert!(rows[1].contains("no guarantee") && !rows[1].contains("never"), "{rows:#?}");
     assert_eq!(lines(entries(&cases::all_copies_wiped())), ["Entry 1: committed · No copy remains of entry 1."]);
@@ -96,7 +96,7 @@ fn e16_promises_depend_on_their_assumptions() {
 }
 
 #[test]
-fn c02_headlines_count_the_right_nodes() {
+fn headlines_count_the_right_nodes() {
     for (run, expected) in [
         (
             open_link(cases::LATE_SNAPSHOT),
@@ -133,7 +133,7 @@ fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
 }
 
 #[test]
-fn e18_a_kraft_leader_whose_removal_timed_out_keeps_leading() {
+fn a_kraft_leader_whose_removal_timed_out_keeps_leading() {
     let mut run = kraft(2, 3, json!({}));
     let (leader, epoch) = run.leader().expect("a leader");
     let follower = id((leader.0 + 1) % 3 + 1);
@@ -150,7 +150,7 @@ fn e18_a_kraft_leader_whose_removal_timed_out_keeps_leading() {
 }
 
 #[test]
-fn e22_a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
+fn a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
     let rows = lines(elections(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
     assert_eq!(
         rows[2],
@@ -163,7 +163,7 @@ fn e22_a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
 }
 
 #[test]
-fn e22_an_isolated_node_reaches_no_other_voter() {
+fn an_isolated_node_reaches_no_other_voter() {
     let mut run = raft(3, json!({}));
     for to in [1, 2] {
         run.apply(json!({"set_cut": {"from": 3, "to": to, "is_cut": true}}));
@@ -175,7 +175,7 @@ fn e22_an_isolated_node_reaches_no_other_voter() {
 }
 
 #[test]
-fn e22_a_follower_of_a_leader_that_cannot_commit_never_times_out() {
+fn a_follower_of_a_leader_that_cannot_commit_never_times_out() {
     assert_eq!(
         lines(elections(&open_link(cases::SUPPRESSED_TIMER)))[0],
         "✓ Node 1 · This node can win with the votes of nodes 1, 2, 3, 4, 5. \
@@ -184,7 +184,7 @@ fn e22_a_follower_of_a_leader_that_cannot_commit_never_times_out() {
 }
 
 #[test]
-fn e23_counts_use_the_running_voters_and_the_committing_leader() {
+fn counts_use_the_running_voters_and_the_committing_leader() {
     let brief = |link| narration(&open_link(link), false).brief.plain(&[]);
     assert_eq!(
         brief("1.AWNkZmRgYGZkYmWSY2Q60LudkYFJhJGBmQEImA4FcygwgMQYP7Uua2EFAA85E9wA"),
@@ -195,7 +195,7 @@ fn e23_counts_use_the_running_voters_and_the_committing_leader() {
 }
 
 #[test]
-fn e23_a_rejected_vote_gives_the_reason_of_the_changed_rule() {
+fn a_rejected_vote_gives_the_reason_of_the_changed_rule() {
     for (link, reason) in [
         ("1.AAEDAQEQAQYAAwEBCAkAm712AY3N6dAPm6HkIQ", "log (empty) is not more up-to-date than the voter’s (empty)."),
         (
@@ -210,7 +210,7 @@ fn e23_a_rejected_vote_gives_the_reason_of_the_changed_rule() {
 }
 
 #[test]
-fn e23_only_a_change_that_endangers_the_log_voids_its_guarantee() {
+fn only_a_change_that_endangers_the_log_voids_its_guarantee() {
     for (settings, is_guaranteed) in [
         (json!({"quorum": {"election": 3, "commit": 1}}), true),
         (json!({"variants": ["persistent_commit"]}), true),
@@ -228,7 +228,7 @@ fn e23_only_a_change_that_endangers_the_log_voids_its_guarantee() {
 }
 
 #[test]
-fn e24_slow_acknowledgements_are_not_blamed_on_a_timeout() {
+fn slow_acknowledgements_are_not_blamed_on_a_timeout() {
     assert_eq!(
         headline(&open_link(cases::SLOW_ACKNOWLEDGEMENTS)),
         "Writes are not committing: a round trip takes up to 30120 ms, so the leader is still waiting for \
@@ -237,7 +237,7 @@ fn e24_slow_acknowledgements_are_not_blamed_on_a_timeout() {
 }
 
 #[test]
-fn e24_a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
+fn a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
     let mut run = raft(3, json!({}));
     assert!(run.elect(id(1)));
     for (from, to) in [(1, 3), (3, 1)] {
@@ -249,7 +249,7 @@ fn e24_a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
 }
 
 #[test]
-fn c16_a_committed_write_awaits_an_entry_of_the_new_term() {
+fn a_committed_write_awaits_an_entry_of_the_new_term() {
     assert_eq!(
         headline(&open_link(cases::UNAPPLIED_WRITE)),
         "x = 1 is committed, but node 2, the leader, applies it only once an entry from term 2 commits."

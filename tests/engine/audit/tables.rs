@@ -8,7 +8,7 @@ use raftwerk::session::Session;
 use raftwerk::setup::{Problem, Table, evaluate};
 
 #[test]
-fn c05_a_term_that_no_majority_could_have_elected_is_flagged() {
+fn a_term_that_no_majority_could_have_elected_is_flagged() {
     let problems = |logs| evaluate(&table(logs)).findings.into_iter().map(|it| it.problem).collect::<Vec<_>>();
     for logs in ["1 2; 1 3; 4", "1 1 2; 1 1 3; 1 4", "1 2; 1 3; 1 4; 5; 1"] {
         assert!(matches!(problems(logs)[..], [Problem::ElectionRestriction { term: 4 | 5 }]), "{logs}");

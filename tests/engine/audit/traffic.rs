@@ -36,7 +36,7 @@ fn busiest_link(sim: &Sim) -> usize {
 }
 
 #[test]
-fn e13_a_follower_with_an_empty_disk_is_repaired() {
+fn a_follower_with_an_empty_disk_is_repaired() {
     for backtracking in ["one_by_one", "term_hint", "two_sided_hint"] {
         for pipelining in [true, false] {
             let mut run = after_lost_disk(
@@ -52,7 +52,7 @@ fn e13_a_follower_with_an_empty_disk_is_repaired() {
 }
 
 #[test]
-fn e13_stored_runs_keep_the_older_rules() {
+fn stored_runs_keep_the_older_rules() {
     let stored =
         open_link("1.AAEBAQAAAwECBQQeGQEBBMCNtwHAhD0AAAQMAwABAQABAAEBAQwDAAIBAAAABIKeCG8IOgCAkvQBAYLF2bEH9tSAJQ");
     assert_eq!(stored.difference(), None);
@@ -98,7 +98,7 @@ fn messages_in_flight_stay_bounded() {
 }
 
 #[test]
-fn c03_next_index_advances_on_the_response_unless_pipelining_is_chosen() {
+fn next_index_advances_on_the_response_unless_pipelining_is_chosen() {
     for (pipelining, after_sending) in [(false, 1), (true, 2)] {
         let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": {"pipelining": pipelining}}}));
         let next_index =

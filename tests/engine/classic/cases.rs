@@ -11,7 +11,7 @@ fn no_start_entry() -> ClassicSettings {
 }
 
 #[test]
-fn p01_who_gets_the_vote() {
+fn who_gets_the_vote() {
     let rows: [(&[u32], LogPosition, bool); 9] = [
         (&[1], (1, 1), true),
         (&[1], (1, 2), true),
@@ -61,7 +61,7 @@ fn p01_who_gets_the_vote() {
 }
 
 #[test]
-fn p02_a_vote_survives_a_restart() {
+fn a_vote_survives_a_restart() {
     for is_wiped in [false, true] {
         let mut lab = Lab::empty(settings(), 3);
         lab.campaign(1);
@@ -111,7 +111,7 @@ fn figure_7(backtracking: Backtracking) -> Lab {
 }
 
 #[test]
-fn p05_figure_7_one_leader_repairs_six_logs() {
+fn figure_7_one_leader_repairs_six_logs() {
     for (backtracking, refusals, next) in [
         (Backtracking::OneByOne, [1, 6, 0, 0, 5, 7], None),
         (Backtracking::TwoSidedHint, [1, 1, 0, 0, 1, 1], Some([9, 4, 5, 3])),
@@ -209,7 +209,7 @@ fn figure_8() -> Lab {
 }
 
 #[test]
-fn p06_figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
+fn figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
     let mut lab = figure_8();
     // (c): on three of five, and not committed. S1 itself has forgotten what it knew: commitIndex is volatile.
     assert_eq!((lab.commit(1), lab.commit(2), lab.commit(3)), (0, 1, 1));
@@ -251,7 +251,7 @@ fn p06_figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
 }
 
 #[test]
-fn p08_the_receiver_of_append_entries() {
+fn the_receiver_of_append_entries() {
     let follower = || Lab::of(settings(), vec![disk(2, None, &[1, 2]), Disk::default()]);
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
     let rows: [(LogPosition, u64, &[u32], bool, u64, u64); 7] = [
@@ -293,7 +293,7 @@ fn refuses(term: u32, prev: u64, hint: LogPosition) -> ClassicMessage {
 }
 
 #[test]
-fn p10_reordered_answers_never_move_match_or_commit_backwards() {
+fn reordered_answers_never_move_match_or_commit_backwards() {
     // a: a heartbeat is delayed.
     let mut lab = Lab::empty(no_start_entry(), 3);
     lab.campaign(1);
@@ -395,7 +395,7 @@ fn p10_reordered_answers_never_move_match_or_commit_backwards() {
 }
 
 #[test]
-fn p12_backtracking_the_exact_number_of_refusals() {
+fn backtracking_the_exact_number_of_refusals() {
     let threes = || [&[1, 2, 2][..], &[3; 8]].concat();
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
     let rows: [(Vec<u32>, Vec<u32>, [usize; 3], Option<u64>); 8] = [
@@ -437,7 +437,7 @@ fn p12_backtracking_the_exact_number_of_refusals() {
 }
 
 #[test]
-fn p19_duelling_candidates_and_pre_candidates() {
+fn duelling_candidates_and_pre_candidates() {
     for has_pre_vote in [false, true] {
         // The pre-vote half needs no lease: by then nobody has heard from the leader within the shortest timeout.
         let rules = Rules { pre_vote: has_pre_vote, no_op: true, ..Rules::default() };
@@ -483,7 +483,7 @@ fn p19_duelling_candidates_and_pre_candidates() {
 }
 
 #[test]
-fn p22_check_quorum_tick_by_tick() {
+fn check_quorum_tick_by_tick() {
     // An election timeout of three ticks.
     const TICK_MS: u32 = 100;
     let rules = Rules { check_quorum: true, no_op: true, ..Rules::default() };
@@ -613,7 +613,7 @@ fn an_answer_that_matches_more_than_before_moves_match_and_no_other_does() {
 }
 
 #[test]
-fn d60_a_lease_does_not_speak_against_its_own_holder() {
+fn a_lease_does_not_speak_against_its_own_holder() {
     let rules = Rules { pre_vote: true, ..Rules::default() };
     let mut lab = Lab::empty(ClassicSettings { rules, ..settings() }, 3);
     lab.campaign(1);
@@ -628,7 +628,7 @@ fn d60_a_lease_does_not_speak_against_its_own_holder() {
 }
 
 #[test]
-fn d63_a_refusal_belongs_to_the_request_it_answers() {
+fn a_refusal_belongs_to_the_request_it_answers() {
     let refused = ClassicMessage::Vote { term: 3, asked: 2, granted: false, pre_vote: false };
     let disks = vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), disk(1, None, &[])];
     let mut lab = Lab::of(settings(), disks);

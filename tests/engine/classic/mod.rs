@@ -6,7 +6,7 @@
 //! | `cases` | situations of other test suites, under their numbers |
 //! | `scripts` | elections, replication and repair as golden scripts: what was done, and what was said |
 //! | `random` | the five safety properties over random runs with every fault, and liveness after |
-//! | `second_half` | snapshots, members, transfer, reads and sessions, as events under their numbers |
+//! | `extensions` | snapshots, members, transfer, reads and sessions |
 //! | `switches` | what breaks when a rule of Raft is switched off |
 //! | `lab` | servers as values, with a test in the place of network and clock |
 
@@ -15,5 +15,5 @@ mod lab;
 mod paper;
 mod random;
 mod scripts;
-mod second_half;
+mod extensions;
 mod switches;

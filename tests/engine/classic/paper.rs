@@ -29,7 +29,7 @@ fn has(lab: &Lab, shown: u8, is_it: impl Fn(&Note) -> bool) -> bool {
 // §5.1
 
 #[test]
-fn s5_1_a_later_term_makes_a_follower_whatever_carries_it() {
+fn section_5_1_a_later_term_makes_a_follower_whatever_carries_it() {
     let carriers = [
         request_vote(5, (0, 0)),
         ClassicMessage::Vote { term: 5, asked: 5, granted: false, pre_vote: false },
@@ -48,7 +48,7 @@ fn s5_1_a_later_term_makes_a_follower_whatever_carries_it() {
 }
 
 #[test]
-fn s5_1_a_message_of_an_older_term_is_refused_with_the_newer_one() {
+fn section_5_1_a_message_of_an_older_term_is_refused_with_the_newer_one() {
     let mut lab = Lab::of(plain(), vec![disk(4, None, &[]), Disk::default()]);
     lab.bring(2, 1, request_vote(3, (9, 9)));
     assert!(matches!(lab.take(1, 2), ClassicMessage::Vote { term: 4, granted: false, .. }));
@@ -70,7 +70,7 @@ fn s5_1_a_message_of_an_older_term_is_refused_with_the_newer_one() {
 // §5.2
 
 #[test]
-fn s5_2_servers_start_as_followers_and_campaign_when_their_timeout_runs_out() {
+fn section_5_2_servers_start_as_followers_and_campaign_when_their_timeout_runs_out() {
     let mut lab = Lab::empty(plain(), 5);
     assert!((1..=5).all(|shown| lab.role(shown) == RoleKind::Follower && lab.at(shown).term() == 0));
     assert_eq!(lab.left_ms(1), Some(1_000));
@@ -85,7 +85,7 @@ fn s5_2_servers_start_as_followers_and_campaign_when_their_timeout_runs_out() {
 }
 
 #[test]
-fn s5_2_a_majority_elects_and_the_leader_says_so_at_once() {
+fn section_5_2_a_majority_elects_and_the_leader_says_so_at_once() {
     let mut lab = Lab::empty(plain(), 5);
     lab.campaign(1);
     for shown in 2..=5 {
@@ -104,7 +104,7 @@ fn s5_2_a_majority_elects_and_the_leader_says_so_at_once() {
 }
 
 #[test]
-fn s5_2_a_candidate_gives_up_to_a_leader_of_its_term_but_not_of_an_older_one() {
+fn section_5_2_a_candidate_gives_up_to_a_leader_of_its_term_but_not_of_an_older_one() {
     let mut lab = Lab::empty(plain(), 3);
     lab.campaign(1);
     lab.lose(|_| true);
@@ -116,7 +116,7 @@ fn s5_2_a_candidate_gives_up_to_a_leader_of_its_term_but_not_of_an_older_one() {
 }
 
 #[test]
-fn s5_2_a_split_vote_ends_with_another_campaign() {
+fn section_5_2_a_split_vote_ends_with_another_campaign() {
     let mut lab = Lab::empty(plain(), 4);
     lab.campaign(1);
     lab.campaign(2);
@@ -132,7 +132,7 @@ fn s5_2_a_split_vote_ends_with_another_campaign() {
 }
 
 #[test]
-fn s5_2_a_candidate_that_a_majority_refused_waits_or_steps_down_as_set() {
+fn section_5_2_a_candidate_that_a_majority_refused_waits_or_steps_down_as_set() {
     for (refused, role) in [(WhenRefused::Waits, RoleKind::Candidate), (WhenRefused::StepsDown, RoleKind::Follower)] {
         let mut lab = Lab::empty(ClassicSettings { refused, ..plain() }, 5);
         lab.campaign(1);
@@ -148,7 +148,7 @@ fn s5_2_a_candidate_that_a_majority_refused_waits_or_steps_down_as_set() {
 }
 
 #[test]
-fn s5_2_only_a_granted_vote_and_a_living_leader_start_the_timeout_anew() {
+fn section_5_2_only_a_granted_vote_and_a_living_leader_start_the_timeout_anew() {
     let mut lab = Lab::of(plain(), vec![disk(1, None, &[1, 1]), Disk::default(), Disk::default()]);
     lab.pass(400);
     lab.bring(2, 1, request_vote(2, (0, 0)));
@@ -163,7 +163,7 @@ fn s5_2_only_a_granted_vote_and_a_living_leader_start_the_timeout_anew() {
 }
 
 #[test]
-fn s5_2_a_lone_server_elects_itself_and_commits_at_once() {
+fn section_5_2_a_lone_server_elects_itself_and_commits_at_once() {
     let mut lab = Lab::empty(plain(), 1);
     lab.campaign(1);
     assert!(lab.leads(1, 1));
@@ -174,7 +174,7 @@ fn s5_2_a_lone_server_elects_itself_and_commits_at_once() {
 // §5.3
 
 #[test]
-fn s5_3_an_entry_is_sent_to_all_and_committed_once_a_majority_has_it() {
+fn section_5_3_an_entry_is_sent_to_all_and_committed_once_a_majority_has_it() {
     let mut lab = led(plain(), 5);
     assert_eq!(lab.append(1), Ok(Some(0)));
     let sent: Vec<u8> = lab.flights().iter().map(|flight| flight.to).collect();
@@ -194,7 +194,7 @@ fn s5_3_an_entry_is_sent_to_all_and_committed_once_a_majority_has_it() {
 }
 
 #[test]
-fn s5_3_one_append_entries_carries_no_more_than_its_batch() {
+fn section_5_3_one_append_entries_carries_no_more_than_its_batch() {
     for (batch, sizes) in [(1, vec![1; 5]), (2, vec![2, 2, 1]), (16, vec![5])] {
         let mut lab = led(ClassicSettings { batch, ..plain() }, 2);
         lab.cut(1, 2, true);
@@ -218,7 +218,7 @@ fn s5_3_one_append_entries_carries_no_more_than_its_batch() {
 }
 
 #[test]
-fn s5_3_a_follower_that_was_away_is_brought_up_to_date() {
+fn section_5_3_a_follower_that_was_away_is_brought_up_to_date() {
     let mut lab = led(plain(), 3);
     lab.crash(3);
     for _ in 0..4 {
@@ -235,7 +235,7 @@ fn s5_3_a_follower_that_was_away_is_brought_up_to_date() {
 }
 
 #[test]
-fn s5_3_the_same_append_entries_twice_changes_nothing() {
+fn section_5_3_the_same_append_entries_twice_changes_nothing() {
     let mut lab = Lab::empty(plain(), 2);
     for _ in 0..2 {
         lab.bring(2, 1, append(1, (0, 0), &[1, 1], 1));
@@ -247,7 +247,7 @@ fn s5_3_the_same_append_entries_twice_changes_nothing() {
 }
 
 #[test]
-fn s5_3_a_follower_that_contradicts_is_overwritten_and_a_leader_never() {
+fn section_5_3_a_follower_that_contradicts_is_overwritten_and_a_leader_never() {
     let mut lab = Lab::of(plain(), vec![disk(3, None, &[1, 3]), disk(2, None, &[1, 2, 2]), disk(3, None, &[1, 3])]);
     lab.campaign(1);
     lab.deliver_all();
@@ -262,7 +262,7 @@ fn s5_3_a_follower_that_contradicts_is_overwritten_and_a_leader_never() {
 // §5.4
 
 #[test]
-fn s5_4_1_whoever_wins_has_every_committed_entry() {
+fn section_5_4_1_whoever_wins_has_every_committed_entry() {
     // Entry 2 is committed on 1 and 2; server 3 lacks it and cannot win.
     let mut lab = Lab::of(plain(), vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), disk(1, None, &[1])]);
     lab.campaign(3);
@@ -274,7 +274,7 @@ fn s5_4_1_whoever_wins_has_every_committed_entry() {
 }
 
 #[test]
-fn s5_4_2_entries_of_older_terms_are_committed_only_with_one_of_its_own() {
+fn section_5_4_2_entries_of_older_terms_are_committed_only_with_one_of_its_own() {
     let mut lab = Lab::of(plain(), vec![disk(2, None, &[1, 2]), disk(2, None, &[1, 2]), disk(2, None, &[1, 2])]);
     lab.campaign(1);
     lab.deliver_all();
@@ -289,7 +289,7 @@ fn s5_4_2_entries_of_older_terms_are_committed_only_with_one_of_its_own() {
 // §5.5, §5.6 and figure 2: what survives a crash
 
 #[test]
-fn s5_5_term_vote_and_log_survive_a_crash_and_nothing_else_does() {
+fn section_5_5_term_vote_and_log_survive_a_crash_and_nothing_else_does() {
     let mut lab = led(plain(), 3);
     lab.append(1).expect("it leads");
     lab.deliver_all();
@@ -305,7 +305,7 @@ fn s5_5_term_vote_and_log_survive_a_crash_and_nothing_else_does() {
 // §8
 
 #[test]
-fn s8_a_no_op_lets_a_new_leader_commit_at_once() {
+fn a_no_op_lets_a_new_leader_commit_at_once() {
     for no_op in [false, true] {
         let rules = Rules { no_op, ..Rules::default() };
         let disks = vec![disk(1, None, &[1]), disk(1, None, &[1]), disk(1, None, &[1])];
@@ -319,7 +319,7 @@ fn s8_a_no_op_lets_a_new_leader_commit_at_once() {
 }
 
 #[test]
-fn s8_only_the_leader_takes_commands() {
+fn only_the_leader_takes_commands() {
     let mut lab = led(settings(), 3);
     assert_eq!(lab.append(2), Err(RequestError::Append(AppendError::NotLeader { epoch: 1 })));
     let mut lab_two = led(settings(), 3);
@@ -343,7 +343,7 @@ fn until(session: &mut Session, is_so: impl Fn(&Session) -> bool) {
 }
 
 #[test]
-fn s8_a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
+fn a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
     let mut session = session(Record::newcomer());
     until(&mut session, |session| session.leader().is_some());
     let (leader, _) = session.leader().expect("just seen");
@@ -390,7 +390,7 @@ fn a_server_that_is_shut_down_stops_at_once() {
 
 /// The light of Election Safety: a server that forgot its vote lets two lead one term.
 #[test]
-fn p02_a_lost_disk_shows_two_leaders_in_one_term() {
+fn a_lost_disk_shows_two_leaders_in_one_term() {
     let links = LinkConditions { latency_min_us: 50_000, latency_max_us: 50_000, ..LinkConditions::default() };
     let start = Start { epoch: 0, ..Start::default() };
     let record = Record {

@@ -1,4 +1,4 @@
-//! F01 to F37: what each rule of Raft is for. The same events are played with the rule and without it, or with a fault and
+//! Why each rule of Raft is needed. The same events are played with the rule and without it, or with a fault and
 //! without it: with the rule nothing breaks.
 
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};

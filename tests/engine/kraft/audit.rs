@@ -1,6 +1,6 @@
 //! Differences from Kafka 4.2 that a reading of both sides found, each under its number and with what Kafka does.
 
-use super::lone::{ET, FORMS, Given, Lone, answer, begin_quorum, end_quorum, fetch, fine, vote};
+use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fine, vote};
 use raftwerk::raft::kraft::{Body, ErrorCode, FetchOutcome, Note, Role};
 use raftwerk::raft::{
     AppendError, Either, EpochEnd, Fault, Form, Log, Payload, Replica, ReplicaId, RequestError, RoleKind, TaskError,
@@ -18,23 +18,23 @@ fn log(runs: &[(u32, u8)]) -> Log {
 }
 
 /// Candidate of epoch 4 among three voters, with five records of epoch 3; the votes it has asked for.
-fn candidate_4(form: Form) -> (Lone, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
-    let mut lone = Given::voter(3, form).log(&[(3, 5)]).stored(3, None, None).start();
-    lone.run();
-    lone.sleep(ET);
-    let asked = lone.take_sent();
-    lone.grant(1, &asked);
-    assert_eq!((lone.role(), lone.status().epoch), (RoleKind::Candidate, 4));
-    let asked = lone.take_sent();
-    (lone, asked)
+fn candidate_4(form: Form) -> (SingleNode, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
+    let mut node = Given::voter(3, form).log(&[(3, 5)]).stored(3, None, None).start();
+    node.run();
+    node.sleep(ET);
+    let asked = node.take_sent();
+    node.grant(1, &asked);
+    assert_eq!((node.role(), node.status().epoch), (RoleKind::Candidate, 4));
+    let asked = node.take_sent();
+    (node, asked)
 }
 
 fn granted(epoch: i32) -> Body {
     Body::VoteResponse { answer: fine(epoch, None), granted: true }
 }
 
-fn append(lone: &mut Lone, epoch: u32, count: u8) -> Result<(), TaskError> {
-    lone.ask_now(UserRequest::Append { epoch, key: 1, value: 1, count })
+fn append(node: &mut SingleNode, epoch: u32, count: u8) -> Result<(), TaskError> {
+    node.ask_now(UserRequest::Append { epoch, key: 1, value: 1, count })
 }
 
 #[test]
@@ -48,10 +48,10 @@ fn audit_a1_an_epoch_without_a_record_is_taken_back() {
     empty.append_batch(1, &[SET]);
     assert_eq!((empty.last_epoch(), empty.end_offset_for_epoch(1)), (1, EpochEnd { epoch: 1, end_offset: 1 }));
     for form in FORMS {
-        let (mut lone, asked) = candidate_4(form);
-        lone.answer_only(1, &asked[0].1, granted(4));
-        assert_eq!((lone.role(), lone.status().end_offset), (RoleKind::Leader, 5), "it has not written yet");
-        let disk = lone.crash();
+        let (mut node, asked) = candidate_4(form);
+        node.answer_only(1, &asked[0].1, granted(4));
+        assert_eq!((node.role(), node.status().end_offset), (RoleKind::Leader, 5), "it has not written yet");
+        let disk = node.crash();
         assert_eq!(disk.log.last_epoch(), 3);
         let mut again = Given::voter(3, form).disk(disk).start();
         again.run();
@@ -70,13 +70,13 @@ fn audit_a1_an_epoch_without_a_record_is_taken_back() {
 #[test]
 fn audit_a2_there_is_a_look_at_the_state_between_two_messages() {
     for form in FORMS {
-        let (mut lone, asked) = candidate_4(form);
-        lone.answer_later(1, &asked[0].1, granted(4));
-        lone.request_later(2, begin_quorum(5, 2));
-        lone.run();
-        let status = lone.status();
+        let (mut node, asked) = candidate_4(form);
+        node.answer_later(1, &asked[0].1, granted(4));
+        node.request_later(2, begin_quorum(5, 2));
+        node.run();
+        let status = node.status();
         assert_eq!((status.end_offset, status.role, status.epoch), (6, RoleKind::Follower, 5));
-        assert_eq!(lone.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { epoch: 4, .. })), [1, 2]);
+        assert_eq!(node.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { epoch: 4, .. })), [1, 2]);
     }
 }
 
@@ -100,26 +100,26 @@ fn audit_a3_a_parked_fetch_that_expires_gets_the_epoch_and_the_leader_of_its_arr
 #[test]
 fn audit_a4_what_was_committed_is_never_cut_whatever_the_role_was_since() {
     for form in FORMS {
-        let mut lone = Given::voter(3, form).log(&[(1, 3)]).stored(1, None, None).lead();
-        lone.request(1, fetch(2, 4, 2));
-        assert_eq!(lone.status().committed, Some(4));
-        lone.ask_now(UserRequest::Resign { epoch: 2 }).expect("it leads");
-        lone.take_sent();
-        lone.request(2, begin_quorum(3, 2));
-        let sent = lone.take_sent();
+        let mut node = Given::voter(3, form).log(&[(1, 3)]).stored(1, None, None).lead();
+        node.request(1, fetch(2, 4, 2));
+        assert_eq!(node.status().committed, Some(4));
+        node.ask_now(UserRequest::Resign { epoch: 2 }).expect("it leads");
+        node.take_sent();
+        node.request(2, begin_quorum(3, 2));
+        let sent = node.take_sent();
         let (_, asks) = sent.iter().find(|(_, it)| matches!(it.body, Body::FetchRequest { .. })).expect("it fetches");
         let known = FetchOutcome::Diverging(EpochEnd { epoch: 1, end_offset: 1 });
-        lone.answer(2, asks, Body::FetchResponse { answer: fine(3, Some(2)), high_watermark: -1, outcome: known });
+        node.answer(2, asks, Body::FetchResponse { answer: fine(3, Some(2)), high_watermark: -1, outcome: known });
         let fault = Fault::TruncationBelowHighWatermark { offset: 1, high_watermark: 4 };
-        assert_eq!(lone.failure().map(|failure| failure.fault), Some(fault));
-        assert_eq!(lone.status().end_offset, 4);
+        assert_eq!(node.failure().map(|failure| failure.fault), Some(fault));
+        assert_eq!(node.status().end_offset, 4);
     }
 }
 
 #[test]
 fn audit_a5_a_state_machine_is_told_of_the_leader_it_starts_with() {
     for form in FORMS {
-        let heard = |lone: &Lone| lone.replica().listener().heard();
+        let heard = |node: &SingleNode| node.replica().listener().heard();
         let mut follower = Given::voter(2, form).stored(7, Some(1), None).start();
         follower.run();
         assert_eq!(heard(&follower), Some((7, Some(ReplicaId(1)))));
@@ -137,13 +137,13 @@ fn audit_a5_a_state_machine_is_told_of_the_leader_it_starts_with() {
 #[test]
 fn audit_a6_nobody_is_told_that_nobody_leads_epoch_0() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).start();
-        lone.run();
-        lone.sleep(ET);
-        let asked = lone.take_sent();
-        lone.answer_votes(&asked, false);
-        assert_eq!((lone.role(), lone.status().epoch), (RoleKind::Unattached, 0));
-        assert_eq!(lone.replica().listener().heard(), None);
+        let mut node = Given::voter(2, form).start();
+        node.run();
+        node.sleep(ET);
+        let asked = node.take_sent();
+        node.answer_votes(&asked, false);
+        assert_eq!((node.role(), node.status().epoch), (RoleKind::Unattached, 0));
+        assert_eq!(node.replica().listener().heard(), None);
     }
 }
 
@@ -151,12 +151,12 @@ fn audit_a6_nobody_is_told_that_nobody_leads_epoch_0() {
 fn audit_a7_a_node_that_stops_on_a_fault_answers_nobody() {
     for form in FORMS {
         for body in [begin_quorum(2, 2), end_quorum(2, 2, &[])] {
-            let mut lone = Given::voter(3, form).stored(2, Some(1), None).start();
-            lone.run();
-            let asked = lone.request_later(2, body);
-            lone.run();
-            assert!(lone.failure().is_some());
-            assert!(lone.answer_to(2, asked).is_none());
+            let mut node = Given::voter(3, form).stored(2, Some(1), None).start();
+            node.run();
+            let asked = node.request_later(2, body);
+            node.run();
+            assert!(node.failure().is_some());
+            assert!(node.answer_to(2, asked).is_none());
         }
     }
 }
@@ -164,7 +164,7 @@ fn audit_a7_a_node_that_stops_on_a_fault_answers_nobody() {
 #[test]
 fn audit_a8_a_second_request_to_shut_down_has_its_own_time() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
         leader.sleep(1_000);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 1_000_000 }).expect("anyone may ask");
@@ -179,7 +179,7 @@ fn audit_a8_a_second_request_to_shut_down_has_its_own_time() {
 fn audit_a9_a_leader_and_a_lost_candidate_take_late_answers() {
     for form in FORMS {
         let fenced = |epoch| raftwerk::raft::kraft::Answer { error: ErrorCode::FencedLeaderEpoch, ..fine(epoch, None) };
-        let mut leader = Lone::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, form, 1);
         leader.sleep(25_000);
         let told = leader.take_sent();
         let (_, begin) = told.iter().find(|(to, _)| to.0 == 1).expect("it is told");
@@ -208,7 +208,7 @@ fn audit_a9_a_leader_and_a_lost_candidate_take_late_answers() {
 #[test]
 fn audit_a10_a_leader_has_no_vote() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, form, 1);
         assert_eq!(leader.status().voted, None);
         leader.ask_now(UserRequest::Resign { epoch: 1 }).expect("it leads");
         assert_eq!(leader.status().voted, None);
@@ -218,41 +218,41 @@ fn audit_a10_a_leader_has_no_vote() {
 #[test]
 fn audit_a10_a_resigned_node_tells_once_more_at_the_end_of_its_timeout() {
     for form in FORMS {
-        let mut lone =
+        let mut node =
             Given::voter(2, form).set(|settings| settings.request_timeout_ms = 10_000).stored(2, Some(0), None).start();
-        lone.run();
-        assert_eq!(lone.take_sent().len(), 1);
-        lone.sleep(ET);
-        assert_eq!(lone.asked(|body| matches!(body, Body::EndQuorumEpochRequest { epoch: 2, .. })), [1]);
-        assert_eq!(lone.status().epoch, 3);
+        node.run();
+        assert_eq!(node.take_sent().len(), 1);
+        node.sleep(ET);
+        assert_eq!(node.asked(|body| matches!(body, Body::EndQuorumEpochRequest { epoch: 2, .. })), [1]);
+        assert_eq!(node.status().epoch, 3);
     }
 }
 
 #[test]
 fn audit_a10_the_first_record_of_an_epoch_is_written_alone() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).set(|settings| settings.linger_ms = 50).start();
-        lone.run();
-        lone.sleep(ET);
-        let asked = lone.take_sent();
-        lone.grant(1, &asked);
-        let asked = lone.take_sent();
-        lone.answer_later(1, &asked[0].1, granted(1));
-        lone.ask(UserRequest::Append { epoch: 1, key: 1, value: 1, count: 1 });
-        lone.run();
-        assert_eq!(lone.status().end_offset, 1);
-        lone.sleep(50);
-        assert_eq!(lone.status().end_offset, 2);
+        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).start();
+        node.run();
+        node.sleep(ET);
+        let asked = node.take_sent();
+        node.grant(1, &asked);
+        let asked = node.take_sent();
+        node.answer_later(1, &asked[0].1, granted(1));
+        node.ask(UserRequest::Append { epoch: 1, key: 1, value: 1, count: 1 });
+        node.run();
+        assert_eq!(node.status().end_offset, 1);
+        node.sleep(50);
+        assert_eq!(node.status().end_offset, 2);
     }
 }
 
 #[test]
 fn audit_a10_nothing_is_taken_while_ten_batches_are_complete() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
         let taken = |count: u8| UserRequest::Append { epoch: 1, key: 1, value: 1, count };
-        let asked: Vec<_> = std::iter::repeat_n(16, 10).chain([1, 1]).map(|count| lone.ask(taken(count))).collect();
-        let results = lone.results(&asked);
+        let asked: Vec<_> = std::iter::repeat_n(16, 10).chain([1, 1]).map(|count| node.ask(taken(count))).collect();
+        let results = node.results(&asked);
         let full = TaskError::Refused(RequestError::Append(AppendError::Full));
         assert!(results[..11].iter().all(Result::is_ok), "{results:?}");
         assert_eq!(results[11], Err(full));
@@ -262,14 +262,14 @@ fn audit_a10_nothing_is_taken_while_ten_batches_are_complete() {
 #[test]
 fn audit_a10_of_two_mistakes_the_first_counts() {
     for form in FORMS {
-        let mut lone = Lone::leader(2, form, 3);
+        let mut node = SingleNode::leader(2, form, 3);
         let nothing = TaskError::Refused(RequestError::Append(AppendError::Nothing));
-        assert_eq!(append(&mut lone, 2, 0), Err(nothing));
+        assert_eq!(append(&mut node, 2, 0), Err(nothing));
     }
 }
 
 #[test]
-fn d61_a_follower_that_fetches_from_before_what_it_had_is_told_of() {
+fn a_follower_that_fetches_from_before_what_it_had_is_told_of() {
     let mut session = Session::open(Record { replicas: 3, ..Record::default() }).expect("it opens");
     let until = |session: &mut Session, is_so: &dyn Fn(&Session) -> bool| {
         while !is_so(session) {

@@ -1,6 +1,6 @@
 //! The rules that differ between behaviours 2 and 4. Each test checks both, because stored runs keep the older rules.
 
-use super::lone::{Given, Lone, begin_quorum, disk, fetch, fetched, fine};
+use super::single_node::{Given, SingleNode, begin_quorum, disk, fetch, fetched, fine};
 use raftwerk::raft::kraft::{
     Address, Answer, Behaviour, Body, Bootstrap, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage,
     MessageKind, Role, VoterSource,
@@ -27,88 +27,88 @@ fn voters(count: u8) -> Given {
 }
 
 /// Node 0 as the leader, after a majority has fetched its first records.
-fn leader(given: Given) -> Lone {
-    let mut lone = given.stored(EPOCH - 1, None, None).lead();
-    let end = lone.status().end_offset;
-    for voter in lone.replica().voters().all().iter().skip(1).take(lone.replica().voters().majority() as usize - 1) {
-        fetch_from(&mut lone, voter.0, 1, end);
+fn leader(given: Given) -> SingleNode {
+    let mut node = given.stored(EPOCH - 1, None, None).lead();
+    let end = node.status().end_offset;
+    for voter in node.replica().voters().all().iter().skip(1).take(node.replica().voters().majority() as usize - 1) {
+        fetch_from(&mut node, voter.0, 1, end);
     }
-    assert_eq!(lone.status().committed, Some(end));
+    assert_eq!(node.status().committed, Some(end));
     lone
 }
 
 /// A Fetch from the disk `directory` of a node.
-fn fetch_from(lone: &mut Lone, node: u8, directory: u16, offset: u64) {
+fn fetch_from(node: &mut SingleNode, node: u8, directory: u16, offset: u64) {
     let request = fetch(4, offset.cast_signed(), if offset == 0 { 0 } else { 4 });
-    lone.request_for(Address { sender: directory, ..Address::default() }, node, request);
+    node.request_for(Address { sender: directory, ..Address::default() }, node, request);
 }
 
-fn update_from(lone: &mut Lone, node: u8) {
+fn update_from(node: &mut SingleNode, node: u8) {
     let update = Change::Update { epoch: 4, voter: ReplicaId(node), directory: 1, listeners: Some(0), supports: 1 };
-    lone.request(node, Body::ChangeRequest(update));
+    node.request(node, Body::ChangeRequest(update));
 }
 
-fn append(lone: &mut Lone) {
-    lone.ask_now(UserRequest::Append { epoch: EPOCH, key: 0, value: 1, count: 1 }).expect("it is the leader");
+fn append(node: &mut SingleNode) {
+    node.ask_now(UserRequest::Append { epoch: EPOCH, key: 0, value: 1, count: 1 }).expect("it is the leader");
 }
 
-fn change(lone: &mut Lone, how: MemberChange, node: u8) -> Result<(), TaskError> {
-    lone.ask_now(UserRequest::ChangeMembers { how, who: ReplicaSet::only(ReplicaId(node)) })
+fn change(node: &mut SingleNode, how: MemberChange, node: u8) -> Result<(), TaskError> {
+    node.ask_now(UserRequest::ChangeMembers { how, who: ReplicaSet::only(ReplicaId(node)) })
 }
 
 /// Adds an observer that has caught up.
-fn add(lone: &mut Lone, node: u8) {
-    change(lone, MemberChange::Add, node).expect("the leader accepts the request");
-    let request = last_request(lone);
-    lone.answer(node, &request, Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 });
+fn add(node: &mut SingleNode, node: u8) {
+    change(node, MemberChange::Add, node).expect("the leader accepts the request");
+    let request = last_request(node);
+    node.answer(node, &request, Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 });
 }
 
-fn last_request(lone: &mut Lone) -> KRaftMessage {
-    lone.take_sent().pop().expect("a request was sent").1
+fn last_request(node: &mut SingleNode) -> KRaftMessage {
+    node.take_sent().pop().expect("a request was sent").1
 }
 
-fn sent(lone: &mut Lone) -> Vec<(u8, MessageKind)> {
-    lone.take_sent().iter().map(|(to, message)| (to.0, message.summary().kind)).collect()
+fn sent(node: &mut SingleNode) -> Vec<(u8, MessageKind)> {
+    node.take_sent().iter().map(|(to, message)| (to.0, message.summary().kind)).collect()
 }
 
 /// Answers the outstanding Fetch to node 1 without records.
-fn answer_fetch(lone: &mut Lone) {
-    let request = last_request(lone);
-    lone.answer(1, &request, fetched(fine(4, Some(1)), -1, None));
+fn answer_fetch(node: &mut SingleNode) {
+    let request = last_request(node);
+    node.answer(1, &request, fetched(fine(4, Some(1)), -1, None));
 }
 
 /// A follower of node 1 at 8 s, when its update period ends. Its outstanding Fetch times out at 9 s.
-fn follower_at_end_of_period(given: Given) -> Lone {
-    let mut lone = given.set(|it| (it.fetch_timeout_ms, it.bootstrap) = (8_000, Bootstrap::Voters)).start();
-    lone.request(1, begin_quorum(4, 1));
-    lone.sleep(4_000);
-    answer_fetch(&mut lone);
-    lone.sleep(4_000);
+fn follower_at_end_of_period(given: Given) -> SingleNode {
+    let mut node = given.set(|it| (it.fetch_timeout_ms, it.bootstrap) = (8_000, Bootstrap::Voters)).start();
+    node.request(1, begin_quorum(4, 1));
+    node.sleep(4_000);
+    answer_fetch(&mut node);
+    node.sleep(4_000);
     lone
 }
 
 #[test]
-fn k01_a_request_that_timed_out_does_not_block_adding_the_node() {
+fn a_request_that_timed_out_does_not_block_adding_the_node() {
     let results = both(VoterSource::Log, voters(2).beside_an_observer(), |given| {
-        let mut lone = leader(given);
-        change(&mut lone, MemberChange::Add, 2).expect("the connection is free");
-        lone.sleep(5_000);
-        lone.take_sent();
-        (change(&mut lone, MemberChange::Add, 2), sent(&mut lone))
+        let mut node = leader(given);
+        change(&mut node, MemberChange::Add, 2).expect("the connection is free");
+        node.sleep(5_000);
+        node.take_sent();
+        (change(&mut node, MemberChange::Add, 2), sent(&mut node))
     });
     let refused = Err(TaskError::Refused(ChangeError::Unreachable.into()));
     assert_eq!(results, [(refused, vec![]), (Ok(()), vec![(2, MessageKind::ApiVersions)])]);
 }
 
 #[test]
-fn k04_a_new_disk_does_not_erase_the_acknowledgement_of_the_old_one() {
+fn a_new_disk_does_not_erase_the_acknowledgement_of_the_old_one() {
     let results = both(VoterSource::Log, voters(5), |given| {
-        let mut lone = leader(given);
-        append(&mut lone);
-        fetch_from(&mut lone, 1, 1, 4);
-        fetch_from(&mut lone, 1, 2, 0);
-        fetch_from(&mut lone, 2, 1, 4);
-        let quorum = lone.describe_quorum().expect("it is the leader");
+        let mut node = leader(given);
+        append(&mut node);
+        fetch_from(&mut node, 1, 1, 4);
+        fetch_from(&mut node, 1, 2, 0);
+        fetch_from(&mut node, 2, 1, 4);
+        let quorum = node.describe_quorum().expect("it is the leader");
         let observers: Vec<_> = quorum.observers.iter().map(|it| (it.id.0, it.log_end_offset)).collect();
         (quorum.high_watermark, quorum.voters[1].log_end_offset, observers)
     });
@@ -116,95 +116,95 @@ fn k04_a_new_disk_does_not_erase_the_acknowledgement_of_the_old_one() {
 }
 
 #[test]
-fn k04_a_new_disk_does_not_rank_the_old_voter_as_a_successor() {
+fn a_new_disk_does_not_rank_the_old_voter_as_a_successor() {
     let successors = both(VoterSource::Log, voters(3), |given| {
-        let mut lone = leader(given);
-        append(&mut lone);
-        fetch_from(&mut lone, 2, 2, 4);
-        lone.ask_now(UserRequest::Resign { epoch: EPOCH }).expect("it is the leader");
-        let Role::Resigned { successors, .. } = lone.replica().role() else { panic!("it has resigned") };
+        let mut node = leader(given);
+        append(&mut node);
+        fetch_from(&mut node, 2, 2, 4);
+        node.ask_now(UserRequest::Resign { epoch: EPOCH }).expect("it is the leader");
+        let Role::Resigned { successors, .. } = node.replica().role() else { panic!("it has resigned") };
         successors.iter().map(|id| id.0).collect::<Vec<_>>()
     });
     assert_eq!(successors, [[2, 1], [1, 2]]);
 }
 
 #[test]
-fn k04_a_new_disk_does_not_cause_an_early_begin_quorum_epoch() {
+fn a_new_disk_does_not_cause_an_early_begin_quorum_epoch() {
     let notified = both(VoterSource::Log, voters(3), |given| {
-        let mut lone = leader(given);
-        lone.sleep(10_000);
-        fetch_from(&mut lone, 1, 1, 3);
-        fetch_from(&mut lone, 1, 2, 0);
-        lone.sleep(15_000);
-        lone.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. }))
+        let mut node = leader(given);
+        node.sleep(10_000);
+        fetch_from(&mut node, 1, 1, 3);
+        fetch_from(&mut node, 1, 2, 0);
+        node.sleep(15_000);
+        node.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. }))
     });
     assert_eq!(notified, [vec![1, 2], vec![2]]);
 }
 
 #[test]
-fn k04_a_new_disk_keeps_its_progress_when_it_replaces_the_old_voter() {
+fn a_new_disk_keeps_its_progress_when_it_replaces_the_old_voter() {
     let results = both(VoterSource::Log, voters(3), |given| {
-        let mut lone = leader(given);
-        fetch_from(&mut lone, 2, 2, 3);
-        change(&mut lone, MemberChange::Remove, 2).expect("it is a voter");
-        fetch_from(&mut lone, 1, 1, 4);
+        let mut node = leader(given);
+        fetch_from(&mut node, 2, 2, 3);
+        change(&mut node, MemberChange::Remove, 2).expect("it is a voter");
+        fetch_from(&mut node, 1, 1, 4);
         // A delayed Fetch from the old disk.
-        fetch_from(&mut lone, 2, 1, 0);
-        add(&mut lone, 2);
-        (lone.replica().counts_as_voter(ReplicaId(2), 2), lone.replica().peers().expect("it leads")[2].matched)
+        fetch_from(&mut node, 2, 1, 0);
+        add(&mut node, 2);
+        (node.replica().counts_as_voter(ReplicaId(2), 2), node.replica().peers().expect("it leads")[2].matched)
     });
     assert_eq!(results, [(false, Some(0)), (true, Some(3))]);
 }
 
 #[test]
-fn k04_any_disk_of_a_static_voter_counts_even_after_it_reported_its_key() {
+fn any_disk_of_a_static_voter_counts_even_after_it_reported_its_key() {
     let committed = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut lone = leader(given);
-        update_from(&mut lone, 1);
-        append(&mut lone);
-        fetch_from(&mut lone, 1, 2, 2);
-        lone.status().committed
+        let mut node = leader(given);
+        update_from(&mut node, 1);
+        append(&mut node);
+        fetch_from(&mut node, 1, 2, 2);
+        node.status().committed
     });
     assert_eq!(committed, [Some(1), Some(2)]);
 }
 
 #[test]
-fn k05_a_removed_leader_applies_its_last_commit() {
+fn a_removed_leader_applies_its_last_commit() {
     let results = both(VoterSource::Log, voters(3), |given| {
-        let mut lone = leader(given);
-        append(&mut lone);
-        change(&mut lone, MemberChange::Remove, 0).expect("it is a voter");
-        fetch_from(&mut lone, 1, 1, 5);
-        fetch_from(&mut lone, 2, 1, 5);
-        (lone.role(), lone.replica().listener().next_offset())
+        let mut node = leader(given);
+        append(&mut node);
+        change(&mut node, MemberChange::Remove, 0).expect("it is a voter");
+        fetch_from(&mut node, 1, 1, 5);
+        fetch_from(&mut node, 2, 1, 5);
+        (node.role(), node.replica().listener().next_offset())
     });
     assert_eq!(results, [(RoleKind::Resigned, 3), (RoleKind::Resigned, 5)]);
 }
 
 #[test]
-fn k06_an_update_takes_priority_over_a_bootstrap_fetch() {
+fn an_update_takes_priority_over_a_bootstrap_fetch() {
     let requests = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut lone = follower_at_end_of_period(given);
-        lone.take_sent();
-        lone.sleep(1_000);
-        sent(&mut lone)
+        let mut node = follower_at_end_of_period(given);
+        node.take_sent();
+        node.sleep(1_000);
+        sent(&mut node)
     });
     assert_eq!(requests, [[(0, FETCH)], [(1, UPDATE)]]);
 }
 
 #[test]
-fn k06_an_observer_does_not_join_before_it_has_read_the_version() {
+fn an_observer_does_not_join_before_it_has_read_the_version() {
     let observer = Given::observer(2, Form::SeparateEvents).set(|it| it.auto_join = true);
     let requests = both(VoterSource::Log, observer, |given| {
-        let mut lone = follower_at_end_of_period(given);
-        answer_fetch(&mut lone);
-        sent(&mut lone)
+        let mut node = follower_at_end_of_period(given);
+        answer_fetch(&mut node);
+        sent(&mut node)
     });
     assert_eq!(requests, [[(1, JOIN)], [(1, FETCH)]]);
 }
 
 #[test]
-fn k06_a_joining_observer_keeps_asking_a_silent_leader() {
+fn a_joining_observer_keeps_asking_a_silent_leader() {
     let mut disk = disk(EPOCH, Some(1), None);
     let (members, changed) = (ReplicaSet::first(2), ReplicaId(1));
     disk.log.append_batch(EPOCH, &[Payload::Voters { members, changed, directory: 1, listeners: 0 }]);
@@ -212,35 +212,35 @@ fn k06_a_joining_observer_keeps_asking_a_silent_leader() {
         .disk(disk)
         .set(|it| (it.auto_join, it.fetch_timeout_ms, it.bootstrap) = (true, 5_000, Bootstrap::Voters));
     let [old, new] = both(VoterSource::Log, observer, |given| {
-        let mut lone = given.start();
-        lone.sleep(10_000);
-        sent(&mut lone)
+        let mut node = given.start();
+        node.sleep(10_000);
+        sent(&mut node)
     });
     assert_eq!(old, [(1, FETCH), (0, FETCH), (1, JOIN)]);
     assert_eq!(new, [(1, FETCH), (1, JOIN), (1, JOIN)]);
 }
 
 #[test]
-fn k06_a_new_leader_starts_a_new_period() {
+fn a_new_leader_starts_a_new_period() {
     let requests = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut lone = follower_at_end_of_period(given);
-        lone.take_sent();
-        lone.request(2, begin_quorum(5, 2));
-        sent(&mut lone)
+        let mut node = follower_at_end_of_period(given);
+        node.take_sent();
+        node.request(2, begin_quorum(5, 2));
+        sent(&mut node)
     });
     assert_eq!(requests, [[(2, UPDATE)], [(2, FETCH)]]);
 }
 
 #[test]
-fn k06_a_failed_update_is_followed_by_a_bootstrap_fetch() {
+fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
     let after_failure = |given| {
-        let mut lone = follower_at_end_of_period(given);
-        answer_fetch(&mut lone);
-        let update = last_request(&mut lone);
+        let mut node = follower_at_end_of_period(given);
+        answer_fetch(&mut node);
+        let update = last_request(&mut node);
         assert_eq!(update.summary().kind, UPDATE);
         let answer = Answer { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
-        lone.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
-        sent(&mut lone)
+        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+        sent(&mut node)
     };
     assert_eq!(both(VoterSource::Upgradable, voters(3), after_failure), [[(1, FETCH)], [(0, FETCH)]]);
     // In a dynamic quorum, the leader is still available as a bootstrap server.
@@ -249,56 +249,56 @@ fn k06_a_failed_update_is_followed_by_a_bootstrap_fetch() {
 }
 
 #[test]
-fn k06_a_follower_notices_the_end_of_the_period_at_its_next_message() {
+fn a_follower_notices_the_end_of_the_period_at_its_next_message() {
     let remaining = both(VoterSource::Log, voters(3), |given| {
-        let mut lone = follower_at_end_of_period(given);
-        lone.sleep(300);
-        let before = lone.left_ms(TimerKind::UpdateVoter);
-        lone.request(1, begin_quorum(4, 1));
-        (before, lone.left_ms(TimerKind::UpdateVoter))
+        let mut node = follower_at_end_of_period(given);
+        node.sleep(300);
+        let before = node.left_ms(TimerKind::UpdateVoter);
+        node.request(1, begin_quorum(4, 1));
+        (before, node.left_ms(TimerKind::UpdateVoter))
     });
     assert_eq!(remaining, [(None, None), (None, Some(8_000))]);
 }
 
 #[test]
-fn k07_an_update_counts_as_contact_in_a_static_quorum() {
+fn an_update_counts_as_contact_in_a_static_quorum() {
     let remaining = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut lone = leader(given);
-        lone.sleep(1_000);
-        update_from(&mut lone, 1);
-        lone.left_ms(TimerKind::CheckQuorum)
+        let mut node = leader(given);
+        node.sleep(1_000);
+        update_from(&mut node, 1);
+        node.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(74_000), Some(75_000)]);
 }
 
 #[test]
-fn k07_a_second_voter_inherits_the_deadline_of_the_last_fetch() {
+fn a_second_voter_inherits_the_deadline_of_the_last_fetch() {
     let remaining = both(VoterSource::Log, voters(1).beside_an_observer(), |given| {
-        let mut lone = leader(given);
-        lone.sleep(5_000);
-        fetch_from(&mut lone, 1, 1, 3);
-        lone.sleep(1_000);
-        add(&mut lone, 1);
-        lone.left_ms(TimerKind::CheckQuorum)
+        let mut node = leader(given);
+        node.sleep(5_000);
+        fetch_from(&mut node, 1, 1, 3);
+        node.sleep(1_000);
+        add(&mut node, 1);
+        node.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(75_000), Some(74_000)]);
 }
 
 #[test]
-fn k07_a_fetch_still_counts_after_its_sender_was_removed() {
+fn a_fetch_still_counts_after_its_sender_was_removed() {
     let remaining = both(VoterSource::Log, voters(5), |given| {
-        let mut lone = leader(given);
-        fetch_from(&mut lone, 4, 1, 3);
-        change(&mut lone, MemberChange::Remove, 4).expect("it is a voter");
-        lone.sleep(1_000);
-        fetch_from(&mut lone, 1, 1, 3);
-        lone.left_ms(TimerKind::CheckQuorum)
+        let mut node = leader(given);
+        fetch_from(&mut node, 4, 1, 3);
+        change(&mut node, MemberChange::Remove, 4).expect("it is a voter");
+        node.sleep(1_000);
+        fetch_from(&mut node, 1, 1, 3);
+        node.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(74_000), Some(75_000)]);
 }
 
 #[test]
-fn k08_the_bootstrap_checkpoint_is_the_oldest_snapshot() {
+fn the_bootstrap_checkpoint_is_the_oldest_snapshot() {
     let with_history = voters(3).log(&[(3, 2)]).set(|it| it.snapshot_every = 3);
     let offers_snapshot = |given| {
         let response = leader(given).request(2, fetch(4, 2, 3));
@@ -312,15 +312,15 @@ fn k08_the_bootstrap_checkpoint_is_the_oldest_snapshot() {
 #[test]
 fn only_a_committed_removal_makes_a_removed_leader_resign() {
     let roles = both(VoterSource::Log, voters(2).beside_an_observer(), |given| {
-        let mut lone = leader(given);
-        change(&mut lone, MemberChange::Remove, 0).expect("it is a voter");
-        lone.sleep(5_000);
-        fetch_from(&mut lone, 1, 1, 4);
-        fetch_from(&mut lone, 2, 1, 4);
-        add(&mut lone, 2);
-        fetch_from(&mut lone, 1, 1, 5);
-        fetch_from(&mut lone, 2, 1, 5);
-        lone.role()
+        let mut node = leader(given);
+        change(&mut node, MemberChange::Remove, 0).expect("it is a voter");
+        node.sleep(5_000);
+        fetch_from(&mut node, 1, 1, 4);
+        fetch_from(&mut node, 2, 1, 4);
+        add(&mut node, 2);
+        fetch_from(&mut node, 1, 1, 5);
+        fetch_from(&mut node, 2, 1, 5);
+        node.role()
     });
     assert_eq!(roles, [RoleKind::Resigned, RoleKind::Leader]);
 }

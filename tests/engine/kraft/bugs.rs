@@ -1,7 +1,7 @@
 //! Bugs that Kafka's Raft had, each with what would show it. None is here; where Kafka's rule is the bug, a rule flag
 //! shows both. Those that need snapshots, voter changes or unreachable listeners come with them.
 
-use super::lone::{ET, FORMS, Given, Lone, answer, fetch, fetched, fine, granted, records, vote};
+use super::single_node::{ET, FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted, records, vote};
 use crate::seeds::seeds;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::{Body, Bootstrap, ErrorCode, FetchOutcome, KRaftSettings, Rules};
@@ -10,9 +10,9 @@ use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, LinkConditions};
 
-fn started(given: Given) -> Lone {
-    let mut lone = given.start();
-    lone.run();
+fn started(given: Given) -> SingleNode {
+    let mut node = given.start();
+    node.run();
     lone
 }
 
@@ -76,15 +76,15 @@ fn kafka_12619_the_start_of_an_epoch_is_not_enough() {
 #[test]
 fn kafka_10842_a_late_answer_is_not_appended_a_second_time() {
     for form in FORMS {
-        let mut lone = started(Given::voter(2, form).stored(5, Some(1), None));
-        let first = lone.take_sent();
-        lone.sleep(5_000);
-        let second = lone.take_sent();
+        let mut node = started(Given::voter(2, form).stored(5, Some(1), None));
+        let first = node.take_sent();
+        node.sleep(5_000);
+        let second = node.take_sent();
         assert_eq!((first.len(), second.len()), (1, 1));
         for sent in [&first[0], &second[0]] {
-            lone.answer(1, &sent.1, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 2)])));
+            node.answer(1, &sent.1, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 2)])));
         }
-        assert_eq!(lone.status().end_offset, 2);
+        assert_eq!(node.status().end_offset, 2);
     }
 }
 
@@ -104,7 +104,7 @@ fn kafka_12181_a_voter_that_lost_its_disk_is_served() {
 #[test]
 fn kafka_10677_parked_fetches_do_not_delay_the_next_election() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         let parked = leader.request_later(
             1,
             Body::FetchRequest { epoch: 1, offset: 1, last_epoch: 1, high_watermark: i64::MAX, max_wait_ms: 60_000 },
@@ -176,7 +176,7 @@ fn kafka_15489_a_leader_that_is_cut_off_resigns() {
 #[test]
 fn kafka_16144_an_only_voter_never_loses_its_quorum() {
     for form in FORMS {
-        let mut leader = Lone::leader(1, form, 1);
+        let mut leader = SingleNode::leader(1, form, 1);
         leader.sleep(1_000_000);
         assert_eq!(leader.role(), RoleKind::Leader);
     }
@@ -185,21 +185,21 @@ fn kafka_16144_an_only_voter_never_loses_its_quorum() {
 #[test]
 fn kafka_17067_an_observer_that_voted_does_not_campaign() {
     for form in FORMS {
-        let mut lone = started(Given::observer(2, form).stored(2, None, None));
-        assert!(granted(&lone.request(1, vote(3, (0, 0)))));
-        lone.sleep(3 * ET);
-        assert_eq!((lone.role(), lone.status().epoch), (RoleKind::Unattached, 3));
+        let mut node = started(Given::observer(2, form).stored(2, None, None));
+        assert!(granted(&node.request(1, vote(3, (0, 0)))));
+        node.sleep(3 * ET);
+        assert_eq!((node.role(), node.status().epoch), (RoleKind::Unattached, 3));
     }
 }
 
 #[test]
 fn kafka_17333_a_resigned_node_does_not_tell_its_state_machine_that_it_leads() {
     for form in FORMS {
-        let mut lone = Lone::leader(3, form, 7);
-        lone.ask_now(UserRequest::Resign { epoch: 7 }).expect("it leads");
+        let mut node = SingleNode::leader(3, form, 7);
+        node.ask_now(UserRequest::Resign { epoch: 7 }).expect("it leads");
         // A change that calls the listeners once more.
-        lone.request(1, fetch(7, 1, 7));
-        assert_eq!((lone.role(), lone.replica().listener().heard()), (RoleKind::Resigned, Some((7, None))));
+        node.request(1, fetch(7, 1, 7));
+        assert_eq!((node.role(), node.replica().listener().heard()), (RoleKind::Resigned, Some((7, None))));
     }
 }
 
@@ -207,16 +207,16 @@ fn kafka_17333_a_resigned_node_does_not_tell_its_state_machine_that_it_leads() {
 fn kafka_17751_and_19605_nothing_that_is_over_keeps_a_node_awake() {
     for form in FORMS {
         // An observer without a leader, after its timer and after its vote.
-        let mut lone = started(Given::observer(2, form).stored(2, None, None));
-        lone.sleep(3 * ET);
-        lone.request(1, vote(3, (0, 0)));
-        lone.sleep(3 * ET);
-        assert_eq!(lone.left_ms(TimerKind::Election), None);
+        let mut node = started(Given::observer(2, form).stored(2, None, None));
+        node.sleep(3 * ET);
+        node.request(1, vote(3, (0, 0)));
+        node.sleep(3 * ET);
+        assert_eq!(node.left_ms(TimerKind::Election), None);
         // An observer whose fetch timeout is over.
-        let mut lone = started(Given::observer(2, form).stored(2, Some(1), None));
-        lone.sleep(60_000);
-        assert_eq!(lone.left_ms(TimerKind::Fetch), None);
-        assert_eq!(lone.failure(), None);
+        let mut node = started(Given::observer(2, form).stored(2, Some(1), None));
+        node.sleep(60_000);
+        assert_eq!(node.left_ms(TimerKind::Fetch), None);
+        assert_eq!(node.failure(), None);
     }
 }
 
@@ -235,10 +235,10 @@ fn kafka_18345_elections_on_slow_links_end() {
 #[test]
 fn kafka_18723_records_of_a_later_epoch_are_not_stored_under_an_old_leader() {
     for form in FORMS {
-        let mut lone = started(Given::voter(2, form).stored(2, Some(1), None));
-        let sent = lone.take_sent();
-        lone.answer(1, &sent[0].1, fetched(fine(2, Some(1)), 0, records((2, 0), &[(2, 1), (3, 1)])));
-        assert_eq!((lone.status().end_offset, lone.replica().log().last_epoch()), (1, 2));
+        let mut node = started(Given::voter(2, form).stored(2, Some(1), None));
+        let sent = node.take_sent();
+        node.answer(1, &sent[0].1, fetched(fine(2, Some(1)), 0, records((2, 0), &[(2, 1), (3, 1)])));
+        assert_eq!((node.status().end_offset, node.replica().log().last_epoch()), (1, 2));
     }
 }
 
@@ -284,7 +284,7 @@ fn kafka_20895_the_first_successor_of_five_loses_where_those_who_fetched_refuse(
 fn kafka_18389_a_leader_does_not_keep_its_own_vote() {
     // Kafka's behaviour, harmless while the leader's id protects the epoch.
     for form in FORMS {
-        let leader = Lone::leader(3, form, 1);
+        let leader = SingleNode::leader(3, form, 1);
         let stored = leader.replica().stored();
         assert_eq!((stored.leader, stored.voted), (Some(ReplicaId(0)), None));
     }
@@ -293,41 +293,41 @@ fn kafka_18389_a_leader_does_not_keep_its_own_vote() {
 #[test]
 fn kafka_17030_a_node_that_nobody_tells_finds_the_leader_by_asking() {
     for form in FORMS {
-        let mut lone =
+        let mut node =
             started(Given::voter(3, form).stored(5, None, None).set(|settings| settings.bootstrap = Bootstrap::Voters));
-        let sent = lone.take_sent();
+        let sent = node.take_sent();
         assert!(matches!(sent[0].1.body, Body::FetchRequest { epoch: 5, .. }));
-        lone.answer(sent[0].0.0, &sent[0].1, fetched(fine(6, Some(2)), -1, None));
-        assert_eq!((lone.role(), lone.status().leader), (RoleKind::Follower, Some(ReplicaId(2))));
+        node.answer(sent[0].0.0, &sent[0].1, fetched(fine(6, Some(2)), -1, None));
+        assert_eq!((node.role(), node.status().leader), (RoleKind::Follower, Some(ReplicaId(2))));
     }
 }
 
 #[test]
 fn kafka_19354_an_observer_goes_back_to_its_leader_once_that_answers() {
     for form in FORMS {
-        let mut lone = started(
+        let mut node = started(
             Given::observer(2, form).stored(5, Some(1), None).set(|settings| settings.bootstrap = Bootstrap::Voters),
         );
-        assert_eq!(lone.asked(|body| matches!(body, Body::FetchRequest { .. })), [1]);
-        lone.sleep(60_000);
-        let sent = lone.take_sent();
+        assert_eq!(node.asked(|body| matches!(body, Body::FetchRequest { .. })), [1]);
+        node.sleep(60_000);
+        let sent = node.take_sent();
         let (to, last) = sent.last().expect("it goes on asking").clone();
-        lone.answer(to.0, &last, fetched(fine(5, Some(1)), 0, None));
-        assert_eq!(lone.asked(|body| matches!(body, Body::FetchRequest { .. })), [1], "back to the leader");
+        node.answer(to.0, &last, fetched(fine(5, Some(1)), 0, None));
+        assert_eq!(node.asked(|body| matches!(body, Body::FetchRequest { .. })), [1], "back to the leader");
     }
 }
 
 #[test]
 fn a_truncation_below_the_high_watermark_is_a_fault() {
     for form in FORMS {
-        let mut lone = started(Given::voter(2, form).log(&[(3, 4)]).stored(5, Some(1), None));
-        let sent = lone.take_sent();
-        lone.answer(1, &sent[0].1, fetched(fine(5, Some(1)), 4, None));
-        let sent = lone.take_sent();
+        let mut node = started(Given::voter(2, form).log(&[(3, 4)]).stored(5, Some(1), None));
+        let sent = node.take_sent();
+        node.answer(1, &sent[0].1, fetched(fine(5, Some(1)), 4, None));
+        let sent = node.take_sent();
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
-        lone.answer(1, &sent[0].1, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 4, outcome });
-        let fault = lone.failure().map(|failure| failure.fault);
+        node.answer(1, &sent[0].1, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 4, outcome });
+        let fault = node.failure().map(|failure| failure.fault);
         assert!(matches!(fault, Some(Fault::TruncationBelowHighWatermark { high_watermark: 4, .. })), "{fault:?}");
-        assert!(!lone.driver().is_running());
+        assert!(!node.driver().is_running());
     }
 }

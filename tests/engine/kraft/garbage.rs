@@ -1,7 +1,7 @@
 //! Whatever arrives, a replica answers with the protocol's error code, or takes it; it never panics, and a request that it
 //! refuses as invalid, old or foreign changes nothing.
 
-use super::lone::{FORMS, Given, Lone, answer};
+use super::single_node::{FORMS, Given, SingleNode, answer};
 use crate::seeds::cases;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -91,7 +91,7 @@ fn event() -> impl Strategy<Value = Event> {
     ]
 }
 
-fn start(state: u8, form: Form) -> Lone {
+fn start(state: u8, form: Form) -> SingleNode {
     let given = || Given::voter(3, form).log(&[(2, 2), (4, 3)]);
     match state {
         0 => given().stored(5, None, None).start(),
@@ -109,44 +109,44 @@ proptest! {
     #[test]
     fn whatever_arrives(state in 0..6_u8, events in prop::collection::vec(event(), 1..40)) {
         for form in FORMS {
-            let mut lone = start(state, form);
-            lone.run();
+            let mut node = start(state, form);
+            node.run();
             let mut in_flight = Vec::new();
             for event in &events {
-                let before = lone.status();
-                in_flight.extend(lone.take_sent());
+                let before = node.status();
+                in_flight.extend(node.take_sent());
                 match event {
                     Event::Asked(from, cluster, body) => {
                         let address = Address { cluster: *cluster, ..Address::default() };
-                        let correlation = lone.request_later_for(address, *from, body.clone());
-                        lone.run();
-                        let Some(body) = lone.answer_to(*from, correlation) else { continue };
+                        let correlation = node.request_later_for(address, *from, body.clone());
+                        node.run();
+                        let Some(body) = node.answer_to(*from, correlation) else { continue };
                         let (error, ..) = answer(&body);
                         if matches!(
                             error,
                             ErrorCode::InvalidRequest | ErrorCode::FencedLeaderEpoch | ErrorCode::InconsistentClusterId
                         ) {
-                            prop_assert_eq!(lone.status(), before);
+                            prop_assert_eq!(node.status(), before);
                         }
                     }
                     Event::Answered(body) => {
                         // To whatever was asked last, if anything was.
                         let Some((to, message)) = in_flight.pop() else { continue };
-                        lone.answer(to.0, &message, body.clone());
+                        node.answer(to.0, &message, body.clone());
                     }
-                    Event::Slept(ms) => lone.sleep(*ms),
+                    Event::Slept(ms) => node.sleep(*ms),
                     Event::Did(request) => {
-                        if lone.driver().is_running() {
-                            let refused = lone.ask_now(*request).is_err();
-                            prop_assert!(!refused || lone.status().epoch == before.epoch);
+                        if node.driver().is_running() {
+                            let refused = node.ask_now(*request).is_err();
+                            prop_assert!(!refused || node.status().epoch == before.epoch);
                         }
                     }
                 }
-                prop_assert!(lone.status().epoch >= before.epoch, "an epoch never falls");
-                if !lone.driver().is_running() {
+                prop_assert!(node.status().epoch >= before.epoch, "an epoch never falls");
+                if !node.driver().is_running() {
                     break;
                 }
-                let now = lone.status();
+                let now = node.status();
                 let is_same_epoch = now.epoch == before.epoch;
                 // Within an epoch a vote stays, but for the leader's own, which is not stored.
                 if is_same_epoch && before.voted.is_some() && !matches!(now.role, RoleKind::Leader | RoleKind::Resigned) {
@@ -160,17 +160,17 @@ proptest! {
 #[test]
 fn a_candidate_that_wins_during_its_shutdown_resigns_and_grants_no_vote() {
     for form in FORMS {
-        let mut lone = start(2, form);
-        lone.run();
-        let (voter, request) = lone.take_sent().pop().unwrap();
-        assert!(lone.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
+        let mut node = start(2, form);
+        node.run();
+        let (voter, request) = node.take_sent().pop().unwrap();
+        assert!(node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
         let answer = Answer { error: ErrorCode::None, leader: None, epoch: 5 };
-        lone.answer(voter.0, &request, Body::VoteResponse { answer, granted: true });
-        assert_eq!((lone.status().role, lone.status().epoch), (RoleKind::Resigned, 5));
+        node.answer(voter.0, &request, Body::VoteResponse { answer, granted: true });
+        assert_eq!((node.status().role, node.status().epoch), (RoleKind::Resigned, 5));
 
         let rival = Body::VoteRequest { epoch: 5, last_epoch: 4, last_offset: 9, pre_vote: false };
-        let correlation = lone.request_later_for(Address::default(), 1, rival);
-        lone.run();
-        assert!(matches!(lone.answer_to(1, correlation), Some(Body::VoteResponse { granted: false, .. })));
+        let correlation = node.request_later_for(Address::default(), 1, rival);
+        node.run();
+        assert!(matches!(node.answer_to(1, correlation), Some(Body::VoteResponse { granted: false, .. })));
     }
 }

@@ -11,7 +11,7 @@ mod bugs;
 mod elections;
 mod garbage;
 mod leader_state;
-mod lone;
+mod single_node;
 mod peers;
 mod pre_vote;
 mod quorum_state;

@@ -1,9 +1,9 @@
-//! R01 to R27: changes of the voters (KIP-853), and L04 to L07 and L15 of what a leader knows.
+//! Voter changes (KIP-853), and their effect on the leader's record of each replica.
 //!
 //! Unless a row says otherwise, the voters 0 and 1 stand in the log, and node 0 leads epoch 4 with three records: that it
 //! leads, kraft.version 1, and the voters.
 
-use super::lone::{FORMS, Given, Lone, answer, fetch, fetched, fine, granted};
+use super::single_node::{FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted};
 use raftwerk::raft::kraft::{
     Address, Answer, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, VoterSource,
 };
@@ -29,20 +29,20 @@ fn bootstrapped(voters: u8, observers: u8, form: Form) -> Given {
 }
 
 /// Node 0 as their leader in epoch 4, with end offset 3.
-fn leader(voters: u8, observers: u8, form: Form) -> Lone {
-    let lone = bootstrapped(voters, observers, form).stored(3, None, None).lead();
-    assert_eq!((lone.status().epoch, lone.status().end_offset), (4, 3));
+fn leader(voters: u8, observers: u8, form: Form) -> SingleNode {
+    let node = bootstrapped(voters, observers, form).stored(3, None, None).lead();
+    assert_eq!((node.status().epoch, node.status().end_offset), (4, 3));
     lone
 }
 
 /// The same after node 1 has fetched the three records, so that they are committed.
-fn committed(voters: u8, observers: u8, form: Form) -> Lone {
-    let mut lone = leader(voters, observers, form);
-    fetches(&mut lone, 1, 3);
+fn committed(voters: u8, observers: u8, form: Form) -> SingleNode {
+    let mut node = leader(voters, observers, form);
+    fetches(&mut node, 1, 3);
     if voters > 3 {
-        fetches(&mut lone, 2, 3);
+        fetches(&mut node, 2, 3);
     }
-    assert_eq!(lone.status().committed, Some(3));
+    assert_eq!(node.status().committed, Some(3));
     lone
 }
 
@@ -52,10 +52,10 @@ fn from_first() -> Address {
 }
 
 /// A fetch at `offset` in epoch 4; gives what is committed then.
-fn fetches(lone: &mut Lone, from: u8, offset: i64) -> Option<u64> {
-    let body = lone.request_for(from_first(), from, fetch(4, offset, if offset == 0 { 0 } else { 4 }));
+fn fetches(node: &mut SingleNode, from: u8, offset: i64) -> Option<u64> {
+    let body = node.request_for(from_first(), from, fetch(4, offset, if offset == 0 { 0 } else { 4 }));
     assert_eq!(answer(&body).0, ErrorCode::None);
-    lone.status().committed
+    node.status().committed
 }
 
 fn add(voter: u8) -> Change {
@@ -72,33 +72,33 @@ fn update(epoch: i32, voter: u8, listeners: u8) -> Change {
 }
 
 /// A request that is answered at once; gives the error.
-fn asked(lone: &mut Lone, change: Change) -> ErrorCode {
-    answer(&lone.request_for(from_first(), 1, Body::ChangeRequest(change))).0
+fn asked(node: &mut SingleNode, change: Change) -> ErrorCode {
+    answer(&node.request_for(from_first(), 1, Body::ChangeRequest(change))).0
 }
 
 /// A request that is answered later; gives its correlation id.
-fn begun(lone: &mut Lone, change: Change) -> u32 {
-    let correlation = lone.request_later_for(from_first(), 1, Body::ChangeRequest(change));
-    lone.run();
+fn begun(node: &mut SingleNode, change: Change) -> u32 {
+    let correlation = node.request_later_for(from_first(), 1, Body::ChangeRequest(change));
+    node.run();
     correlation
 }
 
 /// The error with which it was answered by now.
-fn ended(lone: &mut Lone, correlation: u32) -> Option<ErrorCode> {
-    lone.answer_to(1, correlation).map(|body| answer(&body).0)
+fn ended(node: &mut SingleNode, correlation: u32) -> Option<ErrorCode> {
+    node.answer_to(1, correlation).map(|body| answer(&body).0)
 }
 
 /// The new voter says that it supports kraft.version 1.
-fn supports(lone: &mut Lone, voter: u8, supports: u8) {
-    let sent = lone.take_sent();
+fn supports(node: &mut SingleNode, voter: u8, supports: u8) {
+    let sent = node.take_sent();
     let question = sent.into_iter().find(|(_, message)| matches!(message.body, Body::ApiVersionsRequest));
     let (to, question) = question.expect("it asks the new voter");
     assert_eq!(to, ReplicaId(voter));
-    lone.answer(voter, &question, Body::ApiVersionsResponse { error: ErrorCode::None, supports });
+    node.answer(voter, &question, Body::ApiVersionsResponse { error: ErrorCode::None, supports });
 }
 
-fn voters(lone: &Lone) -> ReplicaSet {
-    lone.replica().voters().all()
+fn voters(node: &SingleNode) -> ReplicaSet {
+    node.replica().voters().all()
 }
 
 fn payloads(log: &Log) -> Vec<Payload> {
@@ -106,10 +106,10 @@ fn payloads(log: &Log) -> Vec<Payload> {
 }
 
 #[test]
-fn r01_the_first_leader_writes_the_voters_into_the_log() {
+fn the_first_leader_writes_the_voters_into_the_log() {
     for form in FORMS {
-        let lone = leader(2, 0, form);
-        let log = lone.replica().log();
+        let node = leader(2, 0, form);
+        let log = node.replica().log();
         assert!(matches!(
             payloads(log)[..],
             [Payload::LeaderChange { .. }, Payload::Upgraded, Payload::Voters { members, .. }] if members == set(&[0, 1])
@@ -121,29 +121,29 @@ fn r01_the_first_leader_writes_the_voters_into_the_log() {
 }
 
 #[test]
-fn r02_a_first_fetch_gets_records_and_no_snapshot() {
+fn a_first_fetch_gets_records_and_no_snapshot() {
     for form in FORMS {
-        let mut lone = leader(2, 0, form);
-        let body = lone.request_for(from_first(), 1, fetch(4, 0, 0));
+        let mut node = leader(2, 0, form);
+        let body = node.request_for(from_first(), 1, fetch(4, 0, 0));
         assert!(matches!(body, Body::FetchResponse { outcome: FetchOutcome::Records(Some(_)), .. }), "{body:?}");
     }
 }
 
 /// Node 0 as a follower of node 1, and its fetch.
-fn follower(given: Given, epoch: u32) -> (Lone, KRaftMessage) {
-    let mut lone = given.stored(epoch, Some(1), None).start();
-    lone.run();
-    let (_, asked) = lone.take_sent().pop().expect("it fetches");
-    (lone, asked)
+fn follower(given: Given, epoch: u32) -> (SingleNode, KRaftMessage) {
+    let mut node = given.stored(epoch, Some(1), None).start();
+    node.run();
+    let (_, asked) = node.take_sent().pop().expect("it fetches");
+    (node, asked)
 }
 
 #[test]
-fn r03_the_snapshot_that_disks_are_formatted_with_is_not_fetched() {
+fn the_snapshot_that_disks_are_formatted_with_is_not_fetched() {
     for form in FORMS {
-        let (mut lone, asked) = follower(bootstrapped(2, 0, form), 1);
+        let (mut node, asked) = follower(bootstrapped(2, 0, form), 1);
         let outcome = FetchOutcome::Snapshot(EpochEnd::default());
-        lone.answer(1, &asked, Body::FetchResponse { answer: fine(1, Some(1)), high_watermark: -1, outcome });
-        assert!(matches!(lone.take_sent()[..], [(_, KRaftMessage { body: Body::FetchRequest { .. }, .. })]));
+        node.answer(1, &asked, Body::FetchResponse { answer: fine(1, Some(1)), high_watermark: -1, outcome });
+        assert!(matches!(node.take_sent()[..], [(_, KRaftMessage { body: Body::FetchRequest { .. }, .. })]));
     }
 }
 
@@ -162,58 +162,58 @@ fn voters_record(members: &[u8], changed: u8, directory: u16) -> Payload {
 }
 
 #[test]
-fn r04_an_uncommitted_record_counts_at_once() {
+fn an_uncommitted_record_counts_at_once() {
     for form in FORMS {
-        let (mut lone, asked) = follower(bootstrapped(2, 1, form), 4);
-        assert_eq!(voters(&lone), set(&[0, 1]));
-        lone.answer(1, &asked, said(0, &[voters_record(&[0, 1, 2], 2, 1)]));
-        assert_eq!((voters(&lone), lone.status().committed), (set(&[0, 1, 2]), Some(0)));
+        let (mut node, asked) = follower(bootstrapped(2, 1, form), 4);
+        assert_eq!(voters(&node), set(&[0, 1]));
+        node.answer(1, &asked, said(0, &[voters_record(&[0, 1, 2], 2, 1)]));
+        assert_eq!((voters(&node), node.status().committed), (set(&[0, 1, 2]), Some(0)));
     }
 }
 
-/// R05's leader: node 2 has fetched all, is to be a voter, and supports it.
-fn adding(form: Form, change: Change) -> (Lone, u32) {
-    let mut lone = committed(2, 1, form);
-    fetches(&mut lone, 2, 3);
-    let correlation = begun(&mut lone, change);
-    assert_eq!(ended(&mut lone, correlation), None, "the new voter is asked first");
-    supports(&mut lone, 2, 1);
-    assert_eq!((voters(&lone), lone.status().end_offset), (set(&[0, 1, 2]), 4));
-    (lone, correlation)
+/// A leader that is adding node 2, which has caught up and supports dynamic quorums.
+fn adding(form: Form, change: Change) -> (SingleNode, u32) {
+    let mut node = committed(2, 1, form);
+    fetches(&mut node, 2, 3);
+    let correlation = begun(&mut node, change);
+    assert_eq!(ended(&mut node, correlation), None, "the new voter is asked first");
+    supports(&mut node, 2, 1);
+    assert_eq!((voters(&node), node.status().end_offset), (set(&[0, 1, 2]), 4));
+    (node, correlation)
 }
 
 #[test]
-fn r05_a_voter_is_added_and_the_answer_waits_for_the_commit() {
+fn a_voter_is_added_and_the_answer_waits_for_the_commit() {
     for form in FORMS {
-        let (mut lone, correlation) = adding(form, add(2));
-        assert_eq!(ended(&mut lone, correlation), None);
-        assert_eq!(fetches(&mut lone, 1, 4), Some(4));
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::None));
+        let (mut node, correlation) = adding(form, add(2));
+        assert_eq!(ended(&mut node, correlation), None);
+        assert_eq!(fetches(&mut node, 1, 4), Some(4));
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
     }
 }
 
 #[test]
-fn r06_an_answer_need_not_wait_for_the_commit() {
+fn an_answer_need_not_wait_for_the_commit() {
     for form in FORMS {
         let voter = ReplicaId(2);
         let change = Change::Add { voter, directory: FIRST, has_listener: true, acks_when_committed: false };
-        let (mut lone, correlation) = adding(form, change);
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::None));
-        assert_eq!(asked(&mut lone, remove(1)), ErrorCode::RequestTimedOut, "it is under way until it is committed");
-        fetches(&mut lone, 1, 4);
-        let next = begun(&mut lone, remove(1));
-        assert_eq!((ended(&mut lone, next), voters(&lone)), (None, set(&[0, 2])));
+        let (mut node, correlation) = adding(form, change);
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
+        assert_eq!(asked(&mut node, remove(1)), ErrorCode::RequestTimedOut, "it is under way until it is committed");
+        fetches(&mut node, 1, 4);
+        let next = begun(&mut node, remove(1));
+        assert_eq!((ended(&mut node, next), voters(&node)), (None, set(&[0, 2])));
     }
 }
 
 #[test]
-fn r07_r08_r09_when_no_change_can_begin() {
+fn when_no_change_can_begin() {
     for form in FORMS {
-        let mut lone = leader(2, 2, form);
-        assert_eq!(asked(&mut lone, add(2)), ErrorCode::RequestTimedOut, "nothing is committed");
-        let (mut lone, _) = adding(form, add(2));
+        let mut node = leader(2, 2, form);
+        assert_eq!(asked(&mut node, add(2)), ErrorCode::RequestTimedOut, "nothing is committed");
+        let (mut node, _) = adding(form, add(2));
         for change in [add(2), remove(1), update(4, 1, 1)] {
-            assert_eq!(asked(&mut lone, change), ErrorCode::RequestTimedOut, "{change:?}");
+            assert_eq!(asked(&mut node, change), ErrorCode::RequestTimedOut, "{change:?}");
         }
         let mut fixed = Given::voter(2, form).beside_an_observer().stored(3, None, None).lead();
         fixed.request(1, fetch(4, 1, 4));
@@ -225,71 +225,71 @@ fn r07_r08_r09_when_no_change_can_begin() {
 }
 
 #[test]
-fn r10_a_node_votes_once_whatever_its_disk() {
+fn a_node_votes_once_whatever_its_disk() {
     for form in FORMS {
-        let mut lone = committed(2, 0, form);
+        let mut node = committed(2, 0, form);
         let again = Change::Add { voter: ReplicaId(1), directory: 7, has_listener: true, acks_when_committed: true };
-        assert_eq!(asked(&mut lone, again), ErrorCode::DuplicateVoter);
+        assert_eq!(asked(&mut node, again), ErrorCode::DuplicateVoter);
     }
 }
 
 #[test]
-fn r11_who_has_not_caught_up_is_not_added() {
+fn who_has_not_caught_up_is_not_added() {
     for form in FORMS {
-        let mut lone = committed(2, 1, form);
-        let correlation = begun(&mut lone, add(2));
-        supports(&mut lone, 2, 1);
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::RequestTimedOut));
-        assert_eq!(voters(&lone), set(&[0, 1]));
+        let mut node = committed(2, 1, form);
+        let correlation = begun(&mut node, add(2));
+        supports(&mut node, 2, 1);
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::RequestTimedOut));
+        assert_eq!(voters(&node), set(&[0, 1]));
     }
 }
 
 #[test]
 fn who_does_not_support_voters_in_the_log_is_not_added() {
     for form in FORMS {
-        let mut lone = committed(2, 1, form);
-        fetches(&mut lone, 2, 3);
-        let correlation = begun(&mut lone, add(2));
-        supports(&mut lone, 2, 0);
-        assert_eq!((ended(&mut lone, correlation), voters(&lone)), (Some(ErrorCode::InvalidRequest), set(&[0, 1])));
+        let mut node = committed(2, 1, form);
+        fetches(&mut node, 2, 3);
+        let correlation = begun(&mut node, add(2));
+        supports(&mut node, 2, 0);
+        assert_eq!((ended(&mut node, correlation), voters(&node)), (Some(ErrorCode::InvalidRequest), set(&[0, 1])));
     }
 }
 
 #[test]
-fn r12_a_change_that_takes_too_long_stays_in_the_log() {
+fn a_change_that_takes_too_long_stays_in_the_log() {
     for form in FORMS {
-        let (mut lone, correlation) = adding(form, add(2));
-        lone.sleep(5_000);
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::RequestTimedOut));
-        assert_eq!(voters(&lone), set(&[0, 1, 2]));
+        let (mut node, correlation) = adding(form, add(2));
+        node.sleep(5_000);
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::RequestTimedOut));
+        assert_eq!(voters(&node), set(&[0, 1, 2]));
     }
 }
 
 #[test]
-fn r13_a_leader_that_resigns_ends_the_change_under_way() {
+fn a_leader_that_resigns_ends_the_change_under_way() {
     for form in FORMS {
-        let (mut lone, adds) = adding(form, add(2));
-        lone.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
-        assert_eq!(ended(&mut lone, adds), Some(ErrorCode::NotLeaderOrFollower));
-        let mut lone = committed(3, 0, form);
-        let removes = begun(&mut lone, remove(2));
-        lone.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
-        assert_eq!(ended(&mut lone, removes), Some(ErrorCode::NotLeaderOrFollower));
+        let (mut node, adds) = adding(form, add(2));
+        node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
+        assert_eq!(ended(&mut node, adds), Some(ErrorCode::NotLeaderOrFollower));
+        let mut node = committed(3, 0, form);
+        let removes = begun(&mut node, remove(2));
+        node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
+        assert_eq!(ended(&mut node, removes), Some(ErrorCode::NotLeaderOrFollower));
     }
 }
 
 #[test]
-fn r14_requests_that_lack_something() {
+fn requests_that_lack_something() {
     for form in FORMS {
-        let mut lone = committed(2, 1, form);
+        let mut node = committed(2, 1, form);
         let given = |directory, has_listener| {
             let voter = ReplicaId(2);
             Change::Add { voter, directory, has_listener, acks_when_committed: true }
         };
-        assert_eq!(asked(&mut lone, given(FIRST, false)), ErrorCode::InvalidRequest);
-        assert_eq!(asked(&mut lone, given(0, true)), ErrorCode::InvalidRequest);
+        assert_eq!(asked(&mut node, given(FIRST, false)), ErrorCode::InvalidRequest);
+        assert_eq!(asked(&mut node, given(0, true)), ErrorCode::InvalidRequest);
         let foreign = Address { cluster: ClusterId::Other, ..from_first() };
-        let body = lone.request_for(foreign, 1, Body::ChangeRequest(add(2)));
+        let body = node.request_for(foreign, 1, Body::ChangeRequest(add(2)));
         assert_eq!(answer(&body).0, ErrorCode::InconsistentClusterId);
         let (mut other, _) = follower(bootstrapped(2, 1, form), 4);
         assert_eq!(asked(&mut other, add(2)), ErrorCode::NotLeaderOrFollower);
@@ -297,88 +297,88 @@ fn r14_requests_that_lack_something() {
 }
 
 #[test]
-fn r15_a_voter_is_removed_at_once_and_answered_with_the_commit() {
+fn a_voter_is_removed_at_once_and_answered_with_the_commit() {
     for form in FORMS {
-        let mut lone = committed(3, 0, form);
-        let correlation = begun(&mut lone, remove(2));
-        assert_eq!((voters(&lone), lone.status().end_offset), (set(&[0, 1]), 4));
-        assert_eq!(ended(&mut lone, correlation), None);
-        assert_eq!(fetches(&mut lone, 1, 4), Some(4));
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::None));
+        let mut node = committed(3, 0, form);
+        let correlation = begun(&mut node, remove(2));
+        assert_eq!((voters(&node), node.status().end_offset), (set(&[0, 1]), 4));
+        assert_eq!(ended(&mut node, correlation), None);
+        assert_eq!(fetches(&mut node, 1, 4), Some(4));
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
     }
 }
 
 #[test]
-fn r16_a_leader_that_removes_itself_leads_until_that_is_committed() {
+fn a_leader_that_removes_itself_leads_until_that_is_committed() {
     for form in FORMS {
-        let mut lone = committed(3, 0, form);
-        let correlation = begun(&mut lone, remove(0));
-        assert_eq!((voters(&lone), lone.role()), (set(&[1, 2]), RoleKind::Leader));
-        assert_eq!(fetches(&mut lone, 1, 4), Some(3), "it does not count itself");
-        assert_eq!(ended(&mut lone, correlation), None);
-        lone.take_sent();
+        let mut node = committed(3, 0, form);
+        let correlation = begun(&mut node, remove(0));
+        assert_eq!((voters(&node), node.role()), (set(&[1, 2]), RoleKind::Leader));
+        assert_eq!(fetches(&mut node, 1, 4), Some(3), "it does not count itself");
+        assert_eq!(ended(&mut node, correlation), None);
+        node.take_sent();
         assert_eq!(
-            lone.ask(UserRequest::Resign { epoch: 4 }).number,
-            lone.driver().client().executor().counters().0 - 1
+            node.ask(UserRequest::Resign { epoch: 4 }).number,
+            node.driver().client().executor().counters().0 - 1
         );
-        lone.run();
-        let mut lone = committed(3, 0, form);
-        let correlation = begun(&mut lone, remove(0));
-        fetches(&mut lone, 1, 4);
-        let body = lone.request_for(from_first(), 2, fetch(4, 4, 4));
+        node.run();
+        let mut node = committed(3, 0, form);
+        let correlation = begun(&mut node, remove(0));
+        fetches(&mut node, 1, 4);
+        let body = node.request_for(from_first(), 2, fetch(4, 4, 4));
         assert_eq!(answer(&body).0, ErrorCode::None);
-        assert_eq!(ended(&mut lone, correlation), Some(ErrorCode::None));
-        assert_eq!(lone.role(), RoleKind::Resigned);
-        assert_eq!(lone.asked(|body| matches!(body, Body::EndQuorumEpochRequest { .. })), [1, 2]);
-        lone.sleep(20_000);
-        assert_eq!(lone.role(), RoleKind::Unattached);
-        lone.sleep(100_000);
-        assert_eq!(lone.role(), RoleKind::Unattached, "an observer never campaigns");
+        assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
+        assert_eq!(node.role(), RoleKind::Resigned);
+        assert_eq!(node.asked(|body| matches!(body, Body::EndQuorumEpochRequest { .. })), [1, 2]);
+        node.sleep(20_000);
+        assert_eq!(node.role(), RoleKind::Unattached);
+        node.sleep(100_000);
+        assert_eq!(node.role(), RoleKind::Unattached, "an observer never campaigns");
     }
 }
 
 #[test]
-fn r17_r18_who_cannot_be_removed() {
+fn who_cannot_be_removed() {
     for form in FORMS {
         let mut only = leader(1, 0, form);
         assert_eq!(asked(&mut only, remove(0)), ErrorCode::VoterNotFound);
-        let mut lone = committed(3, 1, form);
+        let mut node = committed(3, 1, form);
         let other_disk = Change::Remove { voter: ReplicaId(2), directory: 7 };
-        assert_eq!(asked(&mut lone, other_disk), ErrorCode::VoterNotFound);
-        assert_eq!(asked(&mut lone, remove(3)), ErrorCode::VoterNotFound);
+        assert_eq!(asked(&mut node, other_disk), ErrorCode::VoterNotFound);
+        assert_eq!(asked(&mut node, remove(3)), ErrorCode::VoterNotFound);
     }
 }
 
 #[test]
-fn r19_an_update_is_answered_before_it_is_committed() {
+fn an_update_is_answered_before_it_is_committed() {
     for form in FORMS {
-        let mut lone = committed(2, 0, form);
-        assert_eq!(asked(&mut lone, update(4, 1, 1)), ErrorCode::None);
-        assert_eq!((lone.status().end_offset, lone.status().committed), (4, Some(3)));
-        let last = payloads(lone.replica().log()).pop();
+        let mut node = committed(2, 0, form);
+        assert_eq!(asked(&mut node, update(4, 1, 1)), ErrorCode::None);
+        assert_eq!((node.status().end_offset, node.status().committed), (4, Some(3)));
+        let last = payloads(node.replica().log()).pop();
         assert!(matches!(last, Some(Payload::Voters { changed: ReplicaId(1), listeners: 1, .. })), "{last:?}");
     }
 }
 
 #[test]
-fn r20_an_update_is_for_the_leader_of_its_epoch() {
+fn an_update_is_for_the_leader_of_its_epoch() {
     for form in FORMS {
-        let mut lone = committed(2, 0, form);
-        assert_eq!(asked(&mut lone, update(3, 1, 1)), ErrorCode::FencedLeaderEpoch);
-        assert_eq!(asked(&mut lone, update(5, 1, 1)), ErrorCode::UnknownLeaderEpoch);
+        let mut node = committed(2, 0, form);
+        assert_eq!(asked(&mut node, update(3, 1, 1)), ErrorCode::FencedLeaderEpoch);
+        assert_eq!(asked(&mut node, update(5, 1, 1)), ErrorCode::UnknownLeaderEpoch);
         let (mut other, _) = follower(bootstrapped(2, 0, form), 4);
         assert_eq!(asked(&mut other, update(4, 1, 1)), ErrorCode::NotLeaderOrFollower);
     }
 }
 
 /// Lets time pass while the leader answers each fetch with nothing; gives every other request, unanswered.
-fn follow(lone: &mut Lone, ms: u64) -> Vec<(ReplicaId, KRaftMessage)> {
+fn follow(node: &mut SingleNode, ms: u64) -> Vec<(ReplicaId, KRaftMessage)> {
     let mut others = Vec::new();
     for _ in 0..ms / 1_000 {
-        lone.sleep(1_000);
-        for (to, message) in lone.take_sent() {
+        node.sleep(1_000);
+        for (to, message) in node.take_sent() {
             if let Body::FetchRequest { epoch, .. } = message.body {
-                lone.answer(to.0, &message, fetched(fine(epoch, Some(to.0)), 0, None));
+                node.answer(to.0, &message, fetched(fine(epoch, Some(to.0)), 0, None));
             } else {
                 others.push((to, message));
             }
@@ -389,83 +389,83 @@ fn follow(lone: &mut Lone, ms: u64) -> Vec<(ReplicaId, KRaftMessage)> {
 }
 
 #[test]
-fn r21_a_follower_that_has_moved_tells_its_leader() {
+fn a_follower_that_has_moved_tells_its_leader() {
     for form in FORMS {
         let given = bootstrapped(3, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
-        let (mut lone, asked) = follower(given, 4);
-        lone.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
-        let others = follow(&mut lone, 52_000);
+        let (mut node, asked) = follower(given, 4);
+        node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
+        let others = follow(&mut node, 52_000);
         let [(ReplicaId(1), update)] = &others[..] else { panic!("{others:?}") };
         assert!(matches!(
             update.body,
             Body::ChangeRequest(Change::Update { epoch: 4, voter: ReplicaId(0), listeners: Some(1), .. })
         ));
         // An answer of a later epoch is taken over like any other.
-        lone.take_sent();
+        node.take_sent();
         let answer = Answer { error: ErrorCode::NotLeaderOrFollower, ..fine(5, Some(2)) };
-        let (mut lone, asked) = follower(
+        let (mut node, asked) = follower(
             bootstrapped(3, 0, form).set(|settings| {
                 settings.moved.insert(ReplicaId(0));
                 settings.fetch_timeout_ms = 1_000;
             }),
             4,
         );
-        lone.sleep(999);
-        lone.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
-        lone.sleep(1);
-        let (_, fetch) = lone.take_sent().pop().expect("it fetches");
-        lone.answer(1, &fetch, fetched(fine(4, Some(1)), 0, None));
-        let (_, update) = lone.take_sent().pop().expect("it says that it has moved");
+        node.sleep(999);
+        node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
+        node.sleep(1);
+        let (_, fetch) = node.take_sent().pop().expect("it fetches");
+        node.answer(1, &fetch, fetched(fine(4, Some(1)), 0, None));
+        let (_, update) = node.take_sent().pop().expect("it says that it has moved");
         assert!(matches!(update.body, Body::ChangeRequest(_)), "{update:?}");
-        lone.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
-        assert_eq!((lone.status().leader, lone.status().epoch), (Some(ReplicaId(2)), 5));
-        let next = lone.take_sent();
+        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+        assert_eq!((node.status().leader, node.status().epoch), (Some(ReplicaId(2)), 5));
+        let next = node.take_sent();
         assert!(matches!(next[..], [(ReplicaId(2), KRaftMessage { body: Body::FetchRequest { epoch: 5, .. }, .. })]));
     }
 }
 
 #[test]
-fn r22_a_follower_with_nothing_to_say_fetches_on_and_does_not_spin() {
+fn a_follower_with_nothing_to_say_fetches_on_and_does_not_spin() {
     for form in FORMS {
-        let (mut lone, asked) = follower(bootstrapped(3, 0, form), 4);
-        lone.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
-        assert_eq!(follow(&mut lone, 150_000).len(), 0);
-        lone.run();
-        assert_ne!(lone.left_ms(raftwerk::raft::TimerKind::UpdateVoter), Some(0));
+        let (mut node, asked) = follower(bootstrapped(3, 0, form), 4);
+        node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
+        assert_eq!(follow(&mut node, 150_000).len(), 0);
+        node.run();
+        assert_ne!(node.left_ms(raftwerk::raft::TimerKind::UpdateVoter), Some(0));
     }
 }
 
 #[test]
-fn r23_with_configured_voters_a_leader_is_told_once_an_epoch() {
+fn with_configured_voters_a_leader_is_told_once_an_epoch() {
     for form in FORMS {
         for error in [ErrorCode::None, ErrorCode::UnsupportedVersion] {
             let given = Given::voter(3, form).set(|settings| settings.voters_from = VoterSource::Upgradable);
-            let (mut lone, asked) = follower(given, 4);
-            lone.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
-            let updates = follow(&mut lone, 52_000);
+            let (mut node, asked) = follower(given, 4);
+            node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
+            let updates = follow(&mut node, 52_000);
             let [(ReplicaId(1), update)] = &updates[..] else { panic!("{updates:?}") };
             let answer = Answer { error, ..fine(4, Some(1)) };
-            lone.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
-            assert_eq!(follow(&mut lone, 500_000).len(), 0, "not in this epoch");
-            lone.request_for(from_first(), 1, super::lone::begin_quorum(5, 1));
-            assert_eq!(follow(&mut lone, 52_000).len(), 1, "the same leader in another epoch");
+            node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+            assert_eq!(follow(&mut node, 500_000).len(), 0, "not in this epoch");
+            node.request_for(from_first(), 1, super::single_node::begin_quorum(5, 1));
+            assert_eq!(follow(&mut node, 52_000).len(), 1, "the same leader in another epoch");
         }
     }
 }
 
 #[test]
-fn r24_a_new_leader_that_has_moved_writes_that() {
+fn a_new_leader_that_has_moved_writes_that() {
     for form in FORMS {
         let given = bootstrapped(2, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
-        let mut lone = given.stored(3, None, None).lead();
-        let last = payloads(lone.replica().log()).pop();
+        let mut node = given.stored(3, None, None).lead();
+        let last = payloads(node.replica().log()).pop();
         assert!(matches!(last, Some(Payload::Voters { changed: ReplicaId(0), listeners: 1, .. })), "{last:?}");
-        assert_eq!(fetches(&mut lone, 1, 3), Some(3));
+        assert_eq!(fetches(&mut node, 1, 3), Some(3));
     }
 }
 
 #[test]
-fn r25_r26_an_observer_joins_by_itself_where_it_may() {
+fn an_observer_joins_by_itself_where_it_may() {
     for form in FORMS {
         for (joins, flushes, source) in [
             (true, true, VoterSource::Log),
@@ -486,11 +486,11 @@ fn r25_r26_an_observer_joins_by_itself_where_it_may() {
                     settings.observers.insert(ReplicaId(0));
                 }
             });
-            let mut lone = given.start();
-            lone.run();
-            let (_, asked) = lone.take_sent().pop().expect("it fetches");
-            lone.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
-            let others = follow(&mut lone, 52_000);
+            let mut node = given.start();
+            node.run();
+            let (_, asked) = node.take_sent().pop().expect("it fetches");
+            node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
+            let others = follow(&mut node, 52_000);
             if !(joins && flushes && is_in_log) {
                 assert!(others.is_empty(), "{others:?}");
                 continue;
@@ -498,150 +498,150 @@ fn r25_r26_an_observer_joins_by_itself_where_it_may() {
             let [(ReplicaId(1), leaves)] = &others[..] else { panic!("{others:?}") };
             assert!(matches!(leaves.body, Body::ChangeRequest(Change::Remove { voter: ReplicaId(0), directory: 1 })));
             let done = |kind| Body::ChangeResponse { kind, answer: fine(4, Some(1)) };
-            lone.answer(1, leaves, done(ChangeKind::Remove));
-            let (_, fetch) = lone.take_sent().pop().expect("it fetches");
-            lone.answer(1, &fetch, said(1, &[voters_record(&[1, 2], 0, 1)]));
-            let others = follow(&mut lone, 52_000);
+            node.answer(1, leaves, done(ChangeKind::Remove));
+            let (_, fetch) = node.take_sent().pop().expect("it fetches");
+            node.answer(1, &fetch, said(1, &[voters_record(&[1, 2], 0, 1)]));
+            let others = follow(&mut node, 52_000);
             let [(ReplicaId(1), joins)] = &others[..] else { panic!("{others:?}") };
             assert!(matches!(
                 joins.body,
                 Body::ChangeRequest(Change::Add { voter: ReplicaId(0), directory: 2, acks_when_committed: false, .. })
             ));
-            lone.answer(1, joins, done(ChangeKind::Add));
-            let (_, fetch) = lone.take_sent().pop().expect("it fetches");
-            lone.answer(1, &fetch, said(2, &[voters_record(&[0, 1, 2], 0, 2)]));
-            lone.sleep(55_000);
-            assert_eq!(lone.role(), RoleKind::Prospective, "it votes now, and so it campaigns");
+            node.answer(1, joins, done(ChangeKind::Add));
+            let (_, fetch) = node.take_sent().pop().expect("it fetches");
+            node.answer(1, &fetch, said(2, &[voters_record(&[0, 1, 2], 0, 2)]));
+            node.sleep(55_000);
+            assert_eq!(node.role(), RoleKind::Prospective, "it votes now, and so it campaigns");
         }
     }
 }
 
 #[test]
-fn r27_an_update_counts_as_a_sign_of_life() {
+fn an_update_counts_as_a_sign_of_life() {
     for form in FORMS {
-        let mut lone = committed(3, 0, form);
-        lone.sleep(37_500);
-        let body = lone.request_for(from_first(), 2, Body::ChangeRequest(update(4, 2, 1)));
+        let mut node = committed(3, 0, form);
+        node.sleep(37_500);
+        let body = node.request_for(from_first(), 2, Body::ChangeRequest(update(4, 2, 1)));
         assert_eq!(answer(&body).0, ErrorCode::None);
-        lone.sleep(37_502);
-        assert_eq!(lone.role(), RoleKind::Leader);
+        node.sleep(37_502);
+        assert_eq!(node.role(), RoleKind::Leader);
         // 75,000 after the update.
-        lone.sleep(37_499);
-        assert_eq!(lone.role(), RoleKind::Resigned);
+        node.sleep(37_499);
+        assert_eq!(node.role(), RoleKind::Resigned);
     }
 }
 
 /// A leader of epoch 5 whose epoch starts at `start`, with its end offset at 15.
-fn measured(voters: u8, observers: u8, start: u8, form: Form) -> Lone {
-    let mut lone = bootstrapped(voters, observers, form).log(&[(4, start)]).stored(4, None, None).lead();
-    let missing = u8::try_from(15 - lone.status().end_offset).expect("it is small");
+fn measured(voters: u8, observers: u8, start: u8, form: Form) -> SingleNode {
+    let mut node = bootstrapped(voters, observers, form).log(&[(4, start)]).stored(4, None, None).lead();
+    let missing = u8::try_from(15 - node.status().end_offset).expect("it is small");
     for value in 0..missing {
         let value = value.into();
-        lone.ask_now(UserRequest::Append { epoch: 5, key: 1, value, count: 1 }).expect("it leads");
+        node.ask_now(UserRequest::Append { epoch: 5, key: 1, value, count: 1 }).expect("it leads");
     }
-    assert_eq!(lone.status().end_offset, 15);
+    assert_eq!(node.status().end_offset, 15);
     lone
 }
 
 /// A fetch at `offset` in epoch 5; gives what is committed then.
-fn reaches(lone: &mut Lone, from: u8, offset: u64) -> Option<u64> {
-    let last = offset.checked_sub(1).and_then(|last| lone.replica().log().get(last)).map_or(0, |entry| entry.epoch);
+fn reaches(node: &mut SingleNode, from: u8, offset: u64) -> Option<u64> {
+    let last = offset.checked_sub(1).and_then(|last| node.replica().log().get(last)).map_or(0, |entry| entry.epoch);
     let offset = i64::try_from(offset).expect("small");
-    let body = lone.request_for(from_first(), from, fetch(5, offset, i32::try_from(last).expect("small")));
+    let body = node.request_for(from_first(), from, fetch(5, offset, i32::try_from(last).expect("small")));
     assert_eq!(answer(&body).0, ErrorCode::None);
-    lone.status().committed
+    node.status().committed
 }
 
 #[test]
-fn l04_a_new_voter_counts_from_its_record_on() {
+fn a_new_voter_counts_from_its_record_on() {
     for form in FORMS {
-        let mut lone = measured(2, 1, 5, form);
-        assert_eq!(reaches(&mut lone, 1, 10), Some(10));
-        assert_eq!(reaches(&mut lone, 2, 15), Some(10), "an observer does not count");
-        begun(&mut lone, add(2));
-        supports(&mut lone, 2, 1);
-        assert_eq!((lone.status().end_offset, lone.status().committed), (16, Some(15)));
-        assert_eq!(reaches(&mut lone, 2, 16), Some(16));
+        let mut node = measured(2, 1, 5, form);
+        assert_eq!(reaches(&mut node, 1, 10), Some(10));
+        assert_eq!(reaches(&mut node, 2, 15), Some(10), "an observer does not count");
+        begun(&mut node, add(2));
+        supports(&mut node, 2, 1);
+        assert_eq!((node.status().end_offset, node.status().committed), (16, Some(15)));
+        assert_eq!(reaches(&mut node, 2, 16), Some(16));
     }
 }
 
 #[test]
-fn l05_a_fourth_voter_makes_three_a_majority() {
+fn a_fourth_voter_makes_three_a_majority() {
     for form in FORMS {
-        let mut lone = measured(3, 1, 5, form);
-        assert_eq!(reaches(&mut lone, 3, 15), None);
-        assert_eq!(reaches(&mut lone, 1, 15), Some(15));
-        reaches(&mut lone, 2, 10);
-        reaches(&mut lone, 3, 10);
-        begun(&mut lone, add(3));
-        supports(&mut lone, 3, 1);
-        assert_eq!((lone.status().end_offset, lone.status().committed), (16, Some(15)));
-        reaches(&mut lone, 2, 13);
-        reaches(&mut lone, 3, 13);
-        assert_eq!(reaches(&mut lone, 1, 16), Some(15));
-        assert_eq!(reaches(&mut lone, 3, 16), Some(16));
+        let mut node = measured(3, 1, 5, form);
+        assert_eq!(reaches(&mut node, 3, 15), None);
+        assert_eq!(reaches(&mut node, 1, 15), Some(15));
+        reaches(&mut node, 2, 10);
+        reaches(&mut node, 3, 10);
+        begun(&mut node, add(3));
+        supports(&mut node, 3, 1);
+        assert_eq!((node.status().end_offset, node.status().committed), (16, Some(15)));
+        reaches(&mut node, 2, 13);
+        reaches(&mut node, 3, 13);
+        assert_eq!(reaches(&mut node, 1, 16), Some(15));
+        assert_eq!(reaches(&mut node, 3, 16), Some(16));
     }
 }
 
 #[test]
-fn l06_l07_what_is_committed_does_not_fall_when_a_voter_goes() {
+fn what_is_committed_does_not_fall_when_a_voter_goes() {
     for form in FORMS {
         for gone in [1, 0] {
-            let mut lone = measured(3, 0, 10, form);
-            assert_eq!(reaches(&mut lone, 1, 15), Some(15));
-            reaches(&mut lone, 2, 10);
-            begun(&mut lone, remove(gone));
-            lone.ask_now(UserRequest::Append { epoch: 5, key: 1, value: 1, count: 1 }).expect("it leads");
-            assert_eq!((lone.status().end_offset, lone.status().committed), (17, Some(15)));
+            let mut node = measured(3, 0, 10, form);
+            assert_eq!(reaches(&mut node, 1, 15), Some(15));
+            reaches(&mut node, 2, 10);
+            begun(&mut node, remove(gone));
+            node.ask_now(UserRequest::Append { epoch: 5, key: 1, value: 1, count: 1 }).expect("it leads");
+            assert_eq!((node.status().end_offset, node.status().committed), (17, Some(15)));
             if gone == 0 {
-                assert_eq!(reaches(&mut lone, 1, 16), Some(15));
+                assert_eq!(reaches(&mut node, 1, 16), Some(15));
             } else {
-                assert_eq!(reaches(&mut lone, 2, 14), Some(15));
+                assert_eq!(reaches(&mut node, 2, 14), Some(15));
             }
-            assert_eq!(reaches(&mut lone, 2, 15), Some(15));
-            let body = lone.request_for(from_first(), 2, fetch(5, 16, 5));
+            assert_eq!(reaches(&mut node, 2, 15), Some(15));
+            let body = node.request_for(from_first(), 2, fetch(5, 16, 5));
             assert!(matches!(body, Body::FetchResponse { high_watermark: 16, .. }), "{body:?}");
-            assert_eq!(lone.role(), if gone == 0 { RoleKind::Resigned } else { RoleKind::Leader });
+            assert_eq!(node.role(), if gone == 0 { RoleKind::Resigned } else { RoleKind::Leader });
         }
     }
 }
 
 #[test]
-fn l15_a_cluster_is_upgraded_once_every_voter_is_known_to_support_it() {
+fn a_cluster_is_upgraded_once_every_voter_is_known_to_support_it() {
     for form in FORMS {
         let given = Given::voter(3, form).set(|settings| settings.voters_from = VoterSource::Upgradable);
-        let mut lone = given.stored(4, None, None).lead();
-        lone.request_for(from_first(), 1, fetch(5, 1, 5));
-        let upgrade = |lone: &mut Lone, epoch| lone.ask_now(UserRequest::Upgrade { epoch });
+        let mut node = given.stored(4, None, None).lead();
+        node.request_for(from_first(), 1, fetch(5, 1, 5));
+        let upgrade = |node: &mut SingleNode, epoch| node.ask_now(UserRequest::Upgrade { epoch });
         let refused = |why| Err(TaskError::Refused(RequestError::Change(why)));
-        assert_eq!(upgrade(&mut lone, 5), refused(ChangeError::NotSupported));
-        assert_eq!(upgrade(&mut lone, 4), refused(ChangeError::NotLeader));
-        assert_eq!(upgrade(&mut lone, 6), refused(ChangeError::Invalid));
+        assert_eq!(upgrade(&mut node, 5), refused(ChangeError::NotSupported));
+        assert_eq!(upgrade(&mut node, 4), refused(ChangeError::NotLeader));
+        assert_eq!(upgrade(&mut node, 6), refused(ChangeError::Invalid));
         for voter in [1, 2] {
-            assert_eq!(asked(&mut lone, update(5, voter, 0)), ErrorCode::None);
+            assert_eq!(asked(&mut node, update(5, voter, 0)), ErrorCode::None);
         }
-        let end = lone.status().end_offset;
-        assert_eq!(upgrade(&mut lone, 5), Ok(()));
-        assert_eq!(lone.status().end_offset, end + 2);
-        assert_eq!(upgrade(&mut lone, 5), Ok(()));
-        assert_eq!(lone.status().end_offset, end + 2, "there is nothing left to do");
+        let end = node.status().end_offset;
+        assert_eq!(upgrade(&mut node, 5), Ok(()));
+        assert_eq!(node.status().end_offset, end + 2);
+        assert_eq!(upgrade(&mut node, 5), Ok(()));
+        assert_eq!(node.status().end_offset, end + 2, "there is nothing left to do");
         // From now on voters can be changed.
-        lone.request_for(from_first(), 1, fetch(5, 3, 5));
-        begun(&mut lone, remove(2));
-        assert_eq!(voters(&lone), set(&[0, 1]));
+        node.request_for(from_first(), 1, fetch(5, 3, 5));
+        begun(&mut node, remove(2));
+        assert_eq!(voters(&node), set(&[0, 1]));
     }
 }
 
 #[test]
 fn a_vote_is_for_a_node_with_its_disk() {
     for form in FORMS {
-        let mut lone = bootstrapped(3, 0, form).stored(4, None, None).start();
-        lone.run();
-        let ask = |lone: &mut Lone, sender| {
+        let mut node = bootstrapped(3, 0, form).stored(4, None, None).start();
+        node.run();
+        let ask = |node: &mut SingleNode, sender| {
             let address = Address { sender, ..Address::default() };
-            granted(&lone.request_for(address, 1, super::lone::vote(5, (9, 4))))
+            granted(&node.request_for(address, 1, super::single_node::vote(5, (9, 4))))
         };
-        assert!(ask(&mut lone, 1) && ask(&mut lone, 1), "the same again");
-        assert!(!ask(&mut lone, 2), "what it asks for with a new disk is another vote");
+        assert!(ask(&mut node, 1) && ask(&mut node, 1), "the same again");
+        assert!(!ask(&mut node, 2), "what it asks for with a new disk is another vote");
     }
 }

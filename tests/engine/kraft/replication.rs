@@ -1,15 +1,15 @@
-//! C51 to C75: replication and listeners.
+//! Replication and listeners.
 
-use super::lone::{FORMS, Given, Lone, answer, begin_quorum, end_quorum, fetch, fetched, fine, granted, records, vote};
+use super::single_node::{FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fetched, fine, granted, records, vote};
 use raftwerk::raft::kraft::{Address, Answer, Body, Bootstrap, ClusterId, ErrorCode, FetchOutcome, KRaftMessage};
 use raftwerk::raft::{EpochEnd, Fault, Form, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
 
 const FT: u64 = 50_000;
 const RT: u64 = 5_000;
 
-fn append(lone: &mut Lone, count: u8) {
-    let epoch = lone.status().epoch;
-    lone.ask_now(UserRequest::Append { epoch, key: 1, value: 1, count }).expect("it leads");
+fn append(node: &mut SingleNode, count: u8) {
+    let epoch = node.status().epoch;
+    node.ask_now(UserRequest::Append { epoch, key: 1, value: 1, count }).expect("it leads");
 }
 
 /// Fetch with a wait, and the high watermark the sender knows.
@@ -27,28 +27,28 @@ fn brought(body: &Body) -> usize {
     }
 }
 
-fn high_watermark(lone: &Lone) -> Option<u64> {
-    lone.status().committed
+fn high_watermark(node: &SingleNode) -> Option<u64> {
+    node.status().committed
 }
 
-fn follower_of_1(form: Form, epoch: u32) -> Lone {
-    let mut lone = Given::voter(2, form).stored(epoch, Some(1), None).start();
-    lone.run();
+fn follower_of_1(form: Form, epoch: u32) -> SingleNode {
+    let mut node = Given::voter(2, form).stored(epoch, Some(1), None).start();
+    node.run();
     lone
 }
 
 /// The fetch that is in flight.
-fn fetch_in_flight(lone: &mut Lone) -> (u8, KRaftMessage) {
-    let sent = lone.take_sent();
+fn fetch_in_flight(node: &mut SingleNode) -> (u8, KRaftMessage) {
+    let sent = node.take_sent();
     let found = sent.iter().rfind(|(_, message)| matches!(message.body, Body::FetchRequest { .. }));
     let (to, message) = found.unwrap_or_else(|| panic!("no fetch in {sent:?}"));
     (to.0, message.clone())
 }
 
 #[test]
-fn c51_records_are_committed_when_a_majority_has_fetched_them() {
+fn records_are_committed_when_a_majority_has_fetched_them() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 5);
+        let mut leader = SingleNode::leader(2, form, 5);
         assert_eq!(high_watermark(&leader), None);
         leader.request(1, fetch(5, 1, 5));
         assert_eq!(high_watermark(&leader), Some(1));
@@ -64,7 +64,7 @@ fn c51_records_are_committed_when_a_majority_has_fetched_them() {
 }
 
 #[test]
-fn c52_a_diverging_fetch_does_not_wait() {
+fn a_diverging_fetch_does_not_wait() {
     for form in FORMS {
         let mut leader = Given::voter(2, form).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
         let body = leader.request(1, parkable(6, 6, 2, -1, 500));
@@ -75,9 +75,9 @@ fn c52_a_diverging_fetch_does_not_wait() {
 }
 
 #[test]
-fn c53_fetches_that_cannot_be() {
+fn fetches_that_cannot_be() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 5);
+        let mut leader = SingleNode::leader(2, form, 5);
         for (body, error) in [
             (fetch(5, -5, 0), ErrorCode::InvalidRequest),
             (fetch(5, 0, -1), ErrorCode::InvalidRequest),
@@ -90,8 +90,8 @@ fn c53_fetches_that_cannot_be() {
     }
 }
 
-fn parked_at_a_leader(form: Form) -> (Lone, u32) {
-    let mut leader = Lone::leader(2, form, 5);
+fn parked_at_a_leader(form: Form) -> (SingleNode, u32) {
+    let mut leader = SingleNode::leader(2, form, 5);
     let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
     leader.run();
     assert!(leader.answer_to(1, parked).is_none());
@@ -99,7 +99,7 @@ fn parked_at_a_leader(form: Form) -> (Lone, u32) {
 }
 
 #[test]
-fn c54_a_parked_fetch_ends_with_nothing_when_its_wait_is_over() {
+fn a_parked_fetch_ends_with_nothing_when_its_wait_is_over() {
     for form in FORMS {
         let (mut leader, parked) = parked_at_a_leader(form);
         leader.sleep(499);
@@ -111,7 +111,7 @@ fn c54_a_parked_fetch_ends_with_nothing_when_its_wait_is_over() {
 }
 
 #[test]
-fn c55_a_parked_fetch_ends_with_what_is_appended() {
+fn a_parked_fetch_ends_with_what_is_appended() {
     for form in FORMS {
         let (mut leader, parked) = parked_at_a_leader(form);
         append(&mut leader, 3);
@@ -120,9 +120,9 @@ fn c55_a_parked_fetch_ends_with_what_is_appended() {
 }
 
 #[test]
-fn c56_a_parked_fetch_fails_when_another_leads() {
+fn a_parked_fetch_fails_when_another_leads() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 5);
+        let mut leader = SingleNode::leader(3, form, 5);
         let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
         leader.run();
         leader.request(2, begin_quorum(6, 2));
@@ -132,50 +132,50 @@ fn c56_a_parked_fetch_fails_when_another_leads() {
 }
 
 #[test]
-fn c57_an_answer_to_a_follower_that_gave_up_is_ignored() {
+fn an_answer_to_a_follower_that_gave_up_is_ignored() {
     for form in FORMS {
-        let mut lone = follower_of_1(form, 5);
-        lone.sleep(FT - 1);
-        let (_, fetch) = fetch_in_flight(&mut lone);
-        lone.sleep(1);
-        assert_eq!(lone.role(), RoleKind::Prospective);
-        lone.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 3)])));
-        assert_eq!((lone.role(), lone.status().end_offset), (RoleKind::Prospective, 0));
+        let mut node = follower_of_1(form, 5);
+        node.sleep(FT - 1);
+        let (_, fetch) = fetch_in_flight(&mut node);
+        node.sleep(1);
+        assert_eq!(node.role(), RoleKind::Prospective);
+        node.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 3)])));
+        assert_eq!((node.role(), node.status().end_offset), (RoleKind::Prospective, 0));
     }
 }
 
 #[test]
-fn c58_an_answer_of_the_last_leader_is_ignored() {
+fn an_answer_of_the_last_leader_is_ignored() {
     for form in FORMS {
-        let mut lone = Given::voter(3, form).stored(5, Some(1), None).start();
-        lone.run();
-        let (_, fetch) = fetch_in_flight(&mut lone);
-        lone.request(2, begin_quorum(6, 2));
-        lone.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 3)])));
-        assert_eq!(lone.status().leader, Some(ReplicaId(2)));
-        assert_eq!(lone.status().end_offset, 0);
+        let mut node = Given::voter(3, form).stored(5, Some(1), None).start();
+        node.run();
+        let (_, fetch) = fetch_in_flight(&mut node);
+        node.request(2, begin_quorum(6, 2));
+        node.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 3)])));
+        assert_eq!(node.status().leader, Some(ReplicaId(2)));
+        assert_eq!(node.status().end_offset, 0);
     }
 }
 
 #[test]
-fn c59_a_follower_whose_leader_is_out_of_reach_asks_a_bootstrap_server() {
+fn a_follower_whose_leader_is_out_of_reach_asks_a_bootstrap_server() {
     for form in FORMS {
         for times_out in [false, true] {
-            let mut lone = Given::voter(3, form)
+            let mut node = Given::voter(3, form)
                 .stored(5, Some(1), None)
                 .set(|settings| settings.bootstrap = Bootstrap::Voters)
                 .start();
-            lone.run();
-            let (to, fetch) = fetch_in_flight(&mut lone);
+            node.run();
+            let (to, fetch) = fetch_in_flight(&mut node);
             assert_eq!(to, 1);
             if times_out {
-                lone.sleep(RT);
+                node.sleep(RT);
             } else {
                 let error = Answer { error: ErrorCode::BrokerNotAvailable, ..fine(5, Some(1)) };
-                lone.answer(1, &fetch, fetched(error, -1, None));
+                node.answer(1, &fetch, fetched(error, -1, None));
             }
             // Bootstrap servers are the voters under their own ids; the draw of 0 asks the local node.
-            let (to, fetch) = fetch_in_flight(&mut lone);
+            let (to, fetch) = fetch_in_flight(&mut node);
             assert_eq!(to, 0, "times out: {times_out}");
             assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, .. }));
         }
@@ -183,230 +183,230 @@ fn c59_a_follower_whose_leader_is_out_of_reach_asks_a_bootstrap_server() {
 }
 
 #[test]
-fn c60_one_fetch_at_a_time() {
+fn one_fetch_at_a_time() {
     for form in FORMS {
-        let mut lone = Given::observer(2, form)
+        let mut node = Given::observer(2, form)
             .stored(5, Some(1), None)
             .set(|settings| settings.bootstrap = Bootstrap::Voters)
             .start();
-        lone.run();
+        node.run();
         let fetches = |body: &Body| matches!(body, Body::FetchRequest { .. });
-        assert_eq!(lone.asked(fetches), [1], "the leader");
-        lone.sleep(RT);
-        assert_eq!(lone.asked(fetches), [0], "a bootstrap server: the draw of 0 is the first");
-        lone.sleep(RT - 1);
-        assert_eq!(lone.asked(fetches), [0; 0]);
-        lone.sleep(1);
-        assert_eq!(lone.asked(fetches), [1], "the leader again");
+        assert_eq!(node.asked(fetches), [1], "the leader");
+        node.sleep(RT);
+        assert_eq!(node.asked(fetches), [0], "a bootstrap server: the draw of 0 is the first");
+        node.sleep(RT - 1);
+        assert_eq!(node.asked(fetches), [0; 0]);
+        node.sleep(1);
+        assert_eq!(node.asked(fetches), [1], "the leader again");
     }
 }
 
 #[test]
-fn c61_a_voter_flushes_what_it_fetched_and_an_observer_that_stays_one_does_not() {
+fn a_voter_flushes_what_it_fetched_and_an_observer_that_stays_one_does_not() {
     for form in FORMS {
         let observer = Given::observer(2, form).stored(5, Some(1), None).start();
-        for (mut lone, flushed) in [(follower_of_1(form, 5), 2), (observer, 0)] {
-            lone.run();
-            let (_, fetch) = fetch_in_flight(&mut lone);
-            lone.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 2)])));
-            assert_eq!((lone.status().end_offset, lone.replica().flushed()), (2, flushed));
+        for (mut node, flushed) in [(follower_of_1(form, 5), 2), (observer, 0)] {
+            node.run();
+            let (_, fetch) = fetch_in_flight(&mut node);
+            node.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 2)])));
+            assert_eq!((node.status().end_offset, node.replica().flushed()), (2, flushed));
         }
     }
 }
 
 #[test]
-fn c62_the_high_watermark_comes_with_the_answers() {
+fn the_high_watermark_comes_with_the_answers() {
     for form in FORMS {
-        let mut lone = follower_of_1(form, 5);
+        let mut node = follower_of_1(form, 5);
         let mut carried = Vec::new();
         for (told, runs, known) in [(0, &[][..], 0), (0, &[(5, 2)][..], 0), (2, &[][..], 2)] {
-            let (_, fetch) = fetch_in_flight(&mut lone);
+            let (_, fetch) = fetch_in_flight(&mut node);
             if let Body::FetchRequest { high_watermark, .. } = fetch.body {
                 carried.push(high_watermark);
             }
-            lone.answer(1, &fetch, fetched(fine(5, Some(1)), told, records((5, 0), runs)));
-            assert_eq!(high_watermark(&lone), Some(known));
+            node.answer(1, &fetch, fetched(fine(5, Some(1)), told, records((5, 0), runs)));
+            assert_eq!(high_watermark(&node), Some(known));
         }
         assert_eq!(carried, [-1, 0, 0]);
-        assert_eq!(lone.status().end_offset, 2);
+        assert_eq!(node.status().end_offset, 2);
     }
 }
 
 #[test]
-fn c63_a_log_that_diverges_is_cut_and_fetched_anew() {
+fn a_log_that_diverges_is_cut_and_fetched_anew() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).stored(5, Some(1), None).batches(3, &[2, 1]).start();
-        lone.run();
-        let (_, fetch) = fetch_in_flight(&mut lone);
+        let mut node = Given::voter(2, form).stored(5, Some(1), None).batches(3, &[2, 1]).start();
+        node.run();
+        let (_, fetch) = fetch_in_flight(&mut node);
         assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, offset: 3, last_epoch: 3, .. }));
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
-        lone.answer(1, &fetch, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 1, outcome });
-        assert_eq!(lone.status().end_offset, 2);
-        let (_, fetch) = fetch_in_flight(&mut lone);
+        node.answer(1, &fetch, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: 1, outcome });
+        assert_eq!(node.status().end_offset, 2);
+        let (_, fetch) = fetch_in_flight(&mut node);
         assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, offset: 2, last_epoch: 3, .. }));
     }
 }
 
 #[test]
-fn c64_an_only_voter_commits_as_it_writes() {
+fn an_only_voter_commits_as_it_writes() {
     for form in FORMS {
-        let mut lone = Lone::leader(1, form, 1);
-        assert_eq!(high_watermark(&lone), Some(1));
-        append(&mut lone, 3);
-        assert_eq!(high_watermark(&lone), Some(4));
+        let mut node = SingleNode::leader(1, form, 1);
+        assert_eq!(high_watermark(&node), Some(1));
+        append(&mut node, 3);
+        assert_eq!(high_watermark(&node), Some(4));
     }
 }
 
 #[test]
-fn c65_a_new_leader_hears_it_leads_once_its_first_record_is_committed() {
+fn a_new_leader_hears_it_leads_once_its_first_record_is_committed() {
     for form in FORMS {
         let given = Given::voter(2, form).log(&[(1, 3), (1, 3), (2, 3)]).stored(4, None, None);
-        let mut lone = given.lead();
-        assert_eq!(lone.status().end_offset, 10);
-        lone.request(1, fetch(5, 3, 1));
-        assert_eq!(lone.replica().listener().heard(), Some((5, None)));
-        assert_eq!(lone.replica().listener().next_offset(), 0);
-        lone.request(1, fetch(5, 10, 5));
-        assert_eq!(high_watermark(&lone), Some(10));
-        assert_eq!(lone.replica().listener().next_offset(), 10);
-        assert_eq!(lone.replica().listener().heard(), Some((5, Some(ReplicaId(0)))));
+        let mut node = given.lead();
+        assert_eq!(node.status().end_offset, 10);
+        node.request(1, fetch(5, 3, 1));
+        assert_eq!(node.replica().listener().heard(), Some((5, None)));
+        assert_eq!(node.replica().listener().next_offset(), 0);
+        node.request(1, fetch(5, 10, 5));
+        assert_eq!(high_watermark(&node), Some(10));
+        assert_eq!(node.replica().listener().next_offset(), 10);
+        assert_eq!(node.replica().listener().heard(), Some((5, Some(ReplicaId(0)))));
     }
 }
 
 #[test]
-fn c66_the_claim_comes_after_the_commit_of_offset_0() {
+fn the_claim_comes_after_the_commit_of_offset_0() {
     for form in FORMS {
-        let mut lone = Lone::leader(2, form, 1);
-        lone.request(1, fetch(1, 0, 0));
-        assert_eq!((lone.replica().listener().next_offset(), lone.replica().listener().heard()), (0, Some((1, None))));
-        lone.request(1, fetch(1, 1, 1));
-        assert_eq!(lone.replica().listener().next_offset(), 1);
-        assert_eq!(lone.replica().listener().heard(), Some((1, Some(ReplicaId(0)))));
+        let mut node = SingleNode::leader(2, form, 1);
+        node.request(1, fetch(1, 0, 0));
+        assert_eq!((node.replica().listener().next_offset(), node.replica().listener().heard()), (0, Some((1, None))));
+        node.request(1, fetch(1, 1, 1));
+        assert_eq!(node.replica().listener().next_offset(), 1);
+        assert_eq!(node.replica().listener().heard(), Some((1, Some(ReplicaId(0)))));
     }
 }
 
 #[test]
-fn c67_a_former_leader_keeps_its_high_watermark_and_is_no_leader() {
+fn a_former_leader_keeps_its_high_watermark_and_is_no_leader() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).log(&[(6, 9)]).stored(6, None, None).lead();
-        lone.request(1, fetch(7, 10, 7));
-        assert_eq!(high_watermark(&lone), Some(10));
-        assert!(granted(&lone.request(1, vote(8, (10, 7)))));
-        assert_eq!((lone.role(), high_watermark(&lone)), (RoleKind::Unattached, Some(10)));
-        assert_eq!(lone.replica().listener().next_offset(), 10);
-        assert_eq!(lone.replica().listener().heard(), Some((8, None)));
+        let mut node = Given::voter(2, form).log(&[(6, 9)]).stored(6, None, None).lead();
+        node.request(1, fetch(7, 10, 7));
+        assert_eq!(high_watermark(&node), Some(10));
+        assert!(granted(&node.request(1, vote(8, (10, 7)))));
+        assert_eq!((node.role(), high_watermark(&node)), (RoleKind::Unattached, Some(10)));
+        assert_eq!(node.replica().listener().next_offset(), 10);
+        assert_eq!(node.replica().listener().heard(), Some((8, None)));
     }
 }
 
 #[test]
-fn c68_a_resigned_node_tells_its_state_machine_nothing() {
+fn a_resigned_node_tells_its_state_machine_nothing() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).stored(7, Some(0), None).start();
-        lone.run();
-        assert_eq!((lone.role(), lone.replica().listener().heard()), (RoleKind::Resigned, None));
+        let mut node = Given::voter(2, form).stored(7, Some(0), None).start();
+        node.run();
+        assert_eq!((node.role(), node.replica().listener().heard()), (RoleKind::Resigned, None));
         // A leader that has not been fed its own first record was told only that nobody led.
-        let mut lone = Lone::leader(2, form, 4);
-        lone.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
-        assert_eq!((lone.role(), lone.replica().listener().heard()), (RoleKind::Resigned, Some((4, None))));
+        let mut node = SingleNode::leader(2, form, 4);
+        node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
+        assert_eq!((node.role(), node.replica().listener().heard()), (RoleKind::Resigned, Some((4, None))));
     }
 }
 
 #[test]
-fn c69_appended_records_linger() {
+fn appended_records_linger() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
-        append(&mut lone, 1);
-        assert_eq!(lone.left_ms(TimerKind::Linger), Some(50));
-        lone.sleep(20);
-        assert_eq!(lone.left_ms(TimerKind::Linger), Some(30));
-        assert_eq!(lone.status().end_offset, 1);
-        lone.sleep(30);
-        assert_eq!(lone.status().end_offset, 2);
+        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+        append(&mut node, 1);
+        assert_eq!(node.left_ms(TimerKind::Linger), Some(50));
+        node.sleep(20);
+        assert_eq!(node.left_ms(TimerKind::Linger), Some(30));
+        assert_eq!(node.status().end_offset, 1);
+        node.sleep(30);
+        assert_eq!(node.status().end_offset, 2);
     }
 }
 
 #[test]
-fn c70_what_lingers_is_given_up_with_leadership() {
+fn what_lingers_is_given_up_with_leadership() {
     for form in FORMS {
         let up_to_date = (vote(2, (1, 1)), RoleKind::Unattached, Some(ReplicaId(1)));
         let behind = (vote(2, (0, 0)), RoleKind::Unattached, None);
         for (body, role, voted) in [(begin_quorum(2, 1), RoleKind::Follower, None), up_to_date, behind] {
-            let mut lone = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
-            append(&mut lone, 1);
-            assert_eq!(lone.replica().waiting_records(), 1);
-            lone.request(1, body);
-            assert_eq!((lone.role(), lone.status().voted), (role, voted));
-            assert_eq!(lone.replica().waiting_records(), 0);
-            lone.sleep(100);
-            assert_eq!(lone.status().end_offset, 1, "never written");
+            let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+            append(&mut node, 1);
+            assert_eq!(node.replica().waiting_records(), 1);
+            node.request(1, body);
+            assert_eq!((node.role(), node.status().voted), (role, voted));
+            assert_eq!(node.replica().waiting_records(), 0);
+            node.sleep(100);
+            assert_eq!(node.status().end_offset, 1, "never written");
         }
     }
 }
 
 #[test]
-fn c71_a_voter_that_fetched_is_not_told_again() {
+fn a_voter_that_fetched_is_not_told_again() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).start();
-        lone.run();
-        lone.win();
-        let told = lone.take_sent();
+        let mut node = Given::voter(2, form).start();
+        node.run();
+        node.win();
+        let told = node.take_sent();
         assert!(matches!(told[..], [(ReplicaId(1), KRaftMessage { body: Body::BeginQuorumEpochRequest { .. }, .. })]));
-        lone.reply(1, told[0].1.clone(), |answer| Body::BeginQuorumEpochResponse { answer });
-        lone.sleep(20_000);
-        lone.request(1, fetch(1, 0, 0));
-        lone.sleep(5_000);
-        assert_eq!(lone.left_ms(TimerKind::BeginQuorumEpoch), Some(25_000), "a round was due");
-        assert_eq!(lone.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. })), [0; 0]);
+        node.reply(1, told[0].1.clone(), |answer| Body::BeginQuorumEpochResponse { answer });
+        node.sleep(20_000);
+        node.request(1, fetch(1, 0, 0));
+        node.sleep(5_000);
+        assert_eq!(node.left_ms(TimerKind::BeginQuorumEpoch), Some(25_000), "a round was due");
+        assert_eq!(node.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. })), [0; 0]);
     }
 }
 
 #[test]
-fn c72_a_follower_that_comes_back_with_less_is_reported_by_its_batch() {
+fn a_follower_that_comes_back_with_less_is_reported_by_its_batch() {
     for form in FORMS {
-        let mut lone = Lone::leader(2, form, 1);
-        append(&mut lone, 2);
-        lone.request(1, fetch(1, 3, 1));
-        assert_eq!(high_watermark(&lone), Some(3));
-        lone.request(1, fetch(1, 2, 1));
-        assert_eq!(high_watermark(&lone), Some(3));
-        let described = lone.describe_quorum().expect("it leads");
+        let mut node = SingleNode::leader(2, form, 1);
+        append(&mut node, 2);
+        node.request(1, fetch(1, 3, 1));
+        assert_eq!(high_watermark(&node), Some(3));
+        node.request(1, fetch(1, 2, 1));
+        assert_eq!(high_watermark(&node), Some(3));
+        let described = node.describe_quorum().expect("it leads");
         assert_eq!(described.voters[1].log_end_offset, Some(1), "the batch [1, 2] begins there");
         assert_eq!((described.high_watermark, described.epoch, described.leader), (Some(3), 1, ReplicaId(0)));
     }
 }
 
 #[test]
-fn c73_an_observer_that_does_not_fetch_is_forgotten() {
+fn an_observer_that_does_not_fetch_is_forgotten() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).beside_an_observer().lead();
-        lone.request(2, fetch(1, 0, 0));
+        let mut node = Given::voter(2, form).beside_an_observer().lead();
+        node.request(2, fetch(1, 0, 0));
         for _ in 0..11 {
-            lone.sleep(25_000);
-            lone.request(1, fetch(1, 1, 1));
+            node.sleep(25_000);
+            node.request(1, fetch(1, 1, 1));
         }
-        lone.sleep(24_999);
-        assert_eq!(lone.describe_quorum().expect("it leads").observers.len(), 1);
-        lone.sleep(1);
-        let described = lone.describe_quorum().expect("it leads");
+        node.sleep(24_999);
+        assert_eq!(node.describe_quorum().expect("it leads").observers.len(), 1);
+        node.sleep(1);
+        let described = node.describe_quorum().expect("it leads");
         assert!(described.observers.is_empty());
         assert_eq!(described.voters.len(), 2);
         // An id that is no replica's is served and kept nowhere.
-        lone.request(9, fetch(1, 0, 0));
-        assert!(lone.describe_quorum().expect("it leads").observers.is_empty());
+        node.request(9, fetch(1, 0, 0));
+        assert!(node.describe_quorum().expect("it leads").observers.is_empty());
     }
 }
 
 #[test]
-fn c74_only_a_leader_describes_the_quorum() {
+fn only_a_leader_describes_the_quorum() {
     for form in FORMS {
-        let mut lone = Given::voter(2, form).stored(2, None, None).start();
-        lone.run();
-        assert_eq!(lone.describe_quorum(), Err(ErrorCode::NotLeaderOrFollower));
+        let mut node = Given::voter(2, form).stored(2, None, None).start();
+        node.run();
+        assert_eq!(node.describe_quorum(), Err(ErrorCode::NotLeaderOrFollower));
     }
 }
 
 #[test]
-fn c75_requests_of_another_cluster_are_refused() {
+fn requests_of_another_cluster_are_refused() {
     for form in FORMS {
         for (cluster, error) in [
             (ClusterId::Other, ErrorCode::InconsistentClusterId),
@@ -414,7 +414,7 @@ fn c75_requests_of_another_cluster_are_refused() {
             (ClusterId::Ours, ErrorCode::None),
         ] {
             let address = Address { cluster, ..Address::default() };
-            let mut leader = Lone::leader(2, form, 1);
+            let mut leader = SingleNode::leader(2, form, 1);
             for body in [fetch(1, 0, 0), vote(1, (0, 0)), begin_quorum(2, 1), end_quorum(2, 1, &[])] {
                 assert_eq!(answer(&leader.request_for(address, 1, body)).0, error, "{cluster:?}");
             }
@@ -427,12 +427,12 @@ fn c75_requests_of_another_cluster_are_refused() {
 #[test]
 fn a_high_watermark_that_falls_is_a_fault() {
     for form in FORMS {
-        let mut lone = follower_of_1(form, 5);
-        let (_, fetch) = fetch_in_flight(&mut lone);
-        lone.answer(1, &fetch, fetched(fine(5, Some(1)), 2, records((5, 0), &[(5, 2)])));
-        let (_, fetch) = fetch_in_flight(&mut lone);
-        lone.answer(1, &fetch, fetched(fine(5, Some(1)), 1, None));
-        let fault = lone.failure().map(|failure| failure.fault);
+        let mut node = follower_of_1(form, 5);
+        let (_, fetch) = fetch_in_flight(&mut node);
+        node.answer(1, &fetch, fetched(fine(5, Some(1)), 2, records((5, 0), &[(5, 2)])));
+        let (_, fetch) = fetch_in_flight(&mut node);
+        node.answer(1, &fetch, fetched(fine(5, Some(1)), 1, None));
+        let fault = node.failure().map(|failure| failure.fault);
         assert_eq!(fault, Some(Fault::HighWatermarkBack { from: 2, to: 1 }));
     }
 }

@@ -1,10 +1,9 @@
-//! Resignation, heartbeats, check-quorum and graceful shutdown: rows C33 to C50 of the scenario tables of Kafka's
-//! `KafkaRaftClientTest`, through the executor, in both forms of the client's work.
+//! Resignation, heartbeats, check-quorum and graceful shutdown, in both executor modes. The scenarios follow the
+//! behaviour that Kafka checks in `KafkaRaftClientTest`.
 //!
-//! Left to the client's listeners: the callbacks of C39 and C40. Left out: the anonymous observer of C38, a node without
-//! an id, which has no place in a cluster of numbered replicas.
+//! Listener callbacks and observers without an id are not covered here.
 
-use super::lone::{ET, FORMS, Given, Lone, answer, begin_quorum, disk, end_quorum, fetch};
+use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, disk, end_quorum, fetch};
 use raftwerk::raft::kraft::{Body, Disk, ErrorCode, Role};
 use raftwerk::raft::{
     DriverState, Fault, Payload, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome, TASKS_AT_ONCE_MAX,
@@ -17,9 +16,9 @@ const PRE_VOTE: fn(&Body) -> bool = |body| matches!(body, Body::VoteRequest { pr
 const FETCH: fn(&Body) -> bool = |body| matches!(body, Body::FetchRequest { .. });
 
 #[test]
-fn c33_heartbeats_go_to_voters_that_do_not_fetch_twice_a_fetch_timeout() {
+fn heartbeats_go_to_voters_that_do_not_fetch_twice_a_fetch_timeout() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, form, 1);
         leader.sleep(25_000);
         assert_eq!(leader.asked(BEGIN), [1, 2]);
         leader.sleep(12_500);
@@ -30,9 +29,9 @@ fn c33_heartbeats_go_to_voters_that_do_not_fetch_twice_a_fetch_timeout() {
 }
 
 #[test]
-fn c34_a_voter_that_fetched_gets_no_heartbeat() {
+fn a_voter_that_fetched_gets_no_heartbeat() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, form, 1);
         leader.sleep(25_000);
         assert_eq!(leader.asked(BEGIN), [1, 2]);
         leader.sleep(8_333);
@@ -46,7 +45,7 @@ fn c34_a_voter_that_fetched_gets_no_heartbeat() {
 }
 
 #[test]
-fn c35_a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count() {
+fn a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count() {
     for form in FORMS {
         let mut leader = Given::voter(3, form).beside_an_observer().lead();
         for fetcher in [1, 2, 3] {
@@ -62,18 +61,18 @@ fn c35_a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count()
 }
 
 #[test]
-fn c36_an_only_voter_needs_no_quorum_of_others() {
+fn an_only_voter_needs_no_quorum_of_others() {
     for form in FORMS {
-        let mut leader = Lone::leader(1, form, 1);
+        let mut leader = SingleNode::leader(1, form, 1);
         leader.sleep(75_000);
         assert_eq!(leader.role(), RoleKind::Leader);
     }
 }
 
 #[test]
-fn c37_resigning_from_an_epoch_that_is_over_is_ignored() {
+fn resigning_from_an_epoch_that_is_over_is_ignored() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 2);
+        let mut leader = SingleNode::leader(3, form, 2);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
         leader.sleep(2 * ET);
         assert_eq!((leader.role(), leader.status().epoch), (RoleKind::Leader, 2));
@@ -81,14 +80,14 @@ fn c37_resigning_from_an_epoch_that_is_over_is_ignored() {
 }
 
 #[test]
-fn c38_only_the_leader_of_an_epoch_can_resign_from_it() {
+fn only_the_leader_of_an_epoch_can_resign_from_it() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 2);
+        let mut leader = SingleNode::leader(3, form, 2);
         let ahead = RequestError::ResignAhead { epoch: 3, current: 2 };
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 3 }), Err(TaskError::Refused(ahead)));
         assert_eq!(leader.role(), RoleKind::Leader);
 
-        let mut follower = Lone::new(3, form, 0, disk(2, Some(1), None));
+        let mut follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
         follower.run();
         let not_leader = RequestError::NotLeader { epoch: 2 };
         assert_eq!(follower.ask_now(UserRequest::Resign { epoch: 2 }), Err(TaskError::Refused(not_leader)));
@@ -98,9 +97,9 @@ fn c38_only_the_leader_of_an_epoch_can_resign_from_it() {
 }
 
 #[test]
-fn c39_a_resigned_leader_tells_once_and_moves_to_the_next_epoch() {
+fn a_resigned_leader_tells_once_and_moves_to_the_next_epoch() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
         assert_eq!(leader.role(), RoleKind::Resigned);
         let told = leader.take_sent();
@@ -123,9 +122,9 @@ fn c39_a_resigned_leader_tells_once_and_moves_to_the_next_epoch() {
 }
 
 #[test]
-fn c40_a_resigned_leader_follows_the_next_one() {
+fn a_resigned_leader_follows_the_next_one() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, form, 1);
         leader.ask_now(UserRequest::Resign { epoch: 1 }).expect("it leads");
         assert_eq!(leader.role(), RoleKind::Resigned);
         let told = leader.request(1, begin_quorum(2, 1));
@@ -136,9 +135,9 @@ fn c40_a_resigned_leader_follows_the_next_one() {
 }
 
 #[test]
-fn c41_a_leader_that_shuts_down_fails_what_it_parked() {
+fn a_leader_that_shuts_down_fails_what_it_parked() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         let parked = leader.request_later(
             1,
             Body::FetchRequest { epoch: 1, offset: 1, last_epoch: 1, high_watermark: i64::MAX, max_wait_ms: 1_000 },
@@ -157,9 +156,9 @@ fn c41_a_leader_that_shuts_down_fails_what_it_parked() {
 }
 
 #[test]
-fn c42_a_leader_shuts_down_once_another_leads() {
+fn a_leader_shuts_down_once_another_leads() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         leader.ask(UserRequest::Shutdown { timeout_us: 5_000_000 });
         while leader.role() == RoleKind::Leader {
             assert!(leader.poll());
@@ -183,9 +182,9 @@ fn c42_a_leader_shuts_down_once_another_leads() {
 }
 
 #[test]
-fn c43_a_shutdown_ends_when_its_time_is_over() {
+fn a_shutdown_ends_when_its_time_is_over() {
     for form in FORMS {
-        let mut leader = Lone::leader(2, form, 1);
+        let mut leader = SingleNode::leader(2, form, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
         leader.sleep(4_999);
         assert!(leader.driver().is_running());
@@ -195,20 +194,20 @@ fn c43_a_shutdown_ends_when_its_time_is_over() {
 }
 
 #[test]
-fn c44_a_follower_an_observer_and_an_only_voter_shut_down_at_once() {
+fn a_follower_an_observer_and_an_only_voter_shut_down_at_once() {
     for form in FORMS {
-        let follower = Lone::new(3, form, 0, disk(2, Some(1), None));
+        let follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
         let observer = Given::observer(3, form).stored(2, None, None).start();
-        for mut lone in [follower, observer, Lone::leader(1, form, 1)] {
-            lone.run();
-            lone.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
-            assert_eq!(lone.driver().state(), DriverState::Ended(ShutdownOutcome::Completed));
+        for mut node in [follower, observer, SingleNode::leader(1, form, 1)] {
+            node.run();
+            node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
+            assert_eq!(node.driver().state(), DriverState::Ended(ShutdownOutcome::Completed));
         }
     }
 }
 
 #[test]
-fn c45_successors_are_named_by_how_far_they_have_come() {
+fn successors_are_named_by_how_far_they_have_come() {
     for form in FORMS {
         // Two records of epoch 1, then the leader's own: end offset 3.
         let mut on_disk: Disk = disk(1, None, None);
@@ -233,9 +232,9 @@ fn c45_successors_are_named_by_how_far_they_have_come() {
 }
 
 #[test]
-fn c46_the_first_successor_does_not_wait() {
+fn the_first_successor_does_not_wait() {
     for form in FORMS {
-        let mut follower = Lone::new(2, form, 0, disk(2, Some(1), None));
+        let mut follower = SingleNode::new(2, form, 0, disk(2, Some(1), None));
         follower.run();
         let ended = follower.request(1, end_quorum(2, 1, &[0]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
@@ -245,9 +244,9 @@ fn c46_the_first_successor_does_not_wait() {
 }
 
 #[test]
-fn c47_the_second_successor_waits_its_turn() {
+fn the_second_successor_waits_its_turn() {
     for form in FORMS {
-        let mut follower = Lone::new(3, form, 0, disk(2, Some(1), None));
+        let mut follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
         follower.run();
         let ended = follower.request(1, end_quorum(2, 1, &[2, 0]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
@@ -265,21 +264,21 @@ fn c47_the_second_successor_waits_its_turn() {
 }
 
 #[test]
-fn c48_a_node_without_a_leader_follows_the_resigning_one_first() {
+fn a_node_without_a_leader_follows_the_resigning_one_first() {
     for form in FORMS {
-        let mut lone = Lone::new(3, form, 0, disk(2, None, None));
-        lone.run();
-        let ended = lone.request(1, end_quorum(2, 1, &[0, 2]));
+        let mut node = SingleNode::new(3, form, 0, disk(2, None, None));
+        node.run();
+        let ended = node.request(1, end_quorum(2, 1, &[0, 2]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
-        assert_eq!(lone.role(), RoleKind::Prospective);
-        assert!(matches!(lone.replica().role(), Role::Prospective { leader: Some(ReplicaId(1)), .. }));
+        assert_eq!(node.role(), RoleKind::Prospective);
+        assert!(matches!(node.replica().role(), Role::Prospective { leader: Some(ReplicaId(1)), .. }));
     }
 }
 
 #[test]
-fn c49_a_candidate_fences_a_leader_of_the_past() {
+fn a_candidate_fences_a_leader_of_the_past() {
     for form in FORMS {
-        let mut candidate = Lone::new(3, form, 85, disk(5, None, Some(0)));
+        let mut candidate = SingleNode::new(3, form, 85, disk(5, None, Some(0)));
         candidate.run();
         let fenced = candidate.request(1, end_quorum(3, 1, &[0]));
         assert_eq!(answer(&fenced), (ErrorCode::FencedLeaderEpoch, 5, None));
@@ -291,9 +290,9 @@ fn c49_a_candidate_fences_a_leader_of_the_past() {
 }
 
 #[test]
-fn c50_a_leader_fences_a_leader_of_the_past() {
+fn a_leader_fences_a_leader_of_the_past() {
     for form in FORMS {
-        let mut leader = Lone::leader(3, form, 7);
+        let mut leader = SingleNode::leader(3, form, 7);
         let fenced = leader.request(1, end_quorum(5, 1, &[0]));
         assert_eq!(answer(&fenced), (ErrorCode::FencedLeaderEpoch, 7, Some(0)));
         leader.sleep(49_999);
@@ -310,61 +309,61 @@ mod raft_client_driver_test {
     #[test]
     fn test_shutdown() {
         for form in FORMS {
-            let mut lone = Lone::new(3, form, 0, disk(2, Some(1), None));
-            assert!(lone.poll(), "the driver asked for the first poll");
-            lone.run();
-            lone.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
-            assert!(!lone.driver().is_running());
-            assert_eq!(lone.driver().client().executor().phase(), Phase::Finished);
-            lone.sleep(100_000);
-            assert!(!lone.poll(), "nothing comes again");
-            assert_eq!(lone.failure(), None);
+            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            assert!(node.poll(), "the driver asked for the first poll");
+            node.run();
+            node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
+            assert!(!node.driver().is_running());
+            assert_eq!(node.driver().client().executor().phase(), Phase::Finished);
+            node.sleep(100_000);
+            assert!(!node.poll(), "nothing comes again");
+            assert_eq!(node.failure(), None);
         }
     }
 
     /// Node 2 calls itself leader of the epoch in which node 1 leads.
-    fn contradict(lone: &mut Lone) {
-        lone.request_later(2, begin_quorum(2, 2));
-        lone.run();
+    fn contradict(node: &mut SingleNode) {
+        node.request_later(2, begin_quorum(2, 2));
+        node.run();
     }
 
     #[test]
     fn test_uncaught_exception() {
         for form in FORMS {
-            let mut lone = Lone::new(3, form, 0, disk(2, Some(1), None));
-            lone.run();
-            contradict(&mut lone);
-            let failure = lone.failure().expect("the handler was told");
+            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            node.run();
+            contradict(&mut node);
+            let failure = node.failure().expect("the handler was told");
             assert_eq!((failure.replica, failure.fault), (ReplicaId(0), Fault::ContradictoryLeader { epoch: 2 }));
             assert!(matches!(failure.task, TaskKind::Message(ReplicaId(2)) | TaskKind::Poll));
-            assert!(!lone.driver().is_running());
-            assert!(!lone.poll(), "it is not submitted again");
+            assert!(!node.driver().is_running());
+            assert!(!node.poll(), "it is not submitted again");
             // Told once: what comes later ends with its own error.
-            contradict(&mut lone);
-            assert_eq!(lone.failure(), Some(failure));
+            contradict(&mut node);
+            assert_eq!(node.failure(), Some(failure));
         }
     }
 
     #[test]
     fn a_resubmission_that_is_rejected_stops_the_polling_and_is_no_fault() {
         for form in FORMS {
-            let mut lone = Lone::new(3, form, 0, disk(2, Some(1), None));
-            lone.shut_executor_down();
-            lone.run();
-            lone.sleep(100_000);
-            assert_eq!(lone.failure(), None);
-            assert_eq!(lone.role(), RoleKind::Follower, "its timers never ran");
+            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            node.shut_executor_down();
+            node.run();
+            node.sleep(100_000);
+            assert_eq!(node.failure(), None);
+            assert_eq!(node.role(), RoleKind::Follower, "its timers never ran");
         }
     }
 
     #[test]
     fn a_full_executor_is_a_fault() {
         for form in FORMS {
-            let mut lone =
+            let mut node =
                 Given::voter(3, form).stored(2, None, None).on(MockEventExecutor::with_capacity_limit(1)).start();
-            lone.sleep(ET);
+            node.sleep(ET);
             assert_eq!(
-                lone.failure().map(|failure| failure.fault),
+                node.failure().map(|failure| failure.fault),
                 match form {
                     // The election timer has taken the only place, so the first look at the state finds none.
                     Form::SeparateEvents => Some(Fault::ExecutorFull),
@@ -378,27 +377,27 @@ mod raft_client_driver_test {
     #[test]
     fn too_many_tasks_at_one_instant_are_a_fault_with_replica_and_task() {
         for form in FORMS {
-            let mut lone = Lone::new(3, form, 0, disk(2, Some(1), None));
-            lone.run();
+            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            node.run();
             for _ in 0..TASKS_AT_ONCE_MAX {
-                lone.ask(UserRequest::Resign { epoch: 1 });
+                node.ask(UserRequest::Resign { epoch: 1 });
             }
-            lone.run();
-            let failure = lone.failure().expect("that is a loop");
+            node.run();
+            let failure = node.failure().expect("that is a loop");
             assert_eq!((failure.replica, failure.fault), (ReplicaId(0), Fault::TaskLoop));
             assert!(matches!(failure.task, TaskKind::Request | TaskKind::PollState | TaskKind::Poll), "{failure:?}");
 
             // The same number, one after the other, is not.
-            let mut lone = Lone::new(3, form, 0, disk(2, Some(1), None));
-            lone.run();
+            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            node.run();
             for _ in 0..TASKS_AT_ONCE_MAX {
-                lone.ask_now(UserRequest::Resign { epoch: 1 }).expect("that epoch is over");
-                lone.sleep(1);
-                if lone.role() != RoleKind::Follower {
+                node.ask_now(UserRequest::Resign { epoch: 1 }).expect("that epoch is over");
+                node.sleep(1);
+                if node.role() != RoleKind::Follower {
                     break;
                 }
             }
-            assert_eq!(lone.failure(), None);
+            assert_eq!(node.failure(), None);
         }
     }
 
@@ -406,13 +405,13 @@ mod raft_client_driver_test {
     fn the_executor_stays_open_until_the_leader_has_told_the_others() {
         // Shut down right after the request, as in Kafka's proposal, it could not even resign and tell.
         for form in FORMS {
-            let mut leader = Lone::leader(3, form, 1);
+            let mut leader = SingleNode::leader(3, form, 1);
             leader.ask(UserRequest::Shutdown { timeout_us: 5_000_000 });
             leader.shut_executor_down();
             leader.run();
             assert_eq!(leader.asked(END), [0; 0], "as proposed");
 
-            let mut leader = Lone::leader(3, form, 1);
+            let mut leader = SingleNode::leader(3, form, 1);
             leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
             assert_eq!(leader.asked(END), [1, 2]);
             assert_eq!(leader.driver().client().executor().phase(), Phase::Open);

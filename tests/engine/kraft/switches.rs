@@ -1,4 +1,4 @@
-//! F01 to F06: what each rule of KRaft is for. The same events are played with the rule and without it; with it nothing breaks.
+//! Why each rule of KRaft is needed. The same events are played with the rule and without it; with it nothing breaks.
 
 use raftwerk::raft::Form;
 use raftwerk_course::demos::kraft::{SCRIPTS, settings};

@@ -1,4 +1,4 @@
-//! The cases P13, P15, P17 and P18 for the paper's Raft, and with PreVote and its lease rule.
+//! Partial connectivity in the paper's Raft, with and without PreVote and its lease rule.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::explain::{Because, Question, ask};
@@ -46,7 +46,7 @@ fn append(session: &mut Session, shown: u8) {
 }
 
 #[test]
-fn p13_two_tails_on_a_triangle() {
+fn two_tails_on_a_triangle() {
     for rules in [PLAIN, PRE_VOTE] {
         let mut session = led_by(3, settings(rules), LINKS, 5, 0);
         let term = at(&session, 3).epoch;
@@ -86,7 +86,7 @@ fn p13_two_tails_on_a_triangle() {
 }
 
 #[test]
-fn p15_a_chain_of_three() {
+fn a_chain_of_three() {
     let mut session = led_by(3, settings(PLAIN), LINKS, 3, 0);
     let term = at(&session, 3).epoch;
     only(&mut session, &[(1, 2), (2, 3)]);
@@ -134,7 +134,7 @@ fn constrained(rules: Rules) -> Session {
 }
 
 #[test]
-fn p17_a_constrained_election() {
+fn a_constrained_election() {
     for rules in [PLAIN, PRE_VOTE, Rules { check_quorum: true, ..PRE_VOTE }] {
         let mut session = constrained(rules);
         let term = at(&session, 3).epoch;
@@ -171,7 +171,7 @@ fn p17_a_constrained_election() {
 }
 
 #[test]
-fn p18_one_way_links() {
+fn one_way_links() {
     // Nodes 0, 1 and 2 of the case are 1, 2 and 3 here; an election timeout of 150 to 151 ms.
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 3_000, ..LINKS };
     let case =

@@ -1,4 +1,4 @@
-//! The cases P13, P15, P17 and P18 for KRaft.
+//! Partial connectivity in KRaft.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::explain::{Because, Question, ask};
@@ -50,7 +50,7 @@ fn led_by_3(rules: Rules, count: usize) -> Session {
 const NO_PRE_VOTE: Rules = Rules { pre_vote: false, check_quorum: false, fetched_refuses_pre_vote: false, ..Rules::ON };
 
 #[test]
-fn p13_two_tails_on_a_triangle() {
+fn two_tails_on_a_triangle() {
     for rules in [NO_PRE_VOTE, Rules::default()] {
         let mut session = led_by_3(rules, 5);
         let epoch = at(&session, 3).epoch;
@@ -73,7 +73,7 @@ fn p13_two_tails_on_a_triangle() {
 }
 
 #[test]
-fn p15_a_chain_of_three() {
+fn a_chain_of_three() {
     let still_bounces = Rules { fetched_refuses_pre_vote: false, ..Rules::default() };
     for (rules, is_stable) in [(NO_PRE_VOTE, false), (still_bounces, false), (Rules::default(), true)] {
         let mut session = led_by_3(rules, 3);
@@ -109,7 +109,7 @@ fn p15_a_chain_of_three() {
 }
 
 #[test]
-fn p17_a_constrained_election() {
+fn a_constrained_election() {
     // A, B, C, D, E are 1 to 5; C led epoch 1 and is cut off. Record 6 never reached A.
     for pre_vote in [true, false] {
         let rules = Rules { pre_vote, ..Rules::default() };
@@ -162,7 +162,7 @@ fn p17_a_constrained_election() {
 }
 
 #[test]
-fn p18_one_way_links() {
+fn one_way_links() {
     // What a follower sends is lost: it neither fetches nor votes, and moves no epoch.
     let mut session = led_by_3(Rules::default(), 3);
     let epoch = at(&session, 3).epoch;

@@ -1,4 +1,4 @@
-//! Clusters in which some cannot hear some others: the cases P13, P15, P17 and P18, for both protocols.
+//! Clusters in which only some pairs of nodes can communicate, for both protocols.
 
 mod classic;
 mod kraft;

@@ -42,7 +42,7 @@ fn headline(run: &Session) -> String {
 }
 
 #[test]
-fn e04_a_node_with_a_new_disk_is_an_observer() {
+fn a_node_with_a_new_disk_is_an_observer() {
     let mut run = kraft(2, 3, json!({}));
     run.reboot(3, true);
     run.run_ms(3_000);
@@ -63,7 +63,7 @@ fn e04_a_node_with_a_new_disk_is_an_observer() {
 }
 
 #[test]
-fn f17_can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win() {
+fn can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win() {
     let mut run = kraft(2, 3, json!({}));
     assert!(!run.holds(Condition::CanWin { node: 1 }, 0));
     run.apply(json!({"partition": {"groups": [[2]]}}));
@@ -76,7 +76,7 @@ fn f17_can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win
 }
 
 #[test]
-fn e05_a_snapshot_holds_the_entries_that_it_covers() {
+fn a_snapshot_holds_the_entries_that_it_covers() {
     let mut run = raft(1, json!({}));
     assert!(run.elect(id(1)));
     run.append(1, 4);
@@ -89,7 +89,7 @@ fn e05_a_snapshot_holds_the_entries_that_it_covers() {
 }
 
 #[test]
-fn e07_a_joint_configuration_names_the_missing_majority() {
+fn a_joint_configuration_names_the_missing_majority() {
     let mut run = raft(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
     assert!(run.elect(id(1)));
     run.run_ms(1_000);
@@ -106,7 +106,7 @@ fn e07_a_joint_configuration_names_the_missing_majority() {
 }
 
 #[test]
-fn e07_a_candidate_counts_by_its_own_voters() {
+fn a_candidate_counts_by_its_own_voters() {
     let mut run = kraft(1, 2, json!({}));
     run.apply(json!({"partition": {"groups": [[1]]}}));
     run.change(2, "remove", &[2]);
@@ -118,7 +118,7 @@ fn e07_a_candidate_counts_by_its_own_voters() {
 }
 
 #[test]
-fn u06_figure_7_is_explained_by_the_last_term() {
+fn figure_7_is_explained_by_the_last_term() {
     let run = open_link(FIGURE_7);
     let expected = "its last log term, 3, is lower than that of a, b, c, d, e";
     assert_has(&say::plain(&run, &say::language().reason(say::words(&run), reason(run.sim(), id(7)))), expected);
@@ -132,7 +132,7 @@ fn u06_figure_7_is_explained_by_the_last_term() {
 }
 
 #[test]
-fn u07_the_selected_entry_is_described() {
+fn the_selected_entry_is_described() {
     let run = open_link(DIVERGED_LOGS);
     let selected = |offset| details(&run, Chosen::EntryOn(id(1), offset)).expect("an entry");
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3, 5.");
@@ -142,7 +142,7 @@ fn u07_the_selected_entry_is_described() {
 }
 
 #[test]
-fn u08_u17_figure_8_is_about_index_2_and_both_entries_can_survive() {
+fn figure_8_is_about_index_2_and_both_entries_can_survive() {
     let run = open_link(FIGURE_8C);
     let table = log_table(run.sim(), Some(0), 3);
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
@@ -152,7 +152,7 @@ fn u08_u17_figure_8_is_about_index_2_and_both_entries_can_survive() {
 }
 
 #[test]
-fn u14_a_round_trip_longer_than_the_timeout_is_named() {
+fn a_round_trip_longer_than_the_timeout_is_named() {
     let mut run = open_link(SLOW_NETWORK);
     for _ in 0..200 {
         assert_has(
@@ -164,7 +164,7 @@ fn u14_a_round_trip_longer_than_the_timeout_is_named() {
 }
 
 #[test]
-fn u17_a_run_is_idle_once_the_logs_are_repaired() {
+fn a_run_is_idle_once_the_logs_are_repaired() {
     let mut run = open_link(LOG_REPAIR);
     run.seek(0);
     assert_eq!(run.search(Condition::Idle, 0, 200), Search::Found);
@@ -187,7 +187,7 @@ fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
 }
 
 #[test]
-fn u21_pre_votes_and_a_fetch_to_oneself_are_named() {
+fn pre_votes_and_a_fetch_to_oneself_are_named() {
     for protocol in [json!({"kraft": {}}), json!({"classic": {"rules": {"pre_vote": true}}})] {
         let mut run = open(json!({"format": 1, "replicas": 3, "protocol": protocol}));
         let mut text = String::new();

@@ -22,7 +22,7 @@ fn the_behaviour_defaults_to_the_latest_and_survives_sharing() {
 }
 
 #[test]
-fn e02_an_observer_that_does_not_flush_restarts_from_its_snapshot() {
+fn an_observer_that_does_not_flush_restarts_from_its_snapshot() {
     let ends = both(2, json!({"observers": [2], "observers_flush": false}), |run| {
         run.apply(json!({"take_snapshot": {"replica": 2}}));
         run.reboot(2, false);
@@ -38,7 +38,7 @@ fn e02_an_observer_that_does_not_flush_restarts_from_its_snapshot() {
 }
 
 #[test]
-fn e03_an_unattached_node_follows_the_leader_that_it_already_knows() {
+fn an_unattached_node_follows_the_leader_that_it_already_knows() {
     let roles = both(4, json!({"observers": [4], "observers_flush": false}), |run| {
         run.reboot(4, false);
         run.run_ms(10_000);
@@ -48,7 +48,7 @@ fn e03_an_unattached_node_follows_the_leader_that_it_already_knows() {
 }
 
 #[test]
-fn e03_a_prospective_returns_to_a_leader_that_its_log_does_not_list() {
+fn a_prospective_returns_to_a_leader_that_its_log_does_not_list() {
     let shared = "1.AAEBAAIHAQQKAgAEAQIFB6MBAR4BcgRHB8CWsQIAgIl6AIvwtwKZpwaAm-4CBwADABwCAAEECAIDBAEACgEDABcBAQMYAAAAB7BUeSJ2_x4Inw8A5N-lJQHhxOfiBAuZ-eLQ";
     let mut old = open_link(shared);
     assert_eq!(old.difference(), None);
@@ -69,7 +69,7 @@ fn e03_a_prospective_returns_to_a_leader_that_its_log_does_not_list() {
 }
 
 #[test]
-fn e06_check_quorum_follows_the_number_of_voters() {
+fn check_quorum_follows_the_number_of_voters() {
     let keeps_leading = both(2, json!({}), |run| {
         let before = run.leader();
         run.change(2, "remove", &[1]);
@@ -90,7 +90,7 @@ fn e06_check_quorum_follows_the_number_of_voters() {
 }
 
 #[test]
-fn e10_an_observer_that_does_not_flush_cannot_become_a_voter() {
+fn an_observer_that_does_not_flush_cannot_become_a_voter() {
     let outcomes = both(3, json!({"observers": [3], "observers_flush": false}), |run| {
         run.change(2, "add", &[3]);
         let refuses = |it: &TraceEvent| {
@@ -104,7 +104,7 @@ fn e10_an_observer_that_does_not_flush_cannot_become_a_voter() {
 }
 
 #[test]
-fn e11_the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
+fn the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
     let sent = both(3, json!({}), |run| {
         run.reboot(3, true);
         run.run_ms(3_000);
@@ -115,7 +115,7 @@ fn e11_the_old_key_of_a_wiped_voter_gets_begin_quorum_epoch() {
 }
 
 #[test]
-fn e11_the_response_restarts_the_auto_join_period() {
+fn the_response_restarts_the_auto_join_period() {
     let [old, new] = both(3, json!({"auto_join": true}), |run| {
         run.reboot(3, true);
         let is_response =
@@ -131,7 +131,7 @@ fn e11_the_response_restarts_the_auto_join_period() {
 }
 
 #[test]
-fn e11_a_new_voter_must_have_caught_up_once_and_fetched_within_an_hour() {
+fn a_new_voter_must_have_caught_up_once_and_fetched_within_an_hour() {
     let is_added = both(4, json!({"observers": [4]}), |run| {
         run.apply(json!({"set_cut": {"from": 2, "to": 4, "is_cut": true}}));
         run.append(2, 1);
@@ -145,7 +145,7 @@ fn e11_a_new_voter_must_have_caught_up_once_and_fetched_within_an_hour() {
 }
 
 #[test]
-fn k01_a_failed_voter_can_be_added_again() {
+fn a_failed_voter_can_be_added_again() {
     let is_added = [2, 4].map(|behaviour| {
         let mut run = kraft(behaviour, 3, json!({}));
         run.crash(1);
@@ -162,7 +162,7 @@ fn k01_a_failed_voter_can_be_added_again() {
 }
 
 #[test]
-fn e12_a_change_that_timed_out_is_reported_as_in_force() {
+fn a_change_that_timed_out_is_reported_as_in_force() {
     let mut run = kraft(2, 3, json!({}));
     run.crash(1);
     run.crash(3);

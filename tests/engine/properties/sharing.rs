@@ -78,7 +78,7 @@ fn any_run_survives_sharing_and_a_refused_action_changes_nothing() {
 }
 
 #[test]
-fn e01_a_skipped_plan_stays_skipped_in_a_link() {
+fn a_skipped_plan_stays_skipped_in_a_link() {
     let mut session = raft(3, &json!({}));
     session.plan(Plan { at_us: 1_000_000, command: command(json!({"restart": {"replica": 1}})) }).expect("a plan");
     session.run_ms(3_000);

@@ -91,7 +91,7 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
 }
 
 #[test]
-fn r12_the_released_decoders_reject_each_kind_of_extension() {
+fn the_released_decoders_reject_each_kind_of_extension() {
     for family in Family::ALL {
         let (setting, mut action, mut scheduled) = (elected(family, 1), elected(family, 0), elected(family, 0));
         action.perform(set_interval(0, 1)).unwrap();

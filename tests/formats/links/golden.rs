@@ -212,7 +212,7 @@ fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Record)) {
 }
 
 #[test]
-fn b06_every_option_and_command_has_a_link_for_ever() {
+fn every_option_and_command_has_a_link_for_ever() {
     let known: BTreeMap<String, String> = lines().into_iter().map(|(name, link, _)| (name, link)).collect();
     let mut said = BTreeSet::new();
     for link in known.values() {
@@ -248,7 +248,7 @@ fn b06_every_option_and_command_has_a_link_for_ever() {
 }
 
 #[test]
-fn b06_links_of_the_list_give_the_same_runs_and_share_as_they_are() {
+fn links_of_the_list_give_the_same_runs_and_share_as_they_are() {
     let lines = lines();
     assert!(lines.len() >= 75, "{} links", lines.len());
     for (name, link, expected) in lines {
@@ -306,9 +306,9 @@ fn files_of_the_list_open_as_the_runs_of_its_links() {
     }
 }
 
-/// B01: no character can be lost or changed without notice.
+/// No character can be lost or changed without notice.
 #[test]
-fn b01_cutting_or_changing_any_character_of_any_link_is_noticed() {
+fn cutting_or_changing_any_character_of_any_link_is_noticed() {
     for (name, link, _) in lines() {
         for place in 0..link.len() {
             assert!(link::decode(&link[..place]).is_err() || place == 0, "{name}, cut at {place}");

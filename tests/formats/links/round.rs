@@ -13,9 +13,9 @@ use raftwerk::sim::{Command, EventName};
 proptest! {
     #![proptest_config(ProptestConfig { cases: cases(2_000), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-    /// B14: what comes back is what was shared, in a link as in a file, and sharing twice gives the same text.
+    /// What comes back is what was shared, in a link as in a file, and sharing twice gives the same text.
     #[test]
-    fn b14_any_scenario_comes_back_as_it_was(seed: u64) {
+    fn any_scenario_comes_back_as_it_was(seed: u64) {
         let text = schema::anything(seed).to_string();
         let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let fragment = record.to_link();
@@ -25,9 +25,9 @@ proptest! {
         prop_assert_eq!(record.to_link(), fragment);
     }
 
-    /// B03: nothing in a link needs escaping, and what escapes it anyway does no harm. B05: it ends in a letter or digit.
+    /// Nothing in a link needs escaping, and what escapes it anyway does no harm. It ends in a letter or digit.
     #[test]
-    fn b03_b05_a_link_is_made_of_letters_that_nothing_eats(seed: u64) {
+    fn a_link_is_made_of_letters_that_nothing_eats(seed: u64) {
         let record = Run::from_json(&schema::anything(seed).to_string()).expect("a good scenario");
         let fragment = record.to_link();
         prop_assert!(fragment.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter)));
@@ -50,7 +50,7 @@ fn any_scenario_is_any() {
 }
 
 #[test]
-fn b03_b08_names_come_back_exactly() {
+fn names_come_back_exactly() {
     let names =
         ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "constructor", "toString", "hasOwnProperty", "NaN", ""];
     let record = Record { replicas: 10, names: names.map(str::to_owned).to_vec(), ..Record::default() };
@@ -103,9 +103,9 @@ fn fifty_commands_by_hand_stay_under_600_characters() {
     assert!(lengths.iter().all(|&length| length < 600), "{lengths:?}");
 }
 
-/// B19: seeds that JavaScript would round are different runs.
+/// Seeds that JavaScript would round are different runs.
 #[test]
-fn b19_seeds_are_kept_digit_for_digit() {
+fn seeds_are_kept_digit_for_digit() {
     let digest = |seed: u64| {
         let record = Record { seed, ..Record::default() };
         let again = from_json(&to_json(&record)).expect("a good file");

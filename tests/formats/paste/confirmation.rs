@@ -167,7 +167,7 @@ fn is_right(rows: &[Row], nodes: &[Node], form: &str) -> bool {
 }
 
 #[test]
-fn f11_no_unknown_layout_starts_as_another_state_without_confirmation() {
+fn no_unknown_layout_starts_as_another_state_without_confirmation() {
     let (mut count, mut plain, mut misread, mut started) = (0, 0, 0, Vec::new());
     for seed in seeds(30_000) {
         let mut random = Random::new(seed);

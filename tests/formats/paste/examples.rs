@@ -50,7 +50,7 @@ fn check(change: fn(&str) -> String) {
 }
 
 #[test]
-fn f01_each_example_is_read_as_it_was_meant() {
+fn each_example_is_read_as_it_was_meant() {
     check(str::to_owned);
 }
 
@@ -63,7 +63,7 @@ fn invisible_differences_change_nothing() {
 }
 
 #[test]
-fn f11_f16_each_paste_needs_confirmation() {
+fn each_paste_needs_confirmation() {
     let all: Vec<Example> = examples().into_iter().filter(|it| it.title.starts_with("F1")).collect();
     assert_eq!(all.len(), 19);
     for Example { title, paste, .. } in all {

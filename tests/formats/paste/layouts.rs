@@ -189,7 +189,7 @@ fn print(random: &mut Random) -> (Vec<Node>, String) {
 }
 
 #[test]
-fn f01_a_printed_state_comes_back() {
+fn a_printed_state_comes_back() {
     let mut wrong = Vec::new();
     for seed in seeds(4_000) {
         let (nodes, text) = print(&mut Random::new(seed));

@@ -27,7 +27,7 @@ fn timed(lines: &[&str]) -> Import {
 }
 
 #[test]
-fn l01_to_l14_give_the_expected_results() {
+fn give_the_expected_results() {
     let expected: Map<String, Value> = serde_json::from_str(&case("expected.json")).expect("JSON");
     assert_eq!(expected.len(), 40);
     for (name, expected) in expected {
@@ -50,7 +50,7 @@ fn l01_to_l14_give_the_expected_results() {
 }
 
 #[test]
-fn l01_a_missing_majority_cites_the_configuration_the_campaign_and_the_votes() {
+fn a_missing_majority_cites_the_configuration_the_campaign_and_the_votes() {
     let log = case("L01-member-replaced.log");
     let lines: Vec<_> = report(&text(&log))[0].faults[0].evidence.iter().map(|it| it.line).collect();
     assert_eq!(lines, [7, 11, 12, 13]);
@@ -59,21 +59,21 @@ fn l01_a_missing_majority_cites_the_configuration_the_campaign_and_the_votes() {
 }
 
 #[test]
-fn l03_a_clock_that_is_set_back_is_not_a_rotation() {
+fn a_clock_that_is_set_back_is_not_a_rotation() {
     let follower = |second, term| format!("{second} a became follower at term {term}");
     assert_eq!(fault_lines(&timed(&[&follower(50, 4), &follower(10, 5)])), NONE);
     assert_eq!(fault_lines(&timed(&[&follower(10, 5), &follower(50, 4)])), [2]);
 }
 
 #[test]
-fn l03_a_timestamp_that_was_cut_does_not_reorder_files() {
+fn a_timestamp_that_was_cut_does_not_reorder_files() {
     let old = "3:00:59 a became follower at term 2\n2025/03/04 23:01:03 a became follower at term 3\n";
     let new = "2025/03/04 23:01:30 a became follower at term 4\n";
     assert_eq!(fault_lines(&import(&[("a.log", new), ("a.log.1", old)])), NONE);
 }
 
 #[test]
-fn l05_test_runs_are_separate_and_the_files_of_one_run_are_merged() {
+fn test_runs_are_separate_and_the_files_of_one_run_are_merged() {
     let run = |node| format!("=== RUN   TestA\nTest (3A): a ...\n{{\"node\":{node},\"role\":\"leader\",\"term\":1}}\n");
     assert_eq!(text(run(1) + &run(2)).sections.len(), 2);
     assert_eq!(import(&[("a", run(1)), ("b", run(1))]).sections.len(), 2);
@@ -84,14 +84,14 @@ fn l05_test_runs_are_separate_and_the_files_of_one_run_are_merged() {
 }
 
 #[test]
-fn l06_a_vote_between_two_lines_of_one_term_is_in_that_term() {
+fn a_vote_between_two_lines_of_one_term_is_in_that_term() {
     let log = "{\"node\":1,\"term\":2}\n{\"node\":1,\"vote\":2}\n{\"node\":1,\"vote\":3}\n{\"node\":1,\"term\":";
     assert_eq!(fault_lines(&text(format!("{log}2}}"))), [3]);
     assert_eq!(fault_lines(&text(format!("{log}3}}"))), NONE);
 }
 
 #[test]
-fn l07_times_are_read_in_every_layout() {
+fn times_are_read_in_every_layout() {
     assert_eq!(text(case("L07-epoch-milliseconds.log")).sections[0].trace.events[1].at_us, 150_000);
     for (first, second, us) in [
         ("Dec 31 23:59:59 h etcd[1]:", "Jan  1 00:00:01 h etcd[1]:", 2_000_000),
@@ -108,7 +108,7 @@ fn l07_times_are_read_in_every_layout() {
 }
 
 #[test]
-fn l08_followers_name_the_leader_and_a_log_may_end_without_one() {
+fn followers_name_the_leader_and_a_log_may_end_without_one() {
     let replay = at_end(text(case("L08-follower-only.log")));
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "c3c0ffee00000003 is the leader in term 5.");
     let stuck = table(&text(case("L08-pre-vote-only.log")));
@@ -149,7 +149,7 @@ fn etcd_may_lose_a_term_that_it_logged_but_had_not_persisted() {
 }
 
 #[test]
-fn l09_kafka_has_voters_observers_and_causes() {
+fn kafka_has_voters_observers_and_causes() {
     let replay = at_end(text(case("L09-kafka-broker.log")));
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "Node 2 is the leader in epoch 4.");
     assert_eq!(scene(&replay).observers, 1);
@@ -170,7 +170,7 @@ fn l09_kafka_has_voters_observers_and_causes() {
 }
 
 #[test]
-fn l10_hashicorp_layouts_identify_the_node_by_address_or_file() {
+fn hashicorp_layouts_identify_the_node_by_address_or_file() {
     let vault = case("L10-vault.log").replace("a.example.org", "[::]");
     let old = "2017/01/02 10:00:00 [INFO] raft: Node at NODE:8300 [Candidate] entering Candidate state in term 7\n\
                2017/01/02 10:00:01 [INFO] raft: Node at NODE:8300 [Leader] entering Leader state\n";
@@ -188,7 +188,7 @@ fn l10_hashicorp_layouts_identify_the_node_by_address_or_file() {
 }
 
 #[test]
-fn l11_raft_rs_votes_are_told_from_pre_votes_and_from_other_regions() {
+fn raft_rs_votes_are_told_from_pre_votes_and_from_other_regions() {
     let vote = |candidate, kind, region| {
         format!(
             "[INFO] [\"[logterm: 5, index: 9, vote: 0] cast vote for {candidate} [logterm: 5, index: 9] at term 6\"] \
@@ -200,7 +200,7 @@ fn l11_raft_rs_votes_are_told_from_pre_votes_and_from_other_regions() {
 }
 
 #[test]
-fn s02_a_vote_for_node_0_survives_a_restart_and_excludes_a_campaign() {
+fn a_vote_for_node_0_survives_a_restart_and_excludes_a_campaign() {
     let log = r#"{"node":1,"event":"send","message":{"type":"vote_answer","to":0,"term":4,"ok":true}}
 {"node":1,"event":"start","term":4,"vote":0}
 {"node":1,"role":"candidate","term":4}"#;
@@ -208,7 +208,7 @@ fn s02_a_vote_for_node_0_survives_a_restart_and_excludes_a_campaign() {
 }
 
 #[test]
-fn l13_json_is_read_as_programs_print_it() {
+fn json_is_read_as_programs_print_it() {
     for second in [
         r#"[raft] {"node":2.0,"role":"LEADER","term":3.0} // won"#,
         r#"{"node":2,"state":"StateLeader","currentTerm":3,"event":"won","message":"2 became leader at term 3"}"#,
@@ -224,7 +224,7 @@ fn l13_json_is_read_as_programs_print_it() {
 }
 
 #[test]
-fn l14_s03_patterns_split_adjacent_values_and_do_not_backtrack() {
+fn patterns_split_adjacent_values_and_do_not_backtrack() {
     for (pattern, line, names) in [
         ("S{node}->S{to} => grants", "S1->S2", "1 2"),
         ("S{node}T{term}", "S10T22", "10"),
@@ -246,7 +246,7 @@ fn l14_s03_patterns_split_adjacent_values_and_do_not_backtrack() {
 }
 
 #[test]
-fn l15_a_rejection_names_the_line_the_field_and_the_remedy() {
+fn a_rejection_names_the_line_the_field_and_the_remedy() {
     assert_eq!(fault_lines(&text(case("L15-every-line-rejected.log"))), [2]);
     let late = text(case("L15-errors-after-100-lines.log").replace("Leader", "boss"));
     assert_eq!(late.rejections().map(|it| it.line).collect::<Vec<_>>(), [102, 103]);
@@ -262,7 +262,7 @@ fn l15_a_rejection_names_the_line_the_field_and_the_remedy() {
 }
 
 #[test]
-fn l18_w06_a_finding_names_its_file_in_any_order() {
+fn a_finding_names_its_file_in_any_order() {
     let of = |node| EXAMPLE.split_inclusive('\n').filter(|line| line[25..].starts_with(node)).collect::<String>();
     for order in [["n1", "n2", "n3"], ["n3", "n1", "n2"]] {
         let import = import(&order.map(|node| (format!("{node}.log"), of(node))));
@@ -276,7 +276,7 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn l20_w15_encodings_are_read_and_other_files_are_named() {
+fn encodings_are_read_and_other_files_are_named() {
     for name in ["L20-two-leaders.log.gz", "L20-utf-16.log"] {
         assert_eq!(fault_lines(&text(std::fs::read(path("cases").join(name)).expect(name))), [2]);
     }
@@ -301,13 +301,13 @@ fn an_import_survives_the_transfer_from_the_worker() {
 }
 
 #[test]
-fn l21_an_endless_line_is_refused() {
+fn an_endless_line_is_refused() {
     let result = Importer::new("").expect("no patterns").add("a", &mut std::io::repeat(b'x'));
     assert_eq!(result, Err(ReadError::File { name: "a".into(), problem: FileProblem::TooLarge(Limit::LineLength) }));
 }
 
 #[test]
-fn l21_the_timeline_does_not_grow_with_the_number_of_campaigns() {
+fn the_timeline_does_not_grow_with_the_number_of_campaigns() {
     let line = |term: usize| {
         format!("{{\"node\":1,\"role\":\"{}\",\"term\":{}}}\n", ["candidate", "leader"][term % 2], term / 2)
     };

@@ -19,7 +19,7 @@ fn joined(name: &str) -> String {
 }
 
 #[test]
-fn l01_l17_l18_etcd_json_has_the_known_elections() {
+fn etcd_json_has_the_known_elections() {
     let import = import(&cluster("etcd-json"));
     let expected = [
         "2 | n2 | 23:00:57.950 | – | cluster start",
@@ -40,7 +40,7 @@ fn l01_l17_l18_etcd_json_has_the_known_elections() {
 }
 
 #[test]
-fn l07_etcd_text_has_the_known_elections() {
+fn etcd_text_has_the_known_elections() {
     let expected = [
         "2 | n2 | 23:00:59 | – | cluster start",
         "3 | n3 | 23:01:03 | at most 5 s | connection to n2 lost",
@@ -54,7 +54,7 @@ fn l07_etcd_text_has_the_known_elections() {
 }
 
 #[test]
-fn l10_consul_has_the_known_elections() {
+fn consul_has_the_known_elections() {
     let expected = [
         "2 | n1 | 23:01:31.509 | – | cluster start",
         "5 | n2 | 23:01:46.153 | 2.2 s to 14.4 s | timeout waiting for n1",
@@ -130,7 +130,7 @@ fn the_report_does_not_depend_on_how_the_lines_are_packaged() {
 }
 
 #[test]
-fn l02_l16_the_cluster_view_shows_outages_and_nothing_false() {
+fn the_cluster_view_shows_outages_and_nothing_false() {
     let mut replay = Replay::new(import(&cluster("etcd-json")).sections.remove(0).trace);
     let outage = replay.elections[4];
     let middle_us = replay.trace.events[outage.event].at_us - 6_000_000;
@@ -158,7 +158,7 @@ fn l02_l16_the_cluster_view_shows_outages_and_nothing_false() {
 }
 
 #[test]
-fn l19_every_moment_can_be_simulated() {
+fn every_moment_can_be_simulated() {
     let extreme = "{\"node\":0,\"term\":4294967295,\"log\":[3,1,0,4294967295]}\n{\"node\":\"#0\",\"term\":0,\"vote\":0,\"last\":3}";
     for log in CLUSTERS.map(joined).iter().map(String::as_str).chain([include_str!("../../trace/tikv.ndjson"), extreme])
     {
@@ -210,7 +210,7 @@ fn course(seed: u64) -> Files {
 }
 
 #[test]
-fn l03_w06_damaged_logs_of_correct_clusters_have_no_findings() {
+fn damaged_logs_of_correct_clusters_have_no_findings() {
     let clock = Regex::new("([T ])([0-9]{2}):([0-9]{2}):([0-9]{2})").expect("valid");
     let mut checked = 0;
     for seed in seeds(40) {

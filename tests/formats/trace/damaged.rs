@@ -64,7 +64,7 @@ fn unchecked(report: &SectionReport) -> Vec<&'static str> {
 }
 
 #[test]
-fn o12_removed_lines_give_no_violation_and_are_reported() {
+fn removed_lines_give_no_violation_and_are_reported() {
     for mut case in cases() {
         let all = case.lines.clone();
         let is_request = |line: &String| line.contains("\"send\"") && !line.contains("_answer");
@@ -94,7 +94,7 @@ fn o12_removed_lines_give_no_violation_and_are_reported() {
 }
 
 #[test]
-fn o6_removed_fields_give_no_violation_and_are_reported() {
+fn removed_fields_give_no_violation_and_are_reported() {
     let pattern = |field| format!(r#""{field}":(?:\[[^\]]*\]|[^,}}]*),|,"{field}":[^,}}]*"#);
     let fields = FIELDS.map(|field| (field, Regex::new(&pattern(field)).unwrap()));
     for mut case in cases() {
@@ -127,7 +127,7 @@ fn o6_removed_fields_give_no_violation_and_are_reported() {
 }
 
 #[test]
-fn o12_other_output_changes_nothing_unless_it_splits_a_line() {
+fn other_output_changes_nothing_unless_it_splits_a_line() {
     let result = |report: SectionReport| {
         let rows: Vec<_> = report.elections.iter().map(|row| row.cells.clone()).collect();
         (unchecked(&report), rows, report.nodes, report.test, report.notes)

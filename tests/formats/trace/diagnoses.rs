@@ -13,7 +13,7 @@ fn cited(finding: &Finding) -> Vec<u32> {
 }
 
 #[test]
-fn o6_votes_without_a_result_leave_the_majority_unchecked() {
+fn votes_without_a_result_leave_the_majority_unchecked() {
     let mut script = Script::led(&[1]);
     for line in script.lines.iter_mut().filter(|line| line.contains("vote_answer")) {
         *line = line.replace(",\"ok\":true", "");
@@ -27,7 +27,7 @@ fn o6_votes_without_a_result_leave_the_majority_unchecked() {
 }
 
 #[test]
-fn o7_rejected_heartbeats_are_a_hint_unless_others_are_accepted() {
+fn rejected_heartbeats_are_a_hint_unless_others_are_accepted() {
     let mut script = Script::led(&[1]);
     for _ in 0..30 {
         script.wait(100);
@@ -39,7 +39,7 @@ fn o7_rejected_heartbeats_are_a_hint_unless_others_are_accepted() {
 }
 
 #[test]
-fn o7_a_follower_may_remove_a_conflict_reject_and_accept_the_retry() {
+fn a_follower_may_remove_a_conflict_reject_and_accept_the_retry() {
     let mut script = Script::led(&[1]);
     script.append([0, 1], 1, (1, 1), &[1], 0, Fate::Handled(true));
     script.event(0, "stop", "");
@@ -52,7 +52,7 @@ fn o7_a_follower_may_remove_a_conflict_reject_and_accept_the_retry() {
 }
 
 #[test]
-fn o8_leaders_that_wait_for_an_unreachable_peer_are_named() {
+fn leaders_that_wait_for_an_unreachable_peer_are_named() {
     let run = |sends_heartbeats: bool| {
         let mut script = Script::new();
         for (term, [leader, follower]) in (1..).zip([[0, 1], [1, 0], [0, 1], [1, 0]]) {
@@ -73,7 +73,7 @@ fn o8_leaders_that_wait_for_an_unreachable_peer_are_named() {
 }
 
 #[test]
-fn o8_a_commit_index_that_does_not_follow_a_majority_is_named() {
+fn a_commit_index_that_does_not_follow_a_majority_is_named() {
     let run = |commit| {
         let mut script = Script::led(&[1]);
         for _ in 0..15 {
@@ -87,7 +87,7 @@ fn o8_a_commit_index_that_does_not_follow_a_majority_is_named() {
 }
 
 #[test]
-fn o8_elections_without_a_leader_say_whether_the_votes_were_granted() {
+fn elections_without_a_leader_say_whether_the_votes_were_granted() {
     for (fate, advice) in [(OK, "sends heartbeats"), (REJECTED, "votedFor")] {
         let mut script = Script::new();
         for (term, candidate) in (1..).zip([0, 1, 2, 0, 1, 2]) {
@@ -102,7 +102,7 @@ fn o8_elections_without_a_leader_say_whether_the_votes_were_granted() {
 }
 
 #[test]
-fn o8_a_handler_that_never_returns_is_named() {
+fn a_handler_that_never_returns_is_named() {
     let mut script = Script::led(&[]);
     script.append([0, 2], 1, (0, 0), &[], 0, Fate::Blocked);
     script.wait(3_000);
@@ -111,7 +111,7 @@ fn o8_a_handler_that_never_returns_is_named() {
 }
 
 #[test]
-fn o10_a_vote_after_a_shorter_append_names_both_handlers() {
+fn a_vote_after_a_shorter_append_names_both_handlers() {
     let run = |is_shortened: bool| {
         let mut script = Script::led(&[1]);
         script.append([0, 1], 1, (0, 0), &[1, 1], 0, OK);
@@ -128,7 +128,7 @@ fn o10_a_vote_after_a_shorter_append_names_both_handlers() {
 }
 
 #[test]
-fn o10_a_late_grant_is_cited() {
+fn a_late_grant_is_cited() {
     let mut script = Script::new();
     let late = script.vote([0, 1], 1, (0, 0), Fate::Handled(true));
     script.vote([0, 1], 2, (0, 0), Fate::Handled(true));
@@ -140,7 +140,7 @@ fn o10_a_late_grant_is_cited() {
 }
 
 #[test]
-fn o10_a_deposed_leader_is_blamed_whichever_leader_sends_first() {
+fn a_deposed_leader_is_blamed_whichever_leader_sends_first() {
     for senders in [[1, 0], [0, 1]] {
         let mut script = Script::led(&[]);
         script.vote([1, 0], 2, (0, 0), OK);
@@ -157,7 +157,7 @@ fn o10_a_deposed_leader_is_blamed_whichever_leader_sends_first() {
 }
 
 #[test]
-fn o10_a_commit_index_from_before_the_election_names_the_followers_handler() {
+fn a_commit_index_from_before_the_election_names_the_followers_handler() {
     let mut script = Script::led(&[1]);
     script.vote([2, 1], 2, (1, 1), OK);
     script.append([2, 1], 2, (1, 1), &[], 1, OK);
@@ -167,7 +167,7 @@ fn o10_a_commit_index_from_before_the_election_names_the_followers_handler() {
 }
 
 #[test]
-fn o10_an_unset_last_entry_names_the_fields_unless_the_log_was_truncated() {
+fn an_unset_last_entry_names_the_fields_unless_the_log_was_truncated() {
     let run = |is_shortened: bool| {
         let mut script = Script::led(&[1]);
         if is_shortened {
@@ -181,7 +181,7 @@ fn o10_an_unset_last_entry_names_the_fields_unless_the_log_was_truncated() {
 }
 
 #[test]
-fn o10_a_cited_vote_shows_the_term_of_its_request() {
+fn a_cited_vote_shows_the_term_of_its_request() {
     let mut script = Script::new();
     script.vote([0, 1], 2, (0, 0), OK);
     script.vote([2, 1], 2, (0, 0), OK);

@@ -51,7 +51,7 @@ fn mutate(text: &str, below: &mut dyn FnMut(usize) -> usize) -> String {
 }
 
 #[test]
-fn s02_mutated_logs_and_patterns_do_not_panic() {
+fn mutated_logs_and_patterns_do_not_panic() {
     let cases = fs::read_dir(path("cases")).expect("the cases").flatten().filter_map(|entry| {
         let patterns = fs::read_to_string(entry.path().with_extension("patterns")).unwrap_or_default();
         Some((fs::read_to_string(entry.path()).ok()?, patterns))

@@ -18,7 +18,7 @@ exit status 2
 FAIL\tlab/raft\t0.412s";
 
 #[test]
-fn o11_every_kind_of_failure_has_its_message() {
+fn every_kind_of_failure_has_its_message() {
     let cases = [
         (
             "    raft_test.go:9: started\n    config.go:61: no agreement\n--- FAIL: TestOne (1.00s)",
@@ -47,7 +47,7 @@ fn o11_every_kind_of_failure_has_its_message() {
 }
 
 #[test]
-fn o11_a_passed_test_is_not_failed_by_other_output() {
+fn a_passed_test_is_not_failed_by_other_output() {
     for ending in
         ["apply error: mine\n  ... Passed --\n--- PASS: TestOne (1s)", "--- PASS: TestOne (1s)\nFAIL\nexit status 1"]
     {
@@ -57,7 +57,7 @@ fn o11_a_passed_test_is_not_failed_by_other_output() {
 }
 
 #[test]
-fn o11_output_without_calls_says_so_with_the_testers_message() {
+fn output_without_calls_says_so_with_the_testers_message() {
     let silent = "=== RUN   TestTwo\n    two_test.go:20: no leader\n--- FAIL: TestTwo (5.00s)\n";
     let unbuilt = "# lab/raft\n./raft.go:12:3: undefined: x\nFAIL\tlab/raft [build failed]\n";
     for (log, cause) in [
@@ -72,7 +72,7 @@ fn o11_output_without_calls_says_so_with_the_testers_message() {
 }
 
 #[test]
-fn o11_go_test_json_gives_the_same_report() {
+fn go_test_json_gives_the_same_report() {
     let mut script = Script::led(&[1]);
     script.vote([2, 1], 1, (1, 1), OK);
     let plain = script.output(PANIC);
@@ -90,7 +90,7 @@ fn o11_go_test_json_gives_the_same_report() {
 }
 
 #[test]
-fn o9_only_the_run_that_was_cut_short_says_so() {
+fn only_the_run_that_was_cut_short_says_so() {
     let mut script = Script::led(&[1]);
     script.event(0, "stop", "");
     script.event(2, "stop", "");
@@ -102,7 +102,7 @@ fn o9_only_the_run_that_was_cut_short_says_so() {
 }
 
 #[test]
-fn o12_runs_are_split_by_the_recorders_clock_and_not_by_own_headers() {
+fn runs_are_split_by_the_recorders_clock_and_not_by_own_headers() {
     let mut script = Script::led(&[1]);
     script.wait(10);
     script.append([0, 1], 1, (1, 1), &[], 1, OK);

@@ -18,7 +18,7 @@ fn hints(file: &str, log: String) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn l30_a_consul_follower_lists_each_announced_leader() {
+fn a_consul_follower_lists_each_announced_leader() {
     let follower =
         r#".raft: entering follower state: follower="Node at 192.0.2.1:8300 [Follower]" leader-address= leader-id="#;
     let log = hclog(
@@ -46,7 +46,7 @@ fn l30_a_consul_follower_lists_each_announced_leader() {
 }
 
 #[test]
-fn l31_a_leader_that_cannot_reach_a_peer_names_it() {
+fn a_leader_that_cannot_reach_a_peer_names_it() {
     let log = hclog(
         "storage.raft: ",
         &[
@@ -60,7 +60,7 @@ fn l31_a_leader_that_cannot_reach_a_peer_names_it() {
 }
 
 #[test]
-fn l31_a_rejected_candidate_is_named_with_the_reason() {
+fn a_rejected_candidate_is_named_with_the_reason() {
     let line = "01.000 rejecting vote request since node is not in configuration: from=192.0.2.9:8300";
     let text =
         "Consul: a rejects 2 vote requests from 192.0.2.9:8300. The logged reason is “node is not in configuration”.";
@@ -68,7 +68,7 @@ fn l31_a_rejected_candidate_is_named_with_the_reason() {
 }
 
 #[test]
-fn l31_a_wrong_voter_key_is_named() {
+fn a_wrong_voter_key_is_named() {
     let log = "[2025-05-06 07:00:00,000] INFO [RaftManager id=2] Candidate sent a voter key (Optional[ReplicaKey(id=3, \
         directoryId=Optional.empty)]) in the VOTE request that doesn't match the local key (OptionalInt[2], abc); rejecting the vote";
     let [(code, text)] = hints("", log.to_owned()).try_into().unwrap();

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn b01_cutting_or_changing_any_character_is_noticed() {
+    fn cutting_or_changing_any_character_is_noticed() {
         let link = encode(&Record { title: "a title".into(), seed: u64::MAX, ..Record::default() });
         assert_eq!(decode(&link).map(|r| r.map(|r| r.seed)), Ok(Some(u64::MAX)));
         for cut in 1..link.len() {
@@ -198,14 +198,14 @@ mod tests {
     }
 
     #[test]
-    fn b01_an_unknown_version_is_told_apart_from_damage() {
+    fn an_unknown_version_is_told_apart_from_damage() {
         let text = "7.AAAA";
         assert_eq!(decode(&format!("{text}{}", sum(text))), Err(LinkError::Unknown("7".into())));
         assert_eq!(decode("7.AAAAAAAAAA"), Err(LinkError::Damaged));
     }
 
     #[test]
-    fn b03_the_payload_needs_no_escaping_and_b05_ends_in_a_letter_or_digit() {
+    fn the_payload_needs_no_escaping_and_b05_ends_in_a_letter_or_digit() {
         for seed in 0..500 {
             let link = encode(&Record { title: "50% & up 节点 ①".into(), seed, ..Record::default() });
             let (_, payload) = link.split_once('.').expect("an envelope");
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn b05_what_programs_add_behind_an_address_is_ignored() {
+    fn what_programs_add_behind_an_address_is_ignored() {
         let link = encode(&Record::default());
         for tail in [".", ").", ">", "\"", ",", "*", "%0A", "%20", " \n", "!?", "%22", "%3E).", "%0a%20.%2C"] {
             assert!(matches!(decode(&format!("{link}{tail}")), Ok(Some(_))), "{tail:?}");
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn b12_malformed_fragments_are_damaged_links() {
+    fn malformed_fragments_are_damaged_links() {
         for text in ["#%", "#%E0%A4%A", "#abc%abc", "#%00", "#%FF%FE", "##"] {
             assert_eq!(decode(text), Err(LinkError::Damaged), "{text}");
         }

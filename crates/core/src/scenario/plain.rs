@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn b03_honest_names_stay_as_they_are() {
+    fn honest_names_stay_as_they_are() {
         for name in ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "hasOwnProperty", "NaN", ""]
         {
             assert_eq!(plain(name, NAME_SHOWN), name);
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn b09_hostile_text_is_short_and_turns_nothing_round() {
+    fn hostile_text_is_short_and_turns_nothing_round() {
         assert_eq!(plain(&"x".repeat(100_000), 16), "xxxxxxxxxxxxxxx…");
         assert_eq!(plain("a\u{202e}b\u{2066}c\nd", 16), "abc d");
         assert_eq!(plain("שלום", 16), "\u{2068}שלום\u{2069}");

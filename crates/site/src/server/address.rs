@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn f05_a_wildcard_announces_the_network_address_first() {
+    fn a_wildcard_announces_the_network_address_first() {
         assert_eq!(announced("0.0.0.0", true, &LAPTOP), "192.0.2.7 172.17.0.1 172.20.0.1 127.0.0.1");
         assert_eq!(announced("::", true, &LAPTOP), "192.0.2.7 2001:db8::7 172.17.0.1 172.20.0.1 ::1");
         assert_eq!(announced("::", false, &LAPTOP), "2001:db8::7 ::1");

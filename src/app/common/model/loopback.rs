@@ -14,7 +14,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn f05_only_loopback_hosts_are_local() {
+    fn only_loopback_hosts_are_local() {
         for host in ["127.0.0.1", "127.1.2.3", "localhost", "localhost.", "raft.localhost", "[::1]", "0.0.0.0"] {
             assert!(is_loopback(host), "{host}");
         }

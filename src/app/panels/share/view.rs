@@ -183,7 +183,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn b09_text_in_a_diagram_is_only_text() {
+    fn text_in_a_diagram_is_only_text() {
         assert_eq!(mermaid_text("<b>a;b#c"), "#60;b#62;a#59;b#35;c");
         assert_eq!(mermaid_text("the end: %%x"), "the #101;nd#58; #37;#37;x");
         assert_eq!(mermaid_text("节点 ①"), "节点 ①");

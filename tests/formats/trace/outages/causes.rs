@@ -259,7 +259,7 @@ fn kafkas_controller_log_adds_nothing_to_the_raft_log_of_the_same_node() {
 }
 
 #[test]
-fn l32_a_lost_quorum_stays_the_cause_when_frozen_followers_resume() {
+fn a_lost_quorum_stays_the_cause_when_frozen_followers_resume() {
     let run = |term: u32| {
         last_row(&nomad(&[
             "1 00.000 Candidate term=5",
@@ -284,7 +284,7 @@ fn l32_a_lost_quorum_stays_the_cause_when_frozen_followers_resume() {
 }
 
 #[test]
-fn l32_a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
+fn a_kafka_3_candidate_that_reaches_no_voter_has_no_quorum() {
     let lines = [
         "00,000] INFO [RaftManager nodeId=1] Completed transition to FollowerState(epoch=4, leaderId=2, voters=[1, 2, 3])",
         "05,000] INFO [RaftManager nodeId=1] Become candidate due to fetch timeout",

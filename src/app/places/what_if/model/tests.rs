@@ -80,7 +80,7 @@ fn the_form_reads_ranges_as_people_type_them_and_names_a_bad_field() {
 }
 
 #[test]
-fn c10_every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsafe_and_an_argument() {
+fn every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsafe_and_an_argument() {
     for family in Family::ALL {
         for name in ProtocolSettings::possible_changes(family) {
             let (choice, found) = (Choice { name, ..Choice::default() }, stored(family, name));
@@ -97,7 +97,7 @@ fn c10_every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsa
 
 /// Figure 8, in which S5 is a joining node that the leader's configuration lacks.
 #[test]
-fn e19_commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_committed_entry() {
+fn commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_committed_entry() {
     let link = "1.AAEDAQIGAQQQAQ4ABAsCBQkFEQEaATQBPAEJyv5nwM8kAPynWgD8_J4CAJiTgwIACQwBAAEBFwECAQQcAQABBBcBAQIMAgACARcBAQQMBAADAQACABgAAAAJO5V5x9r6xJVXCN8BAK7f2wcBw5z7Qw3Qecrg";
     let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
     assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
@@ -106,7 +106,7 @@ fn e19_commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_commi
 }
 
 #[test]
-fn f17_the_form_reads_numbers_as_typed_and_names_its_own_fields() {
+fn the_form_reads_numbers_as_typed_and_names_its_own_fields() {
     let design = |trials: &str, field: usize, text: &str| {
         let mut form = Form { trials: trials.into(), ..Form::default() };
         form.rows[0].texts[field] = text.into();

@@ -452,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn d04_the_first_election_can_be_followed() {
+    fn the_first_election_can_be_followed() {
         let (mut time, mut session) = (Time::default(), Session::newcomer());
         time.update(TimeMsg::PlayPause, &mut session);
         let waited = play(&mut time, &mut session, |it| it.sim().flights().next().is_some());

@@ -171,7 +171,7 @@ fn a_spreadsheet_gets_ids_as_string_constants() {
 }
 
 #[test]
-fn f13_a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
+fn a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
     let result = solved(small(), "ann").encode();
     let (start, end) = result.split_at(result.len() / 2);
     for (text, line) in [
@@ -188,7 +188,7 @@ fn f13_a_result_is_read_through_the_escapes_of_a_copied_body_or_an_export() {
 }
 
 #[test]
-fn f17_a_scan_stops_after_one_result_too_many() {
+fn a_scan_stops_after_one_result_too_many() {
     for marker in ["RWRESULT1", "RWCLOSE", "RWRESULT1 RWCLOSE"] {
         assert_eq!(scan(&marker.repeat(100_000)).len(), 3_001, "{marker}");
     }

@@ -36,7 +36,7 @@ fn ids(source: impl AsRef<[u8]>) -> Vec<String> {
 }
 
 #[test]
-fn f13_a_result_is_read_once_through_every_layer() {
+fn a_result_is_read_once_through_every_layer() {
     let code = result("ann");
     let (start, end) = code.split_at(40);
     let text = encoded("text/plain", &code);
@@ -71,7 +71,7 @@ fn f13_a_result_is_read_once_through_every_layer() {
 }
 
 #[test]
-fn f13_every_mail_and_attachment_without_a_result_is_named() {
+fn every_mail_and_attachment_without_a_result_is_named() {
     let word = encoded("application/msword; name=\"=?gbk?B?1/fStQ==?=.docx\"", "PK\u{3}\u{4}");
     let mails = [
         mail("a", "\nI forgot it."),
@@ -102,7 +102,7 @@ fn the_logo_of_a_signature_is_not_listed_but_an_attached_picture_is() {
 }
 
 #[test]
-fn f13_sources_and_plain_results_can_be_pasted_together_and_quoted() {
+fn sources_and_plain_results_can_be_pasted_together_and_quoted() {
     let text = |id| encoded("text/plain", result(id));
     let all = [
         result("a"),

@@ -96,7 +96,7 @@ fn why_a_vote_was_refused() {
 }
 
 #[test]
-fn d18_candidates_that_have_all_voted_cannot_win_their_term() {
+fn candidates_that_have_all_voted_cannot_win_their_term() {
     // All five time out at once, and each votes for itself.
     let mut session = Session::newcomer();
     session.act(Command::SpaceTimers { apart_us: 0 }).expect("nobody leads");
@@ -113,7 +113,7 @@ fn d18_candidates_that_have_all_voted_cannot_win_their_term() {
 }
 
 #[test]
-fn d64_answers_look_at_the_time_that_is_shown() {
+fn answers_look_at_the_time_that_is_shown() {
     let mut settings = ClassicSettings::default();
     settings.rules.pre_vote = true;
     // Whether the lease of whoever would refuse is over before the next event comes depends on the seed.
@@ -136,7 +136,7 @@ fn d64_answers_look_at_the_time_that_is_shown() {
 }
 
 #[test]
-fn d66_what_was_committed_before_all_restarted_is_safe() {
+fn what_was_committed_before_all_restarted_is_safe() {
     let mut session = three();
     while session.sim().ids().any(|id| session.sim().status(id).and_then(|it| it.committed) < Some(3)) {
         assert!(session.step());

@@ -1,4 +1,4 @@
-//! A second opinion that nobody here wrote: the crate `raft`, TiKV's port of etcd's Raft.
+//! A differential test against the crate `raft`, which is TiKV's port of etcd's Raft.
 //!
 //! The same random schedules of campaigns, deliveries, losses, crashes and writes go through it and through the servers here.
 //! Roles, terms, votes and logs agree after each event, and so does what is committed after each exchange between a leader and

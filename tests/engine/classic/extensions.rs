@@ -1,4 +1,4 @@
-//! Snapshots, members, leadership transfer, reads and sessions: situations as events, under their numbers.
+//! Snapshots, members, leadership transfer, reads and sessions, as scripted scenarios.
 //!
 //! Unless a row says otherwise there are three servers with empty disks, and after `T1 *` server 1 leads term 1, all logs are
 //! [1], it knows commit 1, and the others learn that with the next message.

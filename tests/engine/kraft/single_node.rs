@@ -1,7 +1,6 @@
-//! One client by itself, on a mock executor, with a test in the place of all its peers.
+//! One KRaft client on a mock executor, with the test in the place of all its peers.
 //!
-//! The local node is 0, as in the scenario tables; its peers are 1, 2 and so on. Nothing is sent anywhere: what the
-//! client sends is collected, and the test answers what it likes.
+//! The local node is 0, and its peers are 1, 2 and so on. Its messages are collected, and the test chooses the responses.
 
 use raftwerk::executor::{EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, NEVER, TaskId};
 use raftwerk::raft::kraft::{
@@ -53,7 +52,7 @@ impl Random for Part {
 pub type Executor = MockEventExecutor<Task>;
 
 /// A client, its clock and what it has sent.
-pub struct Lone {
+pub struct SingleNode {
     time: MockTime,
     driver: RaftClientDriver<Executor>,
     settings: ProtocolSettings,
@@ -156,7 +155,7 @@ impl Given {
     }
 
     /// Starts it, without its first poll.
-    pub fn start(self) -> Lone {
+    pub fn start(self) -> SingleNode {
         let Self { id, replicas, form, part, disk, settings, executor } = self;
         let settings = ProtocolSettings::KRaft(settings);
         let (mut random, mut effects) = (Part(part), Effects::default());
@@ -166,7 +165,7 @@ impl Given {
         let client = RaftClient::new(ReplicaId(id), replicas, Either::KRaft(disk), executor, client, clock, &mut env);
         let mut driver = RaftClientDriver::new(client);
         driver.start(&mut env);
-        Lone {
+        SingleNode {
             time: MockTime::at(0),
             driver,
             settings,
@@ -179,25 +178,25 @@ impl Given {
     }
 
     /// Starts it and makes it the leader of the epoch after the one on disk; BeginQuorumEpoch is answered by all.
-    pub fn lead(self) -> Lone {
+    pub fn lead(self) -> SingleNode {
         let voters = self.settings.voters(self.replicas).all();
-        let mut lone = self.start();
-        lone.run();
+        let mut node = self.start();
+        node.run();
         if voters.len() > 1 {
-            lone.win();
-            let told = lone.take_sent();
+            node.win();
+            let told = node.take_sent();
             assert_eq!(told.len(), voters.len() as usize - 1, "{told:?}");
             for (to, message) in told {
-                lone.reply(to.0, message, |answer| Body::BeginQuorumEpochResponse { answer });
+                node.reply(to.0, message, |answer| Body::BeginQuorumEpochResponse { answer });
             }
         }
-        assert_eq!(lone.role(), RoleKind::Leader);
-        lone.take_sent();
+        assert_eq!(node.role(), RoleKind::Leader);
+        node.take_sent();
         lone
     }
 }
 
-impl Lone {
+impl SingleNode {
     /// Starts node 0 of `voters` from `disk`, without its first poll.
     pub fn new(voters: u8, form: Form, part: u32, disk: Disk) -> Self {
         Given::voter(voters, form).part(part).disk(disk).start()

@@ -1,16 +1,18 @@
 //! The executor that runs in virtual time.
 //!
-//! A *poll* looks at the clock and runs at most one task; it never moves the clock. [`advance`] moves the clock to the
-//! earliest due task of several executors and polls once: the engine of a simulation.
+//! A *poll* reads the clock and runs at most one task. It never advances the clock. [`advance`] drives several
+//! executors as a simulation: it advances the clock to their earliest task and polls once.
 //!
-//! Holds always: a submit is due at the moment the executor last saw, so a delayed task that was due before it runs
-//! before it; time passes for an executor only when it is shown the clock.
+//! # Invariants
+//!
+//! - The executor's time changes only when a caller passes it the clock.
+//! - A submitted task is due at the executor's current time, so it runs after any delayed task that was due earlier.
 
 use super::{
     DequeuedTask, EventExecutor, MockTime, NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, TaskQueue, Work,
 };
 
-/// How many outcomes an executor remembers that was not told otherwise.
+/// The number of task outcomes that an executor stores by default.
 const OUTCOMES_KEPT: usize = 1_024;
 
 /// A manually polled executor over tasks that are data.
@@ -28,28 +30,31 @@ impl<T: Work> Default for MockEventExecutor<T> {
 }
 
 impl<T: Work> MockEventExecutor<T> {
-    /// An executor that holds at most `capacity` pending tasks and polls a cancelled one once, as Kafka's mock does.
+    /// Creates an executor that holds at most `capacity` pending tasks. As in Kafka's mock, a cancelled task stays in
+    /// the queue and uses up one poll.
     #[must_use]
     #[inline]
     pub fn with_capacity_limit(capacity: usize) -> Self {
         Self { tasks: TaskQueue::new(capacity, OUTCOMES_KEPT, true), seen_us: 0 }
     }
 
-    /// An executor for simulations: a cancelled task leaves at once, because its empty poll would be an event without
-    /// a cause, and no outcomes are remembered, because nobody asks and a cluster is copied often. Its first task gets the number `first`.
+    /// Creates an executor for simulations, whose first task gets the number `first`.
+    ///
+    /// A cancelled task is removed immediately, because its empty poll would be an event without a cause. Outcomes are
+    /// not stored, because the simulation never reads them and clones the cluster often.
     #[must_use]
     #[inline]
     pub fn for_simulation(first: u64) -> Self {
         Self { tasks: TaskQueue::new(usize::MAX, 0, false).numbered_from(first), seen_us: 0 }
     }
 
-    /// Shows the executor the clock. Delays count from here.
+    /// Advances the executor's time to `time`. Delays are measured from the executor's time.
     #[inline]
     pub fn see(&mut self, time: &MockTime) {
         self.seen_us = self.seen_us.max(time.now_us());
     }
 
-    /// When the earliest task is due, in microseconds; [`NEVER`] without one.
+    /// The due time of the earliest task in microseconds, or [`NEVER`] if the queue is empty.
     #[must_use]
     #[inline]
     pub fn next_due_us(&self) -> u64 {
@@ -63,8 +68,9 @@ impl<T: Work> MockEventExecutor<T> {
         self.tasks.first()
     }
 
-    /// Takes the earliest task if it is due, to be run by the caller and then [completed](Self::complete): a poll in
-    /// two halves, for a caller that the executor belongs to.
+    /// Dequeues the earliest task if it is due. The caller runs it and then calls [`complete`](Self::complete).
+    ///
+    /// This splits a poll in two, for a caller that owns the executor and so cannot be borrowed by `poll`'s closure.
     #[inline]
     pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<T>> {
         self.see(time);
@@ -84,51 +90,52 @@ impl<T: Work> MockEventExecutor<T> {
 
     /// See [`TaskQueue::take_due_if`].
     #[inline]
-    pub fn take_due_if(&mut self, time: &MockTime, is_it: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
+    pub fn take_due_if(&mut self, time: &MockTime, predicate: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
         self.see(time);
-        self.tasks.take_due_if(self.seen_us, is_it)
+        self.tasks.take_due_if(self.seen_us, predicate)
     }
 
-    /// Takes one waiting task out of turn, like [`take_due`](Self::take_due).
+    /// Like [`take_due`](Self::take_due), but dequeues the given task, whether or not it is first or due.
     #[inline]
     pub fn take(&mut self, id: TaskId, time: &MockTime) -> Option<DequeuedTask<T>> {
         self.see(time);
         self.tasks.take(id)
     }
 
-    /// Says how a taken task has ended.
+    /// Records the outcome of a dequeued task.
     #[inline]
     pub fn complete(&mut self, number: u64, outcome: OutcomeOf<T>) {
         self.tasks.complete(number, outcome);
     }
 
-    /// Runs at most one due task by giving it to `run`; says whether there was one. Never moves the clock.
+    /// Passes at most one due task to `run`, and never advances the clock. Returns whether a task was dequeued, even a
+    /// cancelled one.
     #[inline]
     pub fn poll(&mut self, time: &MockTime, run: impl FnOnce(&mut Self, T) -> Result<T::Value, T::Error>) -> bool {
-        let Some(turn) = self.take_due(time) else {
+        let Some(dequeued) = self.take_due(time) else {
             return false;
         };
-        if let Some(task) = turn.task {
+        if let Some(task) = dequeued.task {
             let outcome = run(self, task).map_or_else(Outcome::Error, Outcome::Value);
-            self.complete(turn.number, outcome);
+            self.complete(dequeued.number, outcome);
         }
         true
     }
 
-    /// All waiting tasks as (due time in microseconds, number, task), in no particular order.
+    /// All pending tasks as (due time in microseconds, number, task), in no particular order.
     #[inline]
     pub fn waiting(&self) -> impl Iterator<Item = (u64, u64, &T)> {
         self.tasks.waiting()
     }
 
-    /// The waiting task with that number.
+    /// The id of the pending task with this number.
     #[must_use]
     #[inline]
     pub fn find(&self, number: u64) -> Option<TaskId> {
         self.tasks.find(number)
     }
 
-    /// How many tasks have been accepted and how many were run so far.
+    /// See [`TaskQueue::counters`].
     #[must_use]
     #[inline]
     pub const fn counters(&self) -> (u64, u64) {
@@ -183,15 +190,16 @@ impl<T: Work> EventExecutor<T> for MockEventExecutor<T> {
     }
 }
 
-/// Which of several executors has the earliest due task, given when each one's first is due; ties: the lowest index.
+/// Given the next due time of each executor, returns the index and due time of the earliest. The lowest index wins a
+/// tie.
 pub fn earliest(due_us: impl Iterator<Item = u64>) -> Option<(usize, u64)> {
-    // The first of equal minima.
+    // `min_by_key` returns the first of equal minima.
     due_us.enumerate().filter(|&(_, due_us)| due_us != NEVER).min_by_key(|&(_, due_us)| due_us)
 }
 
-/// Moves `time` to the earliest due task among `executors` and polls that one once.
+/// Advances `time` to the earliest task among `executors`, and polls that task's executor once.
 ///
-/// Gives the index of the executor that was polled, or `None` (and leaves the clock alone) when no task waits.
+/// Returns the index of that executor. If all queues are empty, returns `None` and leaves the clock unchanged.
 pub fn advance<T: Work>(
     time: &mut MockTime,
     executors: &mut [MockEventExecutor<T>],

@@ -1,21 +1,20 @@
-//! Event executors: where a Raft client's work waits for its turn.
+//! Event executors, which queue a Raft client's tasks and run them one at a time.
 //!
-//! An [`EventExecutor`] takes *tasks*, each a plain value, now ([`EventExecutor::submit`]) or after a delay
-//! ([`EventExecutor::schedule`]), and runs them one at a time, ordered by due time and, among equals, by the order in
-//! which they were given. What became of a task can be asked for ([`EventExecutor::outcome`]). Because a task is data
-//! and not a closure, an executor over cloneable tasks is itself `Clone`: a whole cluster can be copied at any moment,
-//! which is what stepping back needs.
+//! An [`EventExecutor`] accepts *tasks* to run immediately ([`EventExecutor::submit`]) or after a delay
+//! ([`EventExecutor::schedule`]). It runs them in order of due time, and in order of submission when due times are
+//! equal. [`EventExecutor::outcome`] reports how a task ended. A task is data rather than a closure, so a mock executor
+//! with cloneable tasks is itself `Clone`. Rewinding depends on this, because it copies the whole cluster.
 //!
-//! | executor | time | who runs the tasks |
+//! | Executor | Clock | Tasks are run by |
 //! | --- | --- | --- |
-//! | [`MockEventExecutor`] | [`MockTime`], moved by hand | whoever calls `poll`; nothing happens by itself |
-//! | [`DefaultEventExecutor`], natively | a monotonic clock | a thread of its own, which sleeps until the next deadline |
-//! | [`DefaultEventExecutor`], in a page | a monotonic clock | the page's event loop, through a message channel and browser timers |
+//! | [`MockEventExecutor`] | [`MockTime`], advanced manually | The caller of `poll` |
+//! | [`DefaultEventExecutor`], native | Monotonic | A dedicated thread, which sleeps until the next deadline |
+//! | [`DefaultEventExecutor`], browser | Monotonic | The event loop, through a message channel and a timer |
 //!
-//! All three are one state machine, [`TaskQueue`], with different clocks and different callers; `docs/reference/executors.md`
-//! has the lines in which they still differ, and where they differ on purpose from Kafka's.
+//! All three wrap the same state machine, [`TaskQueue`]. `docs/reference/executors.md` lists how they differ from each
+//! other, and where they deliberately differ from Kafka's executors.
 //!
-//! This room knows nothing of Raft, networks or pages.
+//! This module does not depend on Raft, the network or the user interface.
 
 mod default;
 mod mock;
@@ -32,75 +31,75 @@ pub use queue::{Handle, OrderedQueue};
 pub use tasks::{DequeuedTask, TaskQueue};
 pub use time::{MICROS_PER_MILLI, MockTime, NEVER};
 
-/// What an executor carries: plain data, with a value or an error when it has run.
+/// A task type: plain data that produces a value or an error when it is run.
 pub trait Work {
-    /// What a task gives when all went well.
+    /// The result of a task that succeeds.
     type Value: Clone + std::fmt::Debug;
-    /// What it gives when not.
+    /// The error of a task that fails.
     type Error: Clone + std::fmt::Debug;
 }
 
-/// Names one task of one executor for as long as the executor lives.
-///
-/// `number` counts the tasks an executor has accepted, from 0, and is never used twice.
+/// Identifies a task for the lifetime of its executor. An executor never reuses a `number`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TaskId {
-    /// The count of tasks accepted before this one.
+    /// The task's sequence number. Numbers start at 0, unless the executor was given another first number.
     pub number: u64,
     pub(crate) handle: Handle,
 }
 
-/// What became of a task.
+/// The status or result of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<V, E> {
-    /// It waits or is being run.
+    /// The task is queued or running.
     Pending,
-    /// It ran.
+    /// The task succeeded.
     Value(V),
-    /// It ran and failed.
+    /// The task returned an error.
     Error(E),
-    /// It ran and panicked, with this message. Only where a panic can be caught: natively.
+    /// The task panicked with this message. Only the native [`DefaultEventExecutor`] catches panics.
     Panicked(String),
-    /// It was cancelled before it ran.
+    /// The task was cancelled before it ran.
     Cancelled,
-    /// It was not due when the executor was shut down.
+    /// The task was dropped because it was not yet due when the executor was shut down.
     NeverRan,
-    /// It ended so long ago that the executor no longer remembers how.
+    /// The task has ended, but the executor no longer stores its outcome.
     Forgotten,
 }
 
 /// The outcome of a task of type `T`.
 pub type OutcomeOf<T> = Outcome<<T as Work>::Value, <T as Work>::Error>;
 
-/// How far an executor's life is.
+/// The lifecycle phase of an executor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// It takes tasks.
+    /// The executor accepts tasks.
     Open,
-    /// It was shut down and runs what was due then.
+    /// The executor was shut down, and is running the tasks that were due at that time.
     Draining,
-    /// Nothing runs any more: the shutdown's own result.
+    /// The shutdown is complete. No more tasks will run.
     Finished,
 }
 
-/// Why an executor did not take a task.
+/// The reason why an executor rejected a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Rejected {
-    /// `shutdown` was called before.
+    /// `shutdown` has already been called.
     #[error("event executor was shut down")]
     Shutdown,
-    /// As many tasks are pending as the executor may hold.
+    /// The number of pending tasks has reached this capacity.
     #[error("pending task capacity reached {0}")]
     Capacity(usize),
 }
 
-/// A single-threaded place where tasks wait and from which they run one after the other.
+/// A single-threaded executor that runs its tasks one at a time.
 ///
-/// Holds always: a task runs at most once; a task that was cancelled while it was queued never runs; the running task
-/// does not count as pending; after [`shutdown`](Self::shutdown) nothing new is accepted and delayed tasks that were
-/// not due at that moment never run.
+/// # Invariants
+///
+/// - A task runs at most once, and never if it was cancelled while queued.
+/// - The running task does not count as pending.
+/// - After [`shutdown`](Self::shutdown), no task is accepted, and delayed tasks that were not yet due never run.
 pub trait EventExecutor<T: Work> {
-    /// What the executor's clock shows, in microseconds.
+    /// The executor's current time, in microseconds.
     fn now_us(&self) -> u64;
 
     /// Queues `task` to run as soon as possible.
@@ -115,11 +114,10 @@ pub trait EventExecutor<T: Work> {
     /// [`Rejected`] after a shutdown or when the executor is full.
     fn schedule(&mut self, task: T, delay_us: u64) -> Result<TaskId, Rejected>;
 
-    /// Takes back a task that waits; whether it did. A task that runs already is not disturbed.
+    /// Cancels a pending task, and returns whether it was pending. A running task is not interrupted.
     fn cancel(&mut self, id: TaskId) -> bool;
 
-    /// [Cancels](Self::cancel) one task and [schedules](Self::schedule) another, which takes its place: the way of
-    /// timers that are armed anew.
+    /// [Cancels](Self::cancel) one task and [schedules](Self::schedule) another. This is how a timer is reset.
     ///
     /// # Errors
     /// [`Rejected`] as with `schedule`; the first task is cancelled in any case.
@@ -128,16 +126,16 @@ pub trait EventExecutor<T: Work> {
         self.schedule(task, delay_us)
     }
 
-    /// What became of a task.
+    /// The status or result of a task.
     fn outcome(&self, id: TaskId) -> OutcomeOf<T>;
 
-    /// Accepts nothing more, drops the delayed tasks that are not due and finishes when the others have run. A second
-    /// call changes nothing.
+    /// Stops accepting tasks and drops the delayed tasks that are not yet due. The executor finishes once the remaining
+    /// tasks have run. A second call has no effect.
     fn shutdown(&mut self);
 
-    /// How far its life is; [`Phase::Finished`] once a shutdown has ended.
+    /// The lifecycle phase, which is [`Phase::Finished`] once a shutdown is complete.
     fn phase(&self) -> Phase;
 
-    /// How many tasks wait: accepted, not yet started, not cancelled.
+    /// The number of tasks that were accepted and have not started, been cancelled or been dropped.
     fn pending(&self) -> usize;
 }

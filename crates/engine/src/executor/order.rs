@@ -1,4 +1,4 @@
-//! A released sorting function. The product uses the standard sorts.
+//! A sorting function that is kept because it is part of the released API. Raftwerk itself uses the standard sorts.
 
 /// The items in ascending order of their keys. Items with equal keys keep their order.
 #[must_use]

@@ -1,11 +1,11 @@
-//! A priority queue whose entries can be taken out from the middle.
+//! A priority queue that can remove any entry, not only the first.
 //!
-//! A binary heap of keys and slot numbers over a slab of entries; each slot knows its place in the heap, so that taking out any
-//! entry costs O(log n), like adding one. Once the queue has held n entries, holding n again allocates nothing. Two
-//! entries with equal keys come out in an unspecified (but deterministic) order: callers put a sequence number into
-//! the key.
+//! It is a binary heap of keys and slot numbers over a slab of entries. Each slot stores its position in the heap, so
+//! removing any entry costs O(log n), like adding one. Once the queue has held n entries, holding n again allocates
+//! nothing. Entries with equal keys are popped in an unspecified but deterministic order, so callers include a sequence
+//! number in the key.
 
-/// Names one entry of a queue until it leaves it; afterwards it names nothing, even when its slot is used again.
+/// Identifies an entry while it is in the queue. After that the handle matches nothing, even if its slot is reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Handle {
     slot: u32,
@@ -13,15 +13,15 @@ pub struct Handle {
 }
 
 impl Handle {
-    /// Names no entry of any queue.
+    /// A handle that matches no entry of any queue.
     pub(super) const ELSEWHERE: Self = Self { slot: u32::MAX, generation: 0 };
 }
 
 #[derive(Clone, Debug)]
 struct Slot<T> {
     generation: u32,
-    /// Place in the heap while occupied.
-    place: u32,
+    /// The index in the heap, valid while the slot is occupied.
+    position: u32,
     entry: Option<T>,
 }
 
@@ -41,14 +41,12 @@ impl<K, T> Default for OrderedQueue<K, T> {
 }
 
 impl<K: Ord + Copy, T> OrderedQueue<K, T> {
-    /// How many entries it holds.
     #[must_use]
     #[inline]
     pub fn len(&self) -> usize {
         self.heap.len()
     }
 
-    /// Whether it holds none.
     #[must_use]
     #[inline]
     pub fn is_empty(&self) -> bool {
@@ -61,19 +59,19 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
     /// If it would hold more than 2^32 entries.
     #[inline(always)]
     pub fn push(&mut self, key: K, value: T) -> Handle {
-        let place = u32::try_from(self.heap.len()).expect("a queue holds fewer than 2^32 entries");
+        let position = u32::try_from(self.heap.len()).expect("a queue holds fewer than 2^32 entries");
         let slot = if let Some(slot) = self.free.pop() {
-            let s = &mut self.slots[slot as usize];
-            s.place = place;
-            s.entry = Some(value);
+            let stored = &mut self.slots[slot as usize];
+            stored.position = position;
+            stored.entry = Some(value);
             slot
         } else {
             let slot = u32::try_from(self.slots.len()).expect("a queue holds fewer than 2^32 entries");
-            self.slots.push(Slot { generation: 0, place, entry: Some(value) });
+            self.slots.push(Slot { generation: 0, position, entry: Some(value) });
             slot
         };
         self.heap.push((key, slot));
-        self.sift_up(place as usize, (key, slot));
+        self.sift_up(position as usize, (key, slot));
         Handle { slot, generation: self.slots[slot as usize].generation }
     }
 
@@ -92,13 +90,13 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         Some((key, self.slots[slot as usize].entry.as_ref()?))
     }
 
-    /// Takes out the entry with the least key.
+    /// Removes and returns the entry with the least key.
     #[inline]
     pub fn pop(&mut self) -> Option<(K, T)> {
-        if self.heap.is_empty() { None } else { Some(self.take_place(0)) }
+        if self.heap.is_empty() { None } else { Some(self.remove_at(0)) }
     }
 
-    /// The entry that `handle` names, if it is still here.
+    /// The key and value for `handle`, if its entry is still in the queue.
     #[must_use]
     #[inline]
     pub fn get(&self, handle: Handle) -> Option<(K, &T)> {
@@ -106,10 +104,10 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         if slot.generation != handle.generation {
             return None;
         }
-        slot.entry.as_ref().map(|value| (self.heap[slot.place as usize].0, value))
+        slot.entry.as_ref().map(|value| (self.heap[slot.position as usize].0, value))
     }
 
-    /// The value of the entry that `handle` names, if it is still here.
+    /// The value for `handle`, if its entry is still in the queue.
     #[inline]
     pub fn get_mut(&mut self, handle: Handle) -> Option<&mut T> {
         let slot = self.slots.get_mut(handle.slot as usize)?;
@@ -119,23 +117,23 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         slot.entry.as_mut()
     }
 
-    /// Takes out the entry that `handle` names, if it is still here.
+    /// Removes and returns the entry for `handle`, if it is still in the queue.
     #[inline]
     pub fn remove(&mut self, handle: Handle) -> Option<(K, T)> {
         self.get(handle)?;
-        let place = self.slots[handle.slot as usize].place;
-        Some(self.take_place(place as usize))
+        let position = self.slots[handle.slot as usize].position;
+        Some(self.remove_at(position as usize))
     }
 
-    /// Puts another entry into the place of the one that `handle` names, which must still be here.
+    /// Replaces the entry for `handle`, which must still be in the queue. Returns the new entry's handle.
     #[inline]
     pub fn replace(&mut self, handle: Handle, key: K, value: T) -> Handle {
         let slot = &mut self.slots[handle.slot as usize];
         assert_eq!(slot.generation, handle.generation, "the entry is still here");
         slot.generation = slot.generation.wrapping_add(1);
         slot.entry = Some(value);
-        let (generation, place) = (slot.generation, slot.place as usize);
-        self.sift(place, (key, handle.slot));
+        let (generation, position) = (slot.generation, slot.position as usize);
+        self.sift(position, (key, handle.slot));
         Handle { slot: handle.slot, generation }
     }
 
@@ -143,57 +141,57 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
     #[inline]
     pub fn iter(&self) -> impl Iterator<Item = (Handle, K, &T)> {
         self.heap.iter().filter_map(|&(key, slot)| {
-            let s = &self.slots[slot as usize];
-            s.entry.as_ref().map(|value| (Handle { slot, generation: s.generation }, key, value))
+            let stored = &self.slots[slot as usize];
+            stored.entry.as_ref().map(|value| (Handle { slot, generation: stored.generation }, key, value))
         })
     }
 
     #[inline(always)]
-    fn take_place(&mut self, place: usize) -> (K, T) {
-        let (key, slot) = self.heap.swap_remove(place);
-        if let Some(&moved) = self.heap.get(place) {
-            self.sift(place, moved);
+    fn remove_at(&mut self, position: usize) -> (K, T) {
+        let (key, slot) = self.heap.swap_remove(position);
+        if let Some(&moved) = self.heap.get(position) {
+            self.sift(position, moved);
         }
-        let s = &mut self.slots[slot as usize];
-        s.generation = s.generation.wrapping_add(1);
+        let stored = &mut self.slots[slot as usize];
+        stored.generation = stored.generation.wrapping_add(1);
         self.free.push(slot);
-        (key, s.entry.take().expect("a slot in the heap is occupied"))
+        (key, stored.entry.take().expect("a slot in the heap is occupied"))
     }
 
     #[inline]
-    fn put(&mut self, place: usize, node: (K, u32)) {
-        self.heap[place] = node;
-        self.slots[node.1 as usize].place = index(place);
+    fn put(&mut self, position: usize, node: (K, u32)) {
+        self.heap[position] = node;
+        self.slots[node.1 as usize].position = to_u32(position);
     }
 
-    /// Fills the hole at `place` with `node`, which belongs there or above.
+    /// Fills the hole at `position` with `node`, which belongs there or above.
     #[inline(always)]
-    fn sift_up(&mut self, mut place: usize, node: (K, u32)) {
-        while place > 0 && node.0 < self.heap[(place - 1) / 2].0 {
-            let parent = (place - 1) / 2;
-            self.put(place, self.heap[parent]);
-            place = parent;
+    fn sift_up(&mut self, mut position: usize, node: (K, u32)) {
+        while position > 0 && node.0 < self.heap[(position - 1) / 2].0 {
+            let parent = (position - 1) / 2;
+            self.put(position, self.heap[parent]);
+            position = parent;
         }
-        self.put(place, node);
+        self.put(position, node);
     }
 
     /// Fills the hole at `start` with `node`, which may belong above or below it.
     #[inline]
     fn sift(&mut self, start: usize, node: (K, u32)) {
-        let mut place = start;
-        while let Some(left) = self.heap.get(2 * place + 1) {
-            let is_right = self.heap.get(2 * place + 2).is_some_and(|right| right.0 < left.0);
-            let child = 2 * place + 1 + usize::from(is_right);
+        let mut position = start;
+        while let Some(left) = self.heap.get(2 * position + 1) {
+            let is_right = self.heap.get(2 * position + 2).is_some_and(|right| right.0 < left.0);
+            let child = 2 * position + 1 + usize::from(is_right);
             if self.heap[child].0 >= node.0 {
                 break;
             }
-            self.put(place, self.heap[child]);
-            place = child;
+            self.put(position, self.heap[child]);
+            position = child;
         }
-        if place == start { self.sift_up(place, node) } else { self.put(place, node) }
+        if position == start { self.sift_up(position, node) } else { self.put(position, node) }
     }
 }
 
-fn index(place: usize) -> u32 {
-    u32::try_from(place).expect("a queue holds fewer than 2^32 entries")
+fn to_u32(position: usize) -> u32 {
+    u32::try_from(position).expect("a queue holds fewer than 2^32 entries")
 }

@@ -1,17 +1,20 @@
-//! The state machine that all executors share: what waits, what runs, what became of it.
+//! The state machine that all executors share: the pending tasks, the running task and recent outcomes.
 //!
-//! It has no clock: each call that needs the time is told it. Tasks that are due when they are given wait in a line, in
-//! their order; the others in a heap. So the many that are to run at once cost no search.
+//! It has no clock, so callers pass in the time. A task that is already due when it is added goes to a FIFO queue, the
+//! *ready queue*. Other tasks go to a heap. Most tasks run immediately, and so avoid the cost of the heap.
 //!
-//! Holds always: tasks leave in the order (due time, number); at most one runs; pending tasks never exceed the
-//! capacity, and a running, cancelled or dropped one is not pending; outcomes of the last tasks that ended are kept, as
-//! many as asked for.
+//! # Invariants
+//!
+//! - Tasks are dequeued in order of (due time, number), unless the caller asks for a specific task.
+//! - At most one task is running.
+//! - The number of pending tasks never exceeds the capacity. Running, cancelled and dropped tasks are not pending.
+//! - The outcomes of the most recently ended tasks are stored, up to the configured limit.
 
 use super::queue::{Handle, OrderedQueue};
 use super::{NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, Work};
 use std::collections::VecDeque;
 
-/// A task in the line. Their due times and their numbers rise.
+/// An entry of the ready queue, which is sorted by both due time and number.
 #[derive(Clone, Debug)]
 struct Ready<T> {
     due_us: u64,
@@ -21,73 +24,73 @@ struct Ready<T> {
 
 #[derive(Clone, Debug)]
 struct Waiting<T> {
-    /// `None` once cancelled, where a cancelled task keeps its turn.
+    /// `None` if the task was cancelled and this entry remains as a placeholder.
     task: Option<T>,
     queued_us: u64,
 }
 
-/// A task taken out of the queue, to be run and then [completed](TaskQueue::complete).
+/// A task that was removed from the queue. The caller runs it and then calls [`TaskQueue::complete`].
 #[derive(Clone, Debug)]
 pub struct DequeuedTask<T> {
     pub number: u64,
-    /// The task; `None` if it was cancelled and only its turn was left.
+    /// `None` for the placeholder of a cancelled task, which must not be completed.
     pub task: Option<T>,
-    /// When it was due, in microseconds.
+    /// The due time, in microseconds.
     pub due_us: u64,
-    /// When it was given, in microseconds.
+    /// The time at which the task was added, in microseconds.
     pub queued_us: u64,
 }
 
-/// Tasks, waiting and ended.
+/// An executor's pending tasks and recent outcomes.
 #[derive(Clone, Debug)]
 pub struct TaskQueue<T: Work> {
-    /// The line; its first is not an empty turn unless turns are kept.
+    /// The ready queue. Its first entry is never a placeholder, unless `keeps_cancelled` is set.
     ready: VecDeque<Ready<T>>,
     queue: OrderedQueue<(u64, u64), Waiting<T>>,
     pending: usize,
     running: Option<u64>,
-    ended: VecDeque<(u64, OutcomeOf<T>)>,
-    kept: usize,
+    outcomes: VecDeque<(u64, OutcomeOf<T>)>,
+    outcomes_max: usize,
     accepted: u64,
     ran: u64,
     capacity: usize,
     phase: Phase,
-    keeps_turns: bool,
+    keeps_cancelled: bool,
 }
 
 impl<T: Work> TaskQueue<T> {
-    /// A queue of at most `capacity` pending tasks that remembers the outcomes of the last `kept` tasks to end.
+    /// Creates a queue that holds at most `capacity` pending tasks and stores the last `outcomes_max` outcomes.
     ///
-    /// With `keeps_turns` a cancelled task stays in its place, empty, and is taken once like any other.
+    /// With `keeps_cancelled`, a cancelled task leaves a placeholder, which is dequeued like any other task.
     #[must_use]
     #[inline]
-    pub fn new(capacity: usize, kept: usize, keeps_turns: bool) -> Self {
+    pub fn new(capacity: usize, outcomes_max: usize, keeps_cancelled: bool) -> Self {
         Self {
             ready: VecDeque::new(),
             queue: OrderedQueue::default(),
             pending: 0,
             running: None,
-            ended: VecDeque::new(),
-            kept,
+            outcomes: VecDeque::new(),
+            outcomes_max,
             accepted: 0,
             ran: 0,
             capacity,
             phase: Phase::Open,
-            keeps_turns,
+            keeps_cancelled,
         }
     }
 
-    /// The same queue, whose next task gets the number `first`.
+    /// Sets the number of the next task to `first`.
     #[must_use]
     pub const fn numbered_from(mut self, first: u64) -> Self {
         self.accepted = first;
         self
     }
 
-    /// Accepts a task that is due at `due_us`.
+    /// Adds a task that is due at `due_us`.
     ///
     /// # Errors
-    /// [`Rejected`]: first for a shutdown, then for the capacity.
+    /// [`Rejected`] after a shutdown or when the queue is full. A shutdown takes precedence.
     #[inline]
     pub fn add(&mut self, task: T, now_us: u64, due_us: u64) -> Result<TaskId, Rejected> {
         if self.phase != Phase::Open {
@@ -97,10 +100,10 @@ impl<T: Work> TaskQueue<T> {
             return Err(Rejected::Capacity(self.capacity));
         }
         self.pending += 1;
-        Ok(self.place(task, now_us, due_us))
+        Ok(self.enqueue(task, now_us, due_us))
     }
 
-    fn place(&mut self, task: T, now_us: u64, due_us: u64) -> TaskId {
+    fn enqueue(&mut self, task: T, now_us: u64, due_us: u64) -> TaskId {
         let number = self.accepted;
         self.accepted += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
@@ -113,42 +116,42 @@ impl<T: Work> TaskQueue<T> {
         TaskId { number, handle }
     }
 
-    /// Its place in the line, if it waits there.
+    /// The task's index in the ready queue, if it is pending there.
     #[inline]
-    fn in_line(&self, id: TaskId) -> Option<usize> {
+    fn ready_position(&self, id: TaskId) -> Option<usize> {
         if id.handle != Handle::ELSEWHERE {
             return None;
         }
-        let place = self.ready.binary_search_by_key(&id.number, |ready| ready.number).ok()?;
-        self.ready[place].waiting.task.is_some().then_some(place)
+        let position = self.ready.binary_search_by_key(&id.number, |ready| ready.number).ok()?;
+        self.ready[position].waiting.task.is_some().then_some(position)
     }
 
     #[inline]
-    fn waits(&self, id: TaskId) -> bool {
+    fn is_pending(&self, id: TaskId) -> bool {
         if id.handle == Handle::ELSEWHERE {
-            return self.in_line(id).is_some();
+            return self.ready_position(id).is_some();
         }
         self.queue.get(id.handle).is_some_and(|((_, number), waiting)| number == id.number && waiting.task.is_some())
     }
 
-    /// Drops empty turns from the head of the line.
+    /// Drops placeholders from the front of the ready queue, unless `keeps_cancelled` is set.
     #[inline]
-    fn tidy(&mut self) {
-        while !self.keeps_turns && self.ready.front().is_some_and(|first| first.waiting.task.is_none()) {
+    fn drop_cancelled_front(&mut self) {
+        while !self.keeps_cancelled && self.ready.front().is_some_and(|first| first.waiting.task.is_none()) {
             self.ready.pop_front();
         }
     }
 
-    /// Takes back a waiting task; whether there was one.
+    /// Cancels a pending task, and returns whether it was pending.
     #[inline]
     pub fn cancel(&mut self, id: TaskId) -> bool {
-        if !self.waits(id) {
+        if !self.is_pending(id) {
             return false;
         }
-        if let Some(place) = self.in_line(id) {
-            self.ready[place].waiting.task = None;
-            self.tidy();
-        } else if self.keeps_turns {
+        if let Some(position) = self.ready_position(id) {
+            self.ready[position].waiting.task = None;
+            self.drop_cancelled_front();
+        } else if self.keeps_cancelled {
             if let Some(waiting) = self.queue.get_mut(id.handle) {
                 waiting.task = None;
             }
@@ -156,22 +159,22 @@ impl<T: Work> TaskQueue<T> {
             self.queue.remove(id.handle);
         }
         self.pending -= 1;
-        self.end(id.number, Outcome::Cancelled);
+        self.record_outcome(id.number, Outcome::Cancelled);
         true
     }
 
-    /// Cancels a waiting task and accepts another that is due at `due_us`, in one go.
+    /// Cancels a pending task and adds another that is due at `due_us`, reusing the heap slot if possible.
     ///
     /// # Errors
     /// As with [`add`](Self::add); the first task is cancelled in any case.
     #[inline]
     pub fn replace(&mut self, id: TaskId, task: T, now_us: u64, due_us: u64) -> Result<TaskId, Rejected> {
-        let is_simple = !self.keeps_turns && self.phase == Phase::Open && due_us > now_us;
-        if !is_simple || id.handle == Handle::ELSEWHERE || !self.waits(id) {
+        let can_reuse_slot = !self.keeps_cancelled && self.phase == Phase::Open && due_us > now_us;
+        if !can_reuse_slot || id.handle == Handle::ELSEWHERE || !self.is_pending(id) {
             self.cancel(id);
             return self.add(task, now_us, due_us);
         }
-        self.end(id.number, Outcome::Cancelled);
+        self.record_outcome(id.number, Outcome::Cancelled);
         let number = self.accepted;
         self.accepted += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
@@ -179,16 +182,17 @@ impl<T: Work> TaskQueue<T> {
         Ok(TaskId { number, handle })
     }
 
-    /// Takes a waiting task out of turn, due or not, to be run and then [completed](Self::complete).
+    /// Dequeues a pending task, whether or not it is first or due. The caller runs it and then calls
+    /// [`complete`](Self::complete).
     #[inline]
     pub fn take(&mut self, id: TaskId) -> Option<DequeuedTask<T>> {
-        if !self.waits(id) {
+        if !self.is_pending(id) {
             return None;
         }
-        let ((due_us, number), waiting) = match self.in_line(id) {
-            Some(place) => {
-                let Ready { due_us, number, waiting } = self.ready.remove(place)?;
-                self.tidy();
+        let ((due_us, number), waiting) = match self.ready_position(id) {
+            Some(position) => {
+                let Ready { due_us, number, waiting } = self.ready.remove(position)?;
+                self.drop_cancelled_front();
                 ((due_us, number), waiting)
             }
             None => self.queue.remove(id.handle)?,
@@ -205,24 +209,24 @@ impl<T: Work> TaskQueue<T> {
             self.ran += 1;
             self.running = Some(number);
         } else {
-            self.settle();
+            self.finish_if_drained();
         }
         DequeuedTask { number, task, due_us, queued_us }
     }
 
-    /// Whether the first task is in the line, and its key.
+    /// Returns whether the first task is in the ready queue, and its (due time, number).
     #[inline]
     fn head(&self) -> Option<(bool, (u64, u64))> {
-        let line = self.ready.front().map(|first| (first.due_us, first.number));
-        match (line, self.queue.first_key()) {
-            (Some(line), Some(heap)) if heap < line => Some((false, heap)),
-            (Some(line), _) => Some((true, line)),
+        let fifo = self.ready.front().map(|first| (first.due_us, first.number));
+        match (fifo, self.queue.first_key()) {
+            (Some(fifo), Some(heap)) if heap < fifo => Some((false, heap)),
+            (Some(fifo), _) => Some((true, fifo)),
             (None, Some(heap)) => Some((false, heap)),
             (None, None) => None,
         }
     }
 
-    /// When the first task is due, in microseconds; [`NEVER`] without one.
+    /// The due time of the first task in microseconds, or [`NEVER`] if the queue is empty.
     #[inline]
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
@@ -230,25 +234,26 @@ impl<T: Work> TaskQueue<T> {
         self.ready.front().map_or(scheduled_us, |first| first.due_us.min(scheduled_us))
     }
 
-    /// The first task, if its turn has not been cancelled.
+    /// The first task as (due time in microseconds, number, task). `None` if the queue is empty or starts with a
+    /// placeholder.
     #[inline]
     #[must_use]
     pub fn first(&self) -> Option<(u64, u64, &T)> {
-        let (is_in_line, (due_us, number)) = self.head()?;
-        let waiting = if is_in_line { &self.ready.front()?.waiting } else { self.queue.first()?.1 };
+        let (is_ready, (due_us, number)) = self.head()?;
+        let waiting = if is_ready { &self.ready.front()?.waiting } else { self.queue.first()?.1 };
         waiting.task.as_ref().map(|task| (due_us, number, task))
     }
 
-    /// Takes the first task if it is due.
+    /// Dequeues the first task if it is due.
     #[inline]
     pub fn take_due(&mut self, now_us: u64) -> Option<DequeuedTask<T>> {
-        let (is_in_line, (due_us, number)) = self.head()?;
+        let (is_ready, (due_us, number)) = self.head()?;
         if due_us > now_us {
             return None;
         }
-        let waiting = if is_in_line {
+        let waiting = if is_ready {
             let first = self.ready.pop_front()?;
-            self.tidy();
+            self.drop_cancelled_front();
             first.waiting
         } else {
             self.queue.pop()?.1
@@ -256,10 +261,12 @@ impl<T: Work> TaskQueue<T> {
         Some(self.begin(due_us, number, waiting))
     }
 
-    /// Reserves numbers for tasks that are run without waiting here, and counts them as run; gives the first number.
+    /// Reserves numbers for tasks that bypass the queue, counts those tasks as run, and returns the first number.
+    ///
+    /// Returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut down.
     #[inline]
     pub fn reserve(&mut self, tasks: u64) -> Option<u64> {
-        if self.keeps_turns || self.kept > 0 || self.phase != Phase::Open {
+        if self.keeps_cancelled || self.outcomes_max > 0 || self.phase != Phase::Open {
             return None;
         }
         let number = self.accepted;
@@ -268,7 +275,7 @@ impl<T: Work> TaskQueue<T> {
         Some(number)
     }
 
-    /// Lets a task for which a number was reserved wait after all, before all others.
+    /// Adds a task with a [reserved](Self::reserve) number to the front of the queue, and no longer counts it as run.
     pub fn put_first(&mut self, number: u64, task: T, now_us: u64) {
         self.ran -= 1;
         self.pending += 1;
@@ -279,122 +286,124 @@ impl<T: Work> TaskQueue<T> {
         });
     }
 
-    /// Takes the first task, runs no other and forgets it, if it is due and `is_it`: its number and when it was given.
+    /// Removes the first task if it is in the ready queue, is due and satisfies `predicate`. Returns its number and the
+    /// time at which it was added. The task counts as run, and must not be [completed](Self::complete).
+    ///
+    /// Returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut down.
     #[inline]
-    pub fn take_due_if(&mut self, now_us: u64, is_it: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
+    pub fn take_due_if(&mut self, now_us: u64, predicate: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
         let first = self.ready.front()?;
         let (number, queued_us) = (first.number, first.waiting.queued_us);
-        if first.due_us > now_us || self.keeps_turns || self.kept > 0 || self.phase != Phase::Open {
+        if first.due_us > now_us || self.keeps_cancelled || self.outcomes_max > 0 || self.phase != Phase::Open {
             return None;
         }
         if self.queue.first_key().is_some_and(|key| key < (first.due_us, number))
-            || !is_it(first.waiting.task.as_ref()?)
+            || !predicate(first.waiting.task.as_ref()?)
         {
             return None;
         }
         self.ready.pop_front();
-        self.tidy();
+        self.drop_cancelled_front();
         self.pending -= 1;
         self.ran += 1;
         Some((number, queued_us))
     }
 
-    /// Says how a task that was taken has ended.
+    /// Records the outcome of the running task.
     #[inline]
     pub fn complete(&mut self, number: u64, outcome: OutcomeOf<T>) {
         assert_eq!(self.running.take(), Some(number), "the task that ends is the one that runs");
-        self.end(number, outcome);
-        self.settle();
+        self.record_outcome(number, outcome);
+        self.finish_if_drained();
     }
 
     #[inline]
-    fn end(&mut self, number: u64, outcome: OutcomeOf<T>) {
-        if self.kept == 0 {
+    fn record_outcome(&mut self, number: u64, outcome: OutcomeOf<T>) {
+        if self.outcomes_max == 0 {
             return;
         }
-        if self.ended.len() == self.kept {
-            self.ended.pop_front();
+        if self.outcomes.len() == self.outcomes_max {
+            self.outcomes.pop_front();
         }
-        self.ended.push_back((number, outcome));
+        self.outcomes.push_back((number, outcome));
     }
 
     #[inline]
-    fn settle(&mut self) {
+    fn finish_if_drained(&mut self) {
         if self.phase == Phase::Draining && self.ready.is_empty() && self.queue.is_empty() && self.running.is_none() {
             self.phase = Phase::Finished;
         }
     }
 
-    /// What became of a task.
+    /// The status or result of a task.
     #[must_use]
     #[inline]
     pub fn outcome(&self, id: TaskId) -> OutcomeOf<T> {
-        if self.waits(id) || self.running == Some(id.number) {
+        if self.is_pending(id) || self.running == Some(id.number) {
             return Outcome::Pending;
         }
-        let ended = self.ended.iter().rev().find(|(number, _)| *number == id.number);
-        ended.map_or(Outcome::Forgotten, |(_, outcome)| outcome.clone())
+        let recorded = self.outcomes.iter().rev().find(|(number, _)| *number == id.number);
+        recorded.map_or(Outcome::Forgotten, |(_, outcome)| outcome.clone())
     }
 
-    /// Accepts nothing more and drops what is not due at `now_us`.
+    /// Stops accepting tasks, and drops those that are not due at `now_us`.
     #[inline]
     pub fn shutdown(&mut self, now_us: u64) {
         if self.phase != Phase::Open {
             return;
         }
         self.phase = Phase::Draining;
-        let mut late: Vec<(u64, u64, Handle)> = self
+        let mut not_due: Vec<(u64, u64, Handle)> = self
             .queue
             .iter()
             .filter(|(_, (due_us, _), _)| *due_us > now_us)
             .map(|(handle, (due_us, number), _)| (due_us, number, handle))
             .collect();
-        late.sort_by_key(|&(due_us, number, _)| (due_us, number));
-        for (_, number, handle) in late {
+        not_due.sort_by_key(|&(due_us, number, _)| (due_us, number));
+        for (_, number, handle) in not_due {
             if let Some((_, Waiting { task: Some(_), .. })) = self.queue.remove(handle) {
                 self.pending -= 1;
-                self.end(number, Outcome::NeverRan);
+                self.record_outcome(number, Outcome::NeverRan);
             }
         }
-        self.settle();
+        self.finish_if_drained();
     }
 
-    /// How far its life is.
     #[must_use]
     #[inline]
     pub const fn phase(&self) -> Phase {
         self.phase
     }
 
-    /// How many tasks wait.
+    /// The number of pending tasks.
     #[must_use]
     #[inline]
     pub const fn pending(&self) -> usize {
         self.pending
     }
 
-    /// All waiting tasks as (due time in microseconds, number, task), in no particular order.
+    /// All pending tasks as (due time in microseconds, number, task), in no particular order.
     #[inline]
     pub fn waiting(&self) -> impl Iterator<Item = (u64, u64, &T)> {
-        let line = self.ready.iter().map(|ready| (ready.due_us, ready.number, &ready.waiting));
+        let fifo = self.ready.iter().map(|ready| (ready.due_us, ready.number, &ready.waiting));
         let heap = self.queue.iter().map(|(_, (due_us, number), waiting)| (due_us, number, waiting));
-        line.chain(heap)
+        fifo.chain(heap)
             .filter_map(|(due_us, number, waiting)| waiting.task.as_ref().map(|task| (due_us, number, task)))
     }
 
-    /// The waiting task with that number.
+    /// The id of the pending task with this number.
     #[must_use]
     #[inline]
     pub fn find(&self, number: u64) -> Option<TaskId> {
-        let in_line = TaskId { number, handle: Handle::ELSEWHERE };
-        if self.waits(in_line) {
-            return Some(in_line);
+        let ready_id = TaskId { number, handle: Handle::ELSEWHERE };
+        if self.is_pending(ready_id) {
+            return Some(ready_id);
         }
         let found = self.queue.iter().find(|(_, (_, n), waiting)| *n == number && waiting.task.is_some());
         found.map(|(handle, ..)| TaskId { number, handle })
     }
 
-    /// How many tasks have been accepted and how many were run so far.
+    /// The number that the next task will get, and the count of tasks run so far.
     #[must_use]
     #[inline]
     pub const fn counters(&self) -> (u64, u64) {

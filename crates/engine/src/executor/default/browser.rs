@@ -1,4 +1,4 @@
-//! In a page: a message channel for what is due, one browser timer for the earliest deadline.
+//! The browser executor: a message channel triggers due tasks, and one timer waits for the earliest deadline.
 
 use super::OUTCOMES_KEPT;
 use crate::executor::{
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{MessageChannel, MessagePort};
 
-/// Browsers count a timer's delay in 31 bits; a longer one goes off early and is set again.
+/// Browsers store a timer's delay in 31 bits. Longer delays are capped, so the timer fires early and is set again.
 const DELAY_MS_MAX: u64 = 1 << 30;
 
 type Worker<T> = dyn FnMut(T) -> Result<<T as Work>::Value, <T as Work>::Error>;
@@ -19,17 +19,17 @@ type Worker<T> = dyn FnMut(T) -> Result<<T as Work>::Value, <T as Work>::Error>;
 struct Shared<T: Work> {
     tasks: RefCell<TaskQueue<T>>,
     worker: RefCell<Option<Box<Worker<T>>>>,
-    /// Where a message means: run one task.
-    ring: MessagePort,
-    /// Whether such a message is on its way.
-    rings: Cell<bool>,
-    /// The timer for the earliest deadline, and that deadline.
+    /// Each message posted to this port runs one task.
+    sender: MessagePort,
+    /// Whether a message has been posted and not yet received.
+    is_message_pending: Cell<bool>,
+    /// The earliest deadline in microseconds, and its timer.
     timer: RefCell<Option<(u64, Timeout)>>,
-    bell: RefCell<Option<EventListener>>,
+    listener: RefCell<Option<EventListener>>,
     start_ms: f64,
 }
 
-/// An executor in real time. Clones are handles of the same executor.
+/// An executor that runs in real time. Clones are handles to the same executor.
 pub struct DefaultEventExecutor<T: Work> {
     shared: Rc<Shared<T>>,
 }
@@ -40,7 +40,7 @@ impl<T: Work> Clone for DefaultEventExecutor<T> {
     }
 }
 
-/// Milliseconds on a clock that never goes back, in a page or a worker.
+/// Reads the monotonic clock of the page or web worker, in milliseconds.
 fn clock_ms() -> f64 {
     let performance = js_sys::Reflect::get(&js_sys::global(), &JsValue::from_str("performance"));
     let performance: Result<web_sys::Performance, _> = performance.map(Into::into);
@@ -48,37 +48,38 @@ fn clock_ms() -> f64 {
 }
 
 impl<T: Work + 'static> DefaultEventExecutor<T> {
-    /// An executor that holds at most `capacity` pending tasks. It runs none before it is [served](Self::serve).
+    /// Creates an executor that holds at most `capacity` pending tasks. No task runs until [`serve`](Self::serve) is
+    /// called.
     ///
     /// # Panics
-    /// If the browser has no message channels; every one that runs WebAssembly does.
+    /// If the browser has no message channels. Every browser that runs WebAssembly has them.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
         let channel = MessageChannel::new().expect("browsers have message channels");
         let shared = Rc::new(Shared {
             tasks: RefCell::new(TaskQueue::new(capacity, OUTCOMES_KEPT, false)),
             worker: RefCell::new(None),
-            ring: channel.port1(),
-            rings: Cell::new(false),
+            sender: channel.port1(),
+            is_message_pending: Cell::new(false),
             timer: RefCell::new(None),
-            bell: RefCell::new(None),
+            listener: RefCell::new(None),
             start_ms: clock_ms(),
         });
         let weak = Rc::downgrade(&shared);
         let port = channel.port2();
-        let bell = EventListener::new(&port, "message", move |_| {
+        let listener = EventListener::new(&port, "message", move |_| {
             if let Some(shared) = weak.upgrade() {
-                shared.rings.set(false);
+                shared.is_message_pending.set(false);
                 shared.run_one();
                 shared.wake();
             }
         });
         port.start();
-        *shared.bell.borrow_mut() = Some(bell);
+        *shared.listener.borrow_mut() = Some(listener);
         Self { shared }
     }
 
-    /// Runs the tasks, one after the other, by giving them to `worker`.
+    /// Starts passing the tasks to `worker`, one at a time.
     pub fn serve(&self, worker: impl FnMut(T) -> Result<T::Value, T::Error> + 'static) {
         *self.shared.worker.borrow_mut() = Some(Box::new(worker));
         self.shared.wake();
@@ -97,32 +98,32 @@ impl<T: Work + 'static> Shared<T> {
     }
 
     fn run_one(&self) {
-        let turn = self.tasks.borrow_mut().take_due(self.now_us());
-        let Some(turn) = turn else { return };
-        let Some(task) = turn.task else { return };
-        // Out of its place while it works, so that nothing is borrowed that a task may want.
+        let dequeued = self.tasks.borrow_mut().take_due(self.now_us());
+        let Some(dequeued) = dequeued else { return };
+        let Some(task) = dequeued.task else { return };
+        // Move the worker out of its `RefCell` while it runs, because the task may call back into the executor.
         let worker = self.worker.borrow_mut().take();
         let Some(mut worker) = worker else { return };
         let outcome = worker(task).map_or_else(Outcome::Error, Outcome::Value);
-        let mut place = self.worker.borrow_mut();
-        if place.is_none() {
-            *place = Some(worker);
+        let mut worker_slot = self.worker.borrow_mut();
+        if worker_slot.is_none() {
+            *worker_slot = Some(worker);
         }
-        drop(place);
-        self.tasks.borrow_mut().complete(turn.number, outcome);
+        drop(worker_slot);
+        self.tasks.borrow_mut().complete(dequeued.number, outcome);
         self.release();
     }
 
-    /// Once finished, lets the worker go: it may hold a handle of this very executor.
+    /// Drops the worker once the executor has finished. The worker may hold a handle, which would be a reference cycle.
     fn release(&self) {
         if self.tasks.borrow().phase() == Phase::Finished {
             let worker = self.worker.borrow_mut().take();
-            let bell = self.bell.borrow_mut().take();
-            drop((worker, bell));
+            let listener = self.listener.borrow_mut().take();
+            drop((worker, listener));
         }
     }
 
-    /// Sees to it that the next task will run: by a message if it is due, else by a timer.
+    /// Arranges for the next task to run: posts a message if it is due, and otherwise sets the timer.
     fn wake(self: &Rc<Self>) {
         if self.worker.borrow().is_none() {
             return;
@@ -130,8 +131,8 @@ impl<T: Work + 'static> Shared<T> {
         let due_us = self.tasks.borrow().next_due_us();
         let now_us = self.now_us();
         if due_us <= now_us {
-            if !self.rings.replace(true) {
-                let _ = self.ring.post_message(&JsValue::NULL);
+            if !self.is_message_pending.replace(true) {
+                let _ = self.sender.post_message(&JsValue::NULL);
             }
             return;
         }
@@ -142,14 +143,14 @@ impl<T: Work + 'static> Shared<T> {
         if self.timer.borrow().as_ref().is_some_and(|&(at_us, _)| at_us == due_us) {
             return;
         }
-        // Rounded up: a timer that goes off too early would only have to be set again.
+        // Round up, because a timer that fires early would have to be set again.
         let delay_ms = (due_us - now_us).div_ceil(MICROS_PER_MILLI).min(DELAY_MS_MAX);
         let weak = Rc::downgrade(self);
         let timeout = Timeout::new(u32::try_from(delay_ms).unwrap_or(u32::MAX), move || {
             if let Some(shared) = weak.upgrade() {
-                let gone_off = shared.timer.borrow_mut().take();
+                let expired = shared.timer.borrow_mut().take();
                 shared.wake();
-                drop(gone_off);
+                drop(expired);
             }
         });
         *self.timer.borrow_mut() = Some((due_us, timeout));

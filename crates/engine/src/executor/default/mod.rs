@@ -1,15 +1,19 @@
-//! The executor that runs in real time, on one thread.
+//! The single-threaded executor that runs in real time.
 //!
-//! A [`DefaultEventExecutor`] is a handle; its clones are the same executor. It takes tasks from the start and runs
-//! them once it is given somebody who does them ([`DefaultEventExecutor::serve`]). That worker may itself hold a
-//! handle: a task may submit, schedule, cancel and shut down.
+//! A [`DefaultEventExecutor`] is a handle, and its clones refer to the same executor. It accepts tasks as soon as it is
+//! created, and runs them once [`DefaultEventExecutor::serve`] gives it a worker. The worker may hold a handle too, so
+//! a task can submit, schedule, cancel and shut down.
 //!
-//! Holds always: one task runs at a time; an error of a task is its outcome and nothing more; the executor ends only
-//! by a shutdown. The clock counts microseconds from the executor's creation and never goes back.
+//! On native targets, a dedicated thread sleeps until the next deadline. In a browser, due tasks are triggered through
+//! a message channel, because browsers throttle nested timers. One browser timer waits for the earliest deadline. Each
+//! message runs one task, so that the page can render and handle input between tasks.
 //!
-//! Natively one thread sleeps until the next deadline. In a page there is one thread anyway: `submit` goes over a
-//! message channel, which browsers do not slow down as they do nested timers, and `schedule` over one browser timer for
-//! the earliest deadline; each message runs one task, so that the page can paint and listen in between.
+//! # Invariants
+//!
+//! - One task runs at a time.
+//! - A task's error becomes its outcome, and does not affect the executor.
+//! - The executor finishes only after a shutdown.
+//! - The clock counts microseconds from the executor's creation, and never goes backwards.
 
 #[cfg(target_arch = "wasm32")]
 mod browser;
@@ -21,5 +25,5 @@ pub use browser::DefaultEventExecutor;
 #[cfg(not(target_arch = "wasm32"))]
 pub use native::DefaultEventExecutor;
 
-/// How many outcomes an executor remembers.
+/// The number of task outcomes that an executor stores.
 const OUTCOMES_KEPT: usize = 1_024;

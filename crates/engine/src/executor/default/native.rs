@@ -1,4 +1,4 @@
-//! Natively: one thread that sleeps until the next deadline.
+//! The native executor: one thread that sleeps until the next deadline.
 
 use super::OUTCOMES_KEPT;
 use crate::executor::{EventExecutor, NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, TaskQueue, Work};
@@ -11,14 +11,14 @@ type Start = std::time::Instant;
 
 struct Shared<T: Work> {
     tasks: Mutex<TaskQueue<T>>,
-    /// Something changed: a task came, went or ended, or the executor was shut down.
+    /// Notified when a task is added, is cancelled or ends, and when the executor is shut down.
     changed: Condvar,
     start: Start,
 }
 
-/// An executor in real time. Clones are handles of the same executor.
+/// An executor that runs in real time. Clones are handles to the same executor.
 ///
-/// Its thread ends by [`shutdown`](EventExecutor::shutdown) and not before.
+/// Its thread exits only after [`shutdown`](EventExecutor::shutdown), even if all handles are dropped.
 pub struct DefaultEventExecutor<T: Work> {
     shared: Arc<Shared<T>>,
 }
@@ -35,24 +35,25 @@ where
     T::Value: Send,
     T::Error: Send,
 {
-    /// An executor that holds at most `capacity` pending tasks. It runs none before it is [served](Self::serve).
+    /// Creates an executor that holds at most `capacity` pending tasks. No task runs until [`serve`](Self::serve) is
+    /// called.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
         let tasks = Mutex::new(TaskQueue::new(capacity, OUTCOMES_KEPT, false));
         Self { shared: Arc::new(Shared { tasks, changed: Condvar::new(), start: Start::now() }) }
     }
 
-    /// Runs the tasks, one after the other, by giving them to `worker`, on a thread of its own.
+    /// Spawns a thread that passes the tasks to `worker`, one at a time.
     ///
     /// # Panics
-    /// If the system refuses a thread.
+    /// If the thread cannot be spawned.
     pub fn serve(&self, worker: impl FnMut(T) -> Result<T::Value, T::Error> + Send + 'static) {
         let shared = Arc::clone(&self.shared);
         let thread = std::thread::Builder::new().name("event-executor".into());
         thread.spawn(move || shared.run(worker)).expect("the system gives a thread");
     }
 
-    /// Waits until a task has ended and says how.
+    /// Blocks until a task has ended, and returns its outcome.
     #[must_use]
     pub fn wait(&self, id: TaskId) -> OutcomeOf<T> {
         let mut tasks = self.shared.lock();
@@ -76,7 +77,7 @@ where
 }
 
 impl<T: Work> Shared<T> {
-    /// The tasks. No task runs while they are locked, so a panic cannot leave them half changed.
+    /// Locks the queue. Poisoning is ignored: no task runs under the lock, so a task's panic cannot corrupt the queue.
     fn lock(&self) -> MutexGuard<'_, TaskQueue<T>> {
         self.tasks.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -89,8 +90,8 @@ impl<T: Work> Shared<T> {
         let mut tasks = self.lock();
         while tasks.phase() != Phase::Finished {
             let now_us = self.now_us();
-            if let Some(turn) = tasks.take_due(now_us) {
-                let Some(task) = turn.task else { continue };
+            if let Some(dequeued) = tasks.take_due(now_us) {
+                let Some(task) = dequeued.task else { continue };
                 drop(tasks);
                 let outcome = match catch_unwind(AssertUnwindSafe(|| worker(task))) {
                     Ok(ended) => ended.map_or_else(Outcome::Error, Outcome::Value),
@@ -101,7 +102,7 @@ impl<T: Work> Shared<T> {
                     }
                 };
                 tasks = self.lock();
-                tasks.complete(turn.number, outcome);
+                tasks.complete(dequeued.number, outcome);
                 self.changed.notify_all();
                 continue;
             }

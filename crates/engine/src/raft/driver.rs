@@ -1,12 +1,14 @@
-//! Starts a client, watches over it and shuts it down.
+//! Starts a Raft client, reports its fatal errors and shuts it down.
 //!
-//! A [`RaftClientDriver`] asks for the first poll; from then on the client keeps itself going. It looks at the end of
-//! each task: a fault is reported once and stops the client; a client that says it has finished gets its executor shut
-//! down.
+//! A [`RaftClientDriver`] queues the first poll, after which the client schedules its own tasks. The driver checks the
+//! client after each task. A fatal error (a [`Fault`]) is reported once and stops the client. When the client has
+//! completed a graceful shutdown, the driver shuts down its executor.
 //!
-//! Holds always: a shutdown never cuts a client short: the executor stays open until a leader has resigned and told
-//! the others, or the time for that is over. Kafka's proposal shut the executor down right after asking the client, so
-//! that at most one more poll could happen; see `docs/reference/executors.md`.
+//! # Invariants
+//!
+//! A graceful shutdown never interrupts the client. The executor stays open until a leader has resigned and notified
+//! the other nodes, or the shutdown times out. Kafka's proposal shut the executor down immediately after asking the
+//! client to stop, which allowed at most one more poll; see `docs/reference/executors.md`.
 
 use super::any::AnyDisk;
 use super::client::{Environment, RaftClient};
@@ -17,24 +19,24 @@ use super::request::{Fault, ShutdownOutcome, UserRequest};
 use super::task::{Task, TaskError, TaskKind};
 use crate::executor::{DequeuedTask, EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, Rejected, TaskId};
 
-/// More tasks than this at one instant on one client is a loop, reported as a fault.
+/// The most tasks that one client may run at one instant. Any more are reported as [`Fault::TaskLoop`].
 pub const TASKS_AT_ONCE_MAX: u32 = 10_000;
 
-/// How long a graceful shutdown may take if nobody says otherwise, in microseconds (Kafka's driver: 5,000 ms).
+/// The default timeout of a graceful shutdown, in microseconds. Kafka's driver also uses 5,000 ms.
 pub const SHUTDOWN_TIMEOUT_US: u64 = 5_000 * MICROS_PER_MILLI;
 
-/// What a driver reports when its client cannot go on.
+/// The report of a client's fatal error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failure {
     pub replica: ReplicaId,
     pub fault: Fault,
-    /// Which task it happened in.
+    /// The task during which the error occurred.
     pub task: TaskKind,
 }
 
-/// Who is told of a fault after which a client cannot go on.
+/// Receives the fatal errors of clients.
 pub trait FaultHandler {
-    /// Told once for each client.
+    /// Called at most once per client.
     fn handle_fault(&mut self, failure: Failure);
 }
 
@@ -44,48 +46,48 @@ impl FaultHandler for Option<Failure> {
     }
 }
 
-/// How far a driver's client is.
+/// The lifecycle state of a driver's client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DriverState {
-    /// It does its work, possibly that of shutting down.
+    /// The client is running. A graceful shutdown may be in progress.
     Running,
-    /// It cannot go on.
+    /// The client stopped with a fatal error.
     Failed(Fault),
-    /// It has shut down.
+    /// The client's graceful shutdown has ended.
     Ended(ShutdownOutcome),
 }
 
 /// A task that was run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CompletedTask {
-    /// Its number on the executor.
+    /// The task's number on the executor.
     pub number: u64,
     pub kind: TaskKind,
     /// How long it was queued, in microseconds.
     pub queued_for_us: u64,
-    /// How it ended.
+    /// The task's result. For an append, the value is the offset of the last record.
     pub result: Result<Option<u64>, TaskError>,
 }
 
-/// A client with somebody who watches over it.
+/// Runs a Raft client on its executor, reports its fatal errors and shuts it down.
 #[derive(Clone, Debug)]
 pub struct RaftClientDriver<X> {
     client: RaftClient<X>,
     state: DriverState,
-    /// The instant of the last task and how many ran at it.
-    at_once: (u64, u32),
-    /// For looking; decides nothing.
+    /// The time of the last task in microseconds, and the number of tasks that ran at that time.
+    tasks_at_instant: (u64, u32),
+    /// For inspection only. It does not affect behaviour.
     last_ran: Option<CompletedTask>,
 }
 
 impl<X: EventExecutor<Task>> RaftClientDriver<X> {
-    /// A driver whose client has not polled yet.
+    /// Creates a driver. The client does not poll until [`start`](Self::start) is called.
     #[must_use]
     pub const fn new(client: RaftClient<X>) -> Self {
-        Self { client, state: DriverState::Running, at_once: (0, 0), last_ran: None }
+        Self { client, state: DriverState::Running, tasks_at_instant: (0, 0), last_ran: None }
     }
 
-    /// Asks for the first poll; nothing else.
+    /// Queues the first poll, without running it.
     pub fn start(&mut self, env: &mut Environment<'_>) {
         self.client.queue_poll(env);
     }
@@ -95,42 +97,41 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         &self.client
     }
 
-    /// The client, to hand it messages.
+    /// The client, for delivering messages to it.
     pub const fn client_mut(&mut self) -> &mut RaftClient<X> {
         &mut self.client
     }
 
-    /// Ends it at once; gives what is on disk.
+    /// Stops the client immediately and returns its disk. Unflushed entries are lost unless `keep_unflushed` is set.
     #[must_use]
     pub fn stop(self, keep_unflushed: bool) -> AnyDisk {
         self.client.stop(keep_unflushed)
     }
 
-    /// How far it is.
     #[must_use]
     pub const fn state(&self) -> DriverState {
         self.state
     }
 
-    /// Whether the client still does its work.
+    /// Whether the client has neither failed nor ended a shutdown.
     #[must_use]
     pub const fn is_running(&self) -> bool {
         matches!(self.state, DriverState::Running)
     }
 
-    /// Asks the client to shut down within `timeout_us`. It goes on until it says it has finished or that time is over;
-    /// only then its executor is shut down.
+    /// Asks the client to shut down within `timeout_us`. The executor is shut down only after the client has finished
+    /// or timed out.
     ///
     /// # Errors
-    /// [`Rejected`] if the executor takes no more tasks.
+    /// [`Rejected`] if the executor is full or was already shut down.
     pub fn shutdown(&mut self, timeout_us: u64) -> Result<TaskId, Rejected> {
         self.client.submit(UserRequest::Shutdown { timeout_us })
     }
 
-    /// Runs one task of the client's executor; of an append it gives the last record's offset.
+    /// Runs a task from the client's executor. For an append, returns the offset of the last record.
     ///
     /// # Errors
-    /// [`TaskError`]; a fault has been reported to `faults`.
+    /// [`TaskError`]. A fatal error is also reported to `faults`.
     pub fn run(
         &mut self,
         task: Task,
@@ -142,12 +143,12 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         }
         let kind = task.kind();
         let result = self.client.run(task, env);
-        self.after(kind, result, env, faults)
+        self.after_task(kind, result, env, faults)
     }
 
-    /// Sees to faults, and to the end of the client.
+    /// Checks for a task loop, a fatal error or a completed shutdown.
     #[inline(always)]
-    fn after(
+    fn after_task(
         &mut self,
         kind: TaskKind,
         result: Result<Option<u64>, TaskError>,
@@ -155,8 +156,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         faults: &mut dyn FaultHandler,
     ) -> Result<Option<u64>, TaskError> {
         let now_us = self.client.executor().now_us();
-        self.at_once = if self.at_once.0 == now_us { (now_us, self.at_once.1 + 1) } else { (now_us, 1) };
-        if self.at_once.1 > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
+        self.tasks_at_instant = if self.tasks_at_instant.0 == now_us { (now_us, self.tasks_at_instant.1 + 1) } else { (now_us, 1) };
+        if self.tasks_at_instant.1 > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
             self.halt(kind, env, faults)?;
         }
         result
@@ -170,7 +171,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Result<(), TaskError> {
-        if self.at_once.1 > TASKS_AT_ONCE_MAX {
+        if self.tasks_at_instant.1 > TASKS_AT_ONCE_MAX {
             env.effects.fault.get_or_insert(Fault::TaskLoop);
         }
         if let Some(fault) = env.effects.fault.take() {
@@ -187,17 +188,17 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
     }
 }
 
-/// In a simulation.
+/// Methods for simulations, which run on a mock executor.
 impl RaftClientDriver<MockEventExecutor<Task>> {
-    /// Runs at most one due task; says which.
+    /// Runs at most one due task, and returns it.
     pub fn poll(
         &mut self,
         time: &MockTime,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Option<CompletedTask> {
-        let turn = self.client.take_due(time)?;
-        self.run_turn(turn, env, faults)
+        let dequeued = self.client.take_due(time)?;
+        self.run_dequeued(dequeued, env, faults)
     }
 
     /// See [`RaftClient::reserve_for_message`].
@@ -206,7 +207,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         if self.is_running() { self.client.reserve_for_message(time) } else { None }
     }
 
-    /// Polls the state now, as the task with that number. The flag says whether there was nothing to do.
+    /// Polls the state without queueing, as task `number`. Also returns whether there was nothing to do.
     #[inline(always)]
     pub fn poll_state_now(
         &mut self,
@@ -215,11 +216,12 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         faults: &mut dyn FaultHandler,
     ) -> (CompletedTask, bool) {
         let is_quiet = self.client.poll_state_now(env);
-        let ran = self.after_unqueued(number, TaskKind::PollState, 0, Ok(None), env, faults);
-        (ran, is_quiet && ran.result.is_ok())
+        let completed = self.after_unqueued(number, TaskKind::PollState, 0, Ok(None), env, faults);
+        (completed, is_quiet && completed.result.is_ok())
     }
 
-    /// Handles a message now, as the task with that number; also gives the number of the poll of the state that follows.
+    /// Handles a message without queueing, as task `number`. Also returns the number reserved for the state poll that
+    /// must follow.
     #[inline]
     pub fn handle_now(
         &mut self,
@@ -233,12 +235,12 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         (self.after_unqueued(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
     }
 
-    /// Puts a message for which that number was reserved into the queue after all, before everything else.
+    /// Adds a message to the front of the queue, under the task number that was reserved for it.
     pub fn queue_first(&mut self, number: u64, from: ReplicaId, message: AnyMessage) {
         self.client.executor_mut().put_first(number, Task::Message(from, message));
     }
 
-    /// Polls the state if that is the first due task. The flag says whether there was nothing to do.
+    /// Runs the first task if it is a due state poll. Also returns whether there was nothing to do.
     #[inline]
     pub fn poll_state_if_due(
         &mut self,
@@ -250,11 +252,11 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
             return None;
         }
         let (number, queued_for_us, is_quiet) = self.client.poll_state_if_due(time, env)?;
-        let ran = self.after_unqueued(number, TaskKind::PollState, queued_for_us, Ok(None), env, faults);
-        Some((ran, is_quiet && ran.result.is_ok()))
+        let completed = self.after_unqueued(number, TaskKind::PollState, queued_for_us, Ok(None), env, faults);
+        Some((completed, is_quiet && completed.result.is_ok()))
     }
 
-    /// What follows a task that did not go through the queue.
+    /// Checks the client and records the task, for a task that needs no completion on the executor.
     #[inline(always)]
     fn after_unqueued(
         &mut self,
@@ -265,12 +267,12 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> CompletedTask {
-        let ran = CompletedTask { number, kind, queued_for_us, result: self.after(kind, result, env, faults) };
-        self.last_ran = Some(ran);
-        ran
+        let completed = CompletedTask { number, kind, queued_for_us, result: self.after_task(kind, result, env, faults) };
+        self.last_ran = Some(completed);
+        completed
     }
 
-    /// Runs the waiting task with that number, whether or not it is its turn.
+    /// Runs the pending task with this number, whether or not it is first or due.
     pub fn run_now(
         &mut self,
         number: u64,
@@ -278,17 +280,17 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Option<CompletedTask> {
-        let turn = self.client.take(number, time)?;
-        self.run_turn(turn, env, faults)
+        let dequeued = self.client.take(number, time)?;
+        self.run_dequeued(dequeued, env, faults)
     }
 
-    fn run_turn(
+    fn run_dequeued(
         &mut self,
-        turn: DequeuedTask<Task>,
+        dequeued: DequeuedTask<Task>,
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Option<CompletedTask> {
-        let DequeuedTask { number, task, queued_us, .. } = turn;
+        let DequeuedTask { number, task, queued_us, .. } = dequeued;
         let task = task?;
         let kind = task.kind();
         let queued_for_us = self.client.executor().now_us().saturating_sub(queued_us);
@@ -298,10 +300,10 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         self.last_ran
     }
 
-    /// Writes everything that decides its future, for a state digest.
+    /// Encodes all state that affects future behaviour, for a state digest.
     pub fn encode(&self, out: &mut Encoder) {
-        out.u64(self.at_once.0);
-        out.u32(self.at_once.1);
+        out.u64(self.tasks_at_instant.0);
+        out.u32(self.tasks_at_instant.1);
         self.client.encode(out);
     }
 

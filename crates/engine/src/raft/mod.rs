@@ -1,7 +1,9 @@
-//! What Raft protocols share, and the protocols themselves, one folder each.
+//! The two protocols, the paper's Raft ([`classic`]) and Kafka's KRaft ([`kraft`]), and the code that they share.
 //!
-//! Shared: [ids](ReplicaId), the [log](Log), [timers](TimerTable), the [`Replica`] trait, and the
-//! [client](RaftClient) that runs a replica on an executor and its [driver](RaftClientDriver). This room does not know of networks, clusters or pages.
+//! The shared code includes [replica ids](ReplicaId), the [log](Log), [timers](TimerTable), the [`Replica`] trait, the
+//! [client](RaftClient) that runs a replica on an executor, and the client's [driver](RaftClientDriver).
+//!
+//! This module does not depend on the network, the cluster simulation or the user interface.
 
 mod any;
 mod changes;

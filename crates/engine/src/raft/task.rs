@@ -6,33 +6,34 @@ use super::request::{Fault, RequestError, UserRequest};
 use super::timers::Timer;
 use crate::executor::Work;
 
-/// What waits on a client's executor.
+/// A unit of work on a Raft client's executor.
 #[derive(Clone, Debug)]
 pub enum Task {
-    /// One poll event: the state, one message, the listeners.
+    /// Polls the state, handles one message and updates the listeners. Used only with
+    /// [`Form::OnePoll`](super::Form::OnePoll).
     Poll,
-    /// Do what the state asks for.
+    /// Lets the replica do the work that is due, such as starting an election or sending heartbeats.
     PollState,
-    /// Take a message.
+    /// Handles a message from the given replica.
     Message(ReplicaId, AnyMessage),
-    /// Tell the listeners.
+    /// Passes committed entries and leader changes to the listeners.
     PollListeners,
-    /// A timer's time has come.
+    /// Handles an expired timer.
     Timer(Timer),
-    /// Do what somebody asks for.
+    /// Handles a user request, such as an append or a shutdown.
     Request(UserRequest),
-    /// Another thread brings a message: it becomes a message of this client as soon as this runs.
+    /// Passes a message from another thread to [`RaftClient::receive`](super::RaftClient::receive), which queues it.
     Arrival(ReplicaId, AnyMessage),
 }
 
-/// Which task, without its contents.
+/// The kind of a [`Task`], without its payload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskKind {
     /// [`Task::Poll`].
     Poll,
     /// [`Task::PollState`].
     PollState,
-    /// [`Task::Message`], and from whom.
+    /// [`Task::Message`], with its sender.
     Message(ReplicaId),
     /// [`Task::PollListeners`].
     PollListeners,
@@ -40,12 +41,11 @@ pub enum TaskKind {
     Timer(Timer),
     /// [`Task::Request`].
     Request,
-    /// [`Task::Arrival`], and from whom.
+    /// [`Task::Arrival`], with its sender.
     Arrival(ReplicaId),
 }
 
 impl Task {
-    /// Which task it is.
     #[must_use]
     #[inline]
     pub const fn kind(&self) -> TaskKind {
@@ -64,19 +64,19 @@ impl Task {
 /// Why a client's task failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TaskError {
-    /// The client cannot go on.
+    /// The task caused a fatal error, which stopped the client.
     #[error("the client stopped: {0:?}")]
     Fault(Fault),
-    /// The replica refused the request; nothing has changed.
+    /// The replica rejected the request, and its state is unchanged.
     #[error(transparent)]
     Refused(#[from] RequestError),
-    /// The client had stopped before.
+    /// The client had already stopped, so the task did not run.
     #[error("the client has stopped")]
     Stopped,
 }
 
 impl Work for Task {
-    /// Of an append the offset of its last record, as `prepareAppend` gives it.
+    /// For an append, the offset of the last record, as Kafka's `prepareAppend` returns it.
     type Value = Option<u64>;
     type Error = TaskError;
 }

@@ -30,32 +30,32 @@ use super::timers::Timer;
 use crate::executor::{EventExecutor, TaskId};
 use std::collections::VecDeque;
 
-/// How a client's work is cut into events.
+/// The executor mode, which determines how a client's work is divided into tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// One task for each thing to do.
+    /// Each message, timer, state poll and listener update is a separate task.
     #[default]
     SeparateEvents,
-    /// One task that does a bit of everything and comes again: a polling thread, wrapped.
+    /// One recurring task does all of these, like an iteration of a polling thread's loop.
     OnePoll,
 }
 
-/// How a client works.
+/// The settings that control how a client schedules its work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClientSettings {
-    /// The form of its work.
+    /// The executor mode.
     pub form: Form,
-    /// Separate events: a message is preceded by a look at the state if the last one is longer ago than this.
+    /// With separate events, the state is polled before a message if the last state poll is older than this.
     pub poll_state_max_age_ms: u32,
 }
 
-/// What driving needs from outside.
+/// The inputs and the output buffer that the caller provides for each call to a client.
 pub struct Environment<'a> {
     /// The protocol's settings.
     pub settings: &'a ProtocolSettings,
-    /// Where the replica's random numbers come from.
+    /// The source of the replica's random numbers.
     pub random: &'a mut dyn Random,
-    /// Where effects go; the client itself carries out timers and notify.
+    /// Collects the replica's effects. The client handles `timers` and `notify`, and leaves the rest to its caller.
     pub effects: &'a mut Effects,
 }
 
@@ -66,7 +66,7 @@ impl Environment<'_> {
     }
 }
 
-/// A replica on its executor.
+/// Owns a replica and schedules its work on an executor.
 #[derive(Clone, Debug)]
 pub struct RaftClient<X> {
     id: ReplicaId,
@@ -74,27 +74,27 @@ pub struct RaftClient<X> {
     executor: X,
     settings: ClientSettings,
     clock: LocalClock,
-    /// When the state was last looked at, in local microseconds.
+    /// The time of the last state poll, in local microseconds.
     polled_at_us: Option<u64>,
     empty_polls: u64,
-    /// Separate events: whether a message was handled and the state has not been looked at since.
-    is_unseen: bool,
+    /// Separate events: whether a message has been handled since the last state poll.
+    needs_poll: bool,
     /// Separate events: the task of each armed timer, by [`Timer::index`].
     timer_tasks: Vec<Option<TaskId>>,
-    /// The look at the state that waits, and the telling of the listeners.
+    /// Separate events: the pending state poll and the pending listener update.
     poll_state: Option<TaskId>,
     poll_listeners: Option<TaskId>,
-    /// One poll event: the waiting poll and its global due time.
+    /// One poll event: the pending poll and its due time, in global microseconds.
     poll: Option<(TaskId, u64)>,
     inbox: VecDeque<(ReplicaId, AnyMessage)>,
-    /// Timers that were made to go off by hand and wait for the poll.
-    hurried: Vec<Timer>,
-    /// One poll event: whether the next poll must tell the listeners, whatever it does.
-    must_tell: bool,
+    /// One poll event: timers that were forced to expire. Each poll fires one of them.
+    forced_timers: Vec<Timer>,
+    /// One poll event: whether the next poll must update the listeners, even if that poll changes nothing.
+    must_notify: bool,
 }
 
 impl<X: EventExecutor<Task>> RaftClient<X> {
-    /// Starts a replica from `disk` on `executor`. Its first look at the state is for the driver to ask for.
+    /// Starts a replica from `disk` on `executor`. The driver queues the first state poll.
     #[must_use]
     #[inline]
     pub fn new(
@@ -116,14 +116,14 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             clock,
             polled_at_us: None,
             empty_polls: 0,
-            is_unseen: false,
+            needs_poll: false,
             timer_tasks: vec![None; Timer::table_len(replicas)],
             poll_state: None,
             poll_listeners: None,
             poll: None,
             inbox: VecDeque::new(),
-            hurried: Vec::new(),
-            must_tell: false,
+            forced_timers: Vec::new(),
+            must_notify: false,
         };
         if settings.form == Form::SeparateEvents {
             client.schedule_effects(env);
@@ -131,7 +131,6 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         client
     }
 
-    /// Whose client it is.
     #[must_use]
     #[inline]
     pub const fn id(&self) -> ReplicaId {
@@ -144,7 +143,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         &self.replica
     }
 
-    /// The replica and its local time, for queries that make it forget what is old.
+    /// The replica and its local time in microseconds, for queries that also discard expired state.
     #[inline]
     pub fn replica_mut(&mut self) -> (&mut AnyReplica, u64) {
         let now_us = self.clock.local_us(self.executor.now_us());
@@ -157,7 +156,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         &self.executor
     }
 
-    /// Its executor, to show it the clock or to shut it down.
+    /// The executor, for updating its time or shutting it down.
     #[inline]
     pub const fn executor_mut(&mut self) -> &mut X {
         &mut self.executor
@@ -169,28 +168,27 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.clock
     }
 
-    /// How it works.
     #[must_use]
     #[inline]
     pub const fn settings(&self) -> ClientSettings {
         self.settings
     }
 
-    /// How many looks at the state found nothing to do.
+    /// The number of state polls that found nothing to do.
     #[must_use]
     #[inline]
     pub const fn empty_polls(&self) -> u64 {
         self.empty_polls
     }
 
-    /// How a graceful shutdown has ended, if it has.
+    /// The outcome of a graceful shutdown, once it has ended.
     #[must_use]
     #[inline]
     pub fn ended(&self) -> Option<ShutdownOutcome> {
         self.replica.ended()
     }
 
-    /// Stops it; gives what is on disk.
+    /// Stops the replica and returns its disk. Unflushed entries are lost unless `keep_unflushed` is set.
     #[must_use]
     #[inline]
     pub fn stop(self, keep_unflushed: bool) -> AnyDisk {

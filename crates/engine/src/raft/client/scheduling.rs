@@ -14,7 +14,7 @@ use crate::raft::task::{Task, TaskError};
 use crate::raft::timers::{Timer, TimerTable};
 
 impl<X: EventExecutor<Task>> RaftClient<X> {
-    /// Asks for a look at the state.
+    /// Queues a state poll.
     #[inline]
     pub fn queue_poll(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
@@ -23,7 +23,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         }
     }
 
-    /// Takes in a message; it is handled by a task.
+    /// Queues an inbound message, which a later task handles.
     #[inline]
     pub fn receive(&mut self, from: ReplicaId, message: AnyMessage, env: &mut Environment<'_>) {
         match self.settings.form {
@@ -31,8 +31,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 if !self.is_fresh() {
                     self.queue_poll_state(env);
                 }
-                let given = self.executor.submit(Task::Message(from, message));
-                expect_room(given, env);
+                let submitted = self.executor.submit(Task::Message(from, message));
+                fault_if_full(submitted, env);
             }
             Form::OnePoll => {
                 self.inbox.push_back((from, message));
@@ -41,43 +41,43 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         }
     }
 
-    /// Submits a request of its user.
+    /// Submits a user request.
     ///
     /// # Errors
-    /// [`Rejected`] if the executor does not take it.
+    /// [`Rejected`] if the executor is full or was shut down.
     #[inline]
     pub fn submit(&mut self, request: UserRequest) -> Result<TaskId, Rejected> {
         self.executor.submit(Task::Request(request))
     }
 
-    /// Brings an armed timer forward to now.
+    /// Forces an armed timer to expire now.
     #[inline]
     pub fn hurry(&mut self, timer: Timer, env: &mut Environment<'_>) {
         match self.settings.form {
             Form::SeparateEvents => {
                 if let Some(task) = self.timer_tasks[timer.index()].take() {
                     self.executor.cancel(task);
-                    let given = self.executor.submit(Task::Timer(timer));
-                    self.timer_tasks[timer.index()] = expect_room(given, env);
+                    let submitted = self.executor.submit(Task::Timer(timer));
+                    self.timer_tasks[timer.index()] = fault_if_full(submitted, env);
                 }
             }
             Form::OnePoll => {
-                self.hurried.push(timer);
+                self.forced_timers.push(timer);
                 self.poll_at(self.executor.now_us(), env);
             }
         }
     }
 
-    /// Gives it another clock; what is due keeps its local time.
+    /// Replaces the local clock. Timers keep their deadlines in local time, and their tasks are rescheduled.
     pub fn set_clock(&mut self, clock: LocalClock, env: &mut Environment<'_>) {
         self.clock = clock;
-        self.replan(env);
+        self.reschedule_timers(env);
     }
 
-    /// Moves deadlines by hand.
+    /// Applies `change` to the replica's timers, and reschedules their tasks.
     pub fn move_timers(&mut self, env: &mut Environment<'_>, change: impl FnOnce(&mut TimerTable)) {
         change(self.replica.timers_mut());
-        self.replan(env);
+        self.reschedule_timers(env);
     }
 
     pub(crate) fn edit(&mut self, edit: crate::raft::edit::StateEdit, env: &mut Environment<'_>) {
@@ -86,19 +86,19 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.schedule_effects(env);
     }
 
-    /// Places the tasks of all armed timers anew.
-    fn replan(&mut self, env: &mut Environment<'_>) {
+    /// Reschedules the tasks of all armed timers.
+    fn reschedule_timers(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            // One whose task was lost stays asleep.
+            // A timer whose task was lost is not rescheduled.
             Form::SeparateEvents => {
-                let awake = self.replica.timers().armed().map(|(timer, _)| timer);
-                env.effects.timers.extend(awake.filter(|timer| self.timer_tasks[timer.index()].is_some()));
+                let armed = self.replica.timers().armed().map(|(timer, _)| timer);
+                env.effects.timers.extend(armed.filter(|timer| self.timer_tasks[timer.index()].is_some()));
             }
             Form::OnePoll => {
                 // Keep a poll that is due already: it may be there for queued messages, not only for timers.
                 let now_us = self.executor.now_us();
                 let is_busy = !self.inbox.is_empty()
-                    || !self.hurried.is_empty()
+                    || !self.forced_timers.is_empty()
                     || self.polled_at_us == Some(self.clock.local_us(now_us));
                 match self.poll.take_if(|(_, due_us)| *due_us > now_us || !is_busy) {
                     Some((task, _)) => {
@@ -111,7 +111,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.schedule_effects(env);
     }
 
-    /// Takes back a waiting task, as a fault of the executor would: nobody tells the client.
+    /// Simulates an executor fault by dropping a pending task, which the client does not replace. Returns whether the
+    /// task was pending.
     #[inline]
     pub fn lose(&mut self, id: TaskId) -> bool {
         if !self.executor.cancel(id) {
@@ -121,7 +122,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         true
     }
 
-    /// A task that waits no longer leaves no trace in the client's own books.
+    /// Clears the client's handle to a task that was dequeued or cancelled.
     #[inline]
     pub(super) fn forget(&mut self, number: u64) {
         if self.poll.is_some_and(|(task, _)| task.number == number) {
@@ -134,7 +135,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         }
     }
 
-    /// Takes back all that is scheduled: nothing more is to be done.
+    /// Cancels the timer tasks and the recurring poll, and clears the inbox, after a fatal error. Other tasks stay
+    /// queued.
     #[inline]
     pub fn give_up(&mut self) {
         for slot in &mut self.timer_tasks {
@@ -146,13 +148,13 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             self.executor.cancel(task);
         }
         self.inbox.clear();
-        self.hurried.clear();
+        self.forced_timers.clear();
     }
 
-    /// Runs one task that came from its executor.
+    /// Runs a task that was dequeued from the client's executor.
     ///
     /// # Errors
-    /// [`TaskError::Refused`] for a request that the replica refuses. A fault is left in the effects.
+    /// [`TaskError::Refused`] if the replica rejects a request. A fatal error is left in `env.effects.fault` instead.
     #[inline]
     pub fn run(&mut self, task: Task, env: &mut Environment<'_>) -> Result<Option<u64>, TaskError> {
         let now_us = self.clock.local_us(self.executor.now_us());
@@ -163,12 +165,12 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 self.do_poll_state(now_us, env);
             }
             Task::Message(from, message) => {
-                // Two messages that waited together: what the first one asks for comes before the second.
-                if self.is_unseen {
+                // If two messages were queued together, the work caused by the first precedes the second.
+                if self.needs_poll {
                     while self.replica.poll_state(&mut env.at(now_us)) {}
                 }
                 self.replica.handle(from, message, &mut env.at(now_us));
-                self.is_unseen = true;
+                self.needs_poll = true;
                 self.queue_poll_state(env);
             }
             Task::PollListeners => {
@@ -178,7 +180,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             Task::Timer(timer) => {
                 self.timer_tasks[timer.index()] = None;
                 self.polled_at_us = Some(now_us);
-                self.is_unseen = false;
+                self.needs_poll = false;
                 if self.replica.fire(timer, &mut env.at(now_us)) {
                     self.queue_poll_state(env);
                 }
@@ -193,12 +195,12 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         Ok(offset)
     }
 
-    /// Separate events: polls the state; whether there was nothing to do.
+    /// Separate events: polls the state. Returns whether there was nothing to do.
     #[inline(always)]
     pub(super) fn do_poll_state(&mut self, now_us: u64, env: &mut Environment<'_>) -> bool {
         self.poll_state = None;
         self.polled_at_us = Some(now_us);
-        self.is_unseen = false;
+        self.needs_poll = false;
         let again = self.replica.poll_state(&mut env.at(now_us));
         let is_quiet = !again && env.effects.is_empty();
         if again {
@@ -208,7 +210,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         is_quiet
     }
 
-    /// Separate events: whether the last look at the state is recent enough for a message to be handled.
+    /// Separate events: whether the last state poll is recent enough to handle a message without another.
     #[inline]
     pub(super) fn is_fresh(&self) -> bool {
         let now_us = self.clock.local_us(self.executor.now_us());
@@ -216,15 +218,16 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.polled_at_us.is_some_and(|at_us| now_us.saturating_sub(at_us) <= max_age_us)
     }
 
-    /// The state, one message, the listeners; then it says when it wants to come again.
+    /// One poll event: polls the state, handles one message and updates the listeners. Queues another poll if work
+    /// remains.
     #[inline]
     fn run_poll(&mut self, now_us: u64, env: &mut Environment<'_>) {
         self.poll = None;
         self.polled_at_us = Some(now_us);
-        let mut again = if self.hurried.is_empty() {
+        let mut again = if self.forced_timers.is_empty() {
             self.replica.poll_state(&mut env.at(now_us))
         } else {
-            let timer = self.hurried.remove(0);
+            let timer = self.forced_timers.remove(0);
             self.replica.fire(timer, &mut env.at(now_us))
         };
         let was_empty = !again && env.effects.is_empty();
@@ -234,22 +237,22 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         } else {
             self.empty_polls += u64::from(was_empty);
         }
-        if std::mem::take(&mut env.effects.notify) | std::mem::take(&mut self.must_tell) {
+        if std::mem::take(&mut env.effects.notify) | std::mem::take(&mut self.must_notify) {
             self.replica.poll_listeners(&mut env.at(now_us));
         }
-        if again || !self.inbox.is_empty() || !self.hurried.is_empty() {
+        if again || !self.inbox.is_empty() || !self.forced_timers.is_empty() {
             self.poll_at(self.executor.now_us(), env);
         }
     }
 
-    /// Carries out the effects that concern the executor: schedules the tasks of timers and the telling of listeners.
+    /// Handles the effects that concern the executor, by scheduling the timer tasks and the listener update.
     #[inline]
     pub(super) fn schedule_effects(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
             Form::SeparateEvents => self.schedule_separate(env),
             Form::OnePoll => {
                 env.effects.timers.clear();
-                self.must_tell |= std::mem::take(&mut env.effects.notify);
+                self.must_notify |= std::mem::take(&mut env.effects.notify);
                 let at_us = self.replica.timers().first_deadline_us();
                 if at_us != NEVER {
                     self.poll_at(self.clock.global_us(at_us).max(self.executor.now_us()), env);
@@ -263,53 +266,53 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         for index in 0..env.effects.timers.len() {
             let timer = env.effects.timers[index];
             let at_us = self.replica.timers().deadline_us(timer);
-            let before = self.timer_tasks[timer.index()].take();
+            let previous = self.timer_tasks[timer.index()].take();
             if at_us == NEVER {
-                if let Some(task) = before {
+                if let Some(task) = previous {
                     self.executor.cancel(task);
                 }
                 continue;
             }
             let delay_us = self.clock.global_us(at_us).saturating_sub(self.executor.now_us());
-            let given = match before {
+            let submitted = match previous {
                 Some(task) => self.executor.reschedule(task, Task::Timer(timer), delay_us),
                 None => self.executor.schedule(Task::Timer(timer), delay_us),
             };
-            self.timer_tasks[timer.index()] = expect_room(given, env);
+            self.timer_tasks[timer.index()] = fault_if_full(submitted, env);
         }
         env.effects.timers.clear();
         if std::mem::take(&mut env.effects.notify) && self.poll_listeners.is_none() {
-            let given = self.executor.submit(Task::PollListeners);
-            self.poll_listeners = expect_room(given, env);
+            let submitted = self.executor.submit(Task::PollListeners);
+            self.poll_listeners = fault_if_full(submitted, env);
         }
     }
 
     #[inline]
     fn queue_poll_state(&mut self, env: &mut Environment<'_>) {
         if self.poll_state.is_none() {
-            let given = self.executor.submit(Task::PollState);
-            self.poll_state = expect_room(given, env);
+            let submitted = self.executor.submit(Task::PollState);
+            self.poll_state = fault_if_full(submitted, env);
         }
     }
 
-    /// Sees to it that the poll comes at `at_us` (global) or before.
+    /// Ensures that a poll is due no later than `at_us`, in global microseconds.
     #[inline]
     fn poll_at(&mut self, at_us: u64, env: &mut Environment<'_>) {
         let delay_us = at_us.saturating_sub(self.executor.now_us());
-        let given = match self.poll {
+        let submitted = match self.poll {
             Some((_, due_us)) if due_us <= at_us => return,
             Some((task, _)) => self.executor.reschedule(task, Task::Poll, delay_us),
             None => self.executor.schedule(Task::Poll, delay_us),
         };
-        self.poll = expect_room(given, env).map(|task| (task, at_us));
+        self.poll = fault_if_full(submitted, env).map(|task| (task, at_us));
     }
 }
 
-/// A task that finds no room would leave the client asleep for ever, which is a fault. After a shutdown of the executor
-/// nothing more is wanted.
-fn expect_room(given: Result<TaskId, Rejected>, env: &mut Environment<'_>) -> Option<TaskId> {
-    if matches!(given, Err(Rejected::Capacity(_))) {
+/// Reports a full executor as a fatal error, because the client could wait forever for the rejected task. A rejection
+/// after a shutdown is expected, and is ignored.
+fn fault_if_full(submitted: Result<TaskId, Rejected>, env: &mut Environment<'_>) -> Option<TaskId> {
+    if matches!(submitted, Err(Rejected::Capacity(_))) {
         env.effects.fault = Some(Fault::ExecutorFull);
     }
-    given.ok()
+    submitted.ok()
 }

@@ -9,58 +9,58 @@ use crate::raft::replica::Replica;
 use crate::raft::task::{Task, TaskError, TaskKind};
 use crate::raft::timers::{Timer, TimerState};
 
-/// What a client will do next by itself.
+/// A client's next task, identified by its cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextWork {
-    /// A timer goes off.
+    /// A timer expires.
     Timer(Timer, TimerState),
-    /// A task runs for which no timer is the reason.
+    /// A task that no timer caused, with its number and kind.
     Task(u64, TaskKind),
 }
 
 impl RaftClient<MockEventExecutor<Task>> {
-    /// When its earliest task is due, in global microseconds.
+    /// The due time of the earliest task, in global microseconds.
     #[must_use]
     #[inline]
     pub fn next_due_us(&self) -> u64 {
         self.executor.next_due_us()
     }
 
-    /// The timers that will wake it, with their lines of the table. A timer whose task was lost is not among them.
+    /// The armed timers that will wake the client, with their states. Excludes timers whose task was lost.
     #[inline]
     pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
-        let is_awake = |timer: Timer| match self.settings.form {
+        let has_task = |timer: Timer| match self.settings.form {
             Form::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
             Form::OnePoll => self.poll.is_some(),
         };
-        self.replica.timers().armed().filter(move |(timer, _)| is_awake(*timer))
+        self.replica.timers().armed().filter(move |(timer, _)| has_task(*timer))
     }
 
-    /// What its earliest task is for.
+    /// The due time of the earliest task in global microseconds, and its cause.
     #[must_use]
     #[inline]
     pub fn upcoming(&self) -> Option<(u64, NextWork)> {
         let (due_us, number, task) = self.executor.first()?;
         let is_for_timer = match task {
             Task::Timer(_) => true,
-            Task::Poll => self.inbox.is_empty() && self.hurried.is_empty(),
+            Task::Poll => self.inbox.is_empty() && self.forced_timers.is_empty(),
             _ => false,
         };
-        // Of the timers of one instant the first in their order gives the name.
+        // Among timers with the same deadline, the first in `Timer` order names the event.
         let mut timer: Option<(Timer, TimerState)> = None;
         if is_for_timer {
-            for (next, line) in self.waking() {
-                if timer.is_none_or(|(first, known)| (line.at_us, next) < (known.at_us, first)) {
-                    timer = Some((next, line));
+            for (next, state) in self.waking() {
+                if timer.is_none_or(|(first, first_state)| (state.at_us, next) < (first_state.at_us, first)) {
+                    timer = Some((next, state));
                 }
             }
         }
-        let timer = timer.filter(|(_, line)| self.clock.global_us(line.at_us) <= due_us);
-        let upcoming = timer.map_or(NextWork::Task(number, task.kind()), |(timer, line)| NextWork::Timer(timer, line));
+        let timer = timer.filter(|(_, state)| self.clock.global_us(state.at_us) <= due_us);
+        let upcoming = timer.map_or(NextWork::Task(number, task.kind()), |(timer, state)| NextWork::Timer(timer, state));
         Some((due_us, upcoming))
     }
 
-    /// All that waits on its executor, in order: due time in global microseconds, number, kind.
+    /// The pending tasks in execution order, as (due time in global microseconds, number, kind).
     #[must_use]
     #[inline]
     pub fn queue(&self) -> Vec<(u64, u64, TaskKind)> {
@@ -70,30 +70,30 @@ impl RaftClient<MockEventExecutor<Task>> {
         queue
     }
 
-    /// Messages that wait for the one poll event.
+    /// The number of messages that are waiting for a poll. Always 0 with separate events.
     #[must_use]
     #[inline]
     pub fn inbox_len(&self) -> usize {
         self.inbox.len()
     }
 
-    /// Takes its earliest task if it is due.
+    /// Dequeues the earliest task if it is due.
     #[inline]
     pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<Task>> {
         self.executor.take_due(time)
     }
 
-    /// Takes the waiting task with that number out of turn.
+    /// Dequeues the pending task with this number, whether or not it is first or due.
     #[inline]
     pub fn take(&mut self, number: u64, time: &MockTime) -> Option<DequeuedTask<Task>> {
         let id = self.executor.find(number)?;
-        let turn = self.executor.take(id, time)?;
+        let dequeued = self.executor.take(id, time)?;
         self.forget(number);
-        Some(turn)
+        Some(dequeued)
     }
 
-    /// Polls the state if that is the first due task: the task's number, for how long it waited, and whether there was nothing
-    /// to do.
+    /// Runs the first task if it is a due state poll. Returns the task's number, the time that it was queued for in
+    /// microseconds, and whether there was nothing to do.
     #[inline]
     pub fn poll_state_if_due(&mut self, time: &MockTime, env: &mut Environment<'_>) -> Option<(u64, u64, bool)> {
         let (number, queued_us) = self.executor.take_due_if(time, |task| matches!(task, Task::PollState))?;
@@ -101,8 +101,10 @@ impl RaftClient<MockEventExecutor<Task>> {
         Some((number, self.executor.now_us().saturating_sub(queued_us), is_quiet))
     }
 
-    /// Reserves the numbers of the tasks by which a message is handled now, if nothing else is due: whether the state is polled
-    /// first, and the first of the numbers.
+    /// Reserves task numbers so that a message can bypass the queue. Returns whether a state poll must precede the
+    /// message, and the first reserved number.
+    ///
+    /// Returns `None` if another task is due, or if the client does not use separate events.
     #[inline]
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         self.executor.see(time);
@@ -116,21 +118,21 @@ impl RaftClient<MockEventExecutor<Task>> {
 
     /// Whether a message was handled and the poll after it has not run.
     pub(crate) const fn owes_poll(&self) -> bool {
-        self.is_unseen
+        self.needs_poll
     }
 
-    /// Handles a message now; gives the number of the poll of the state that follows.
+    /// Handles a message without queueing it. Returns the number reserved for the state poll that must follow.
     #[inline]
     pub fn handle_now(&mut self, from: ReplicaId, message: AnyMessage, env: &mut Environment<'_>) -> u64 {
         let now_us = self.clock.local_us(self.executor.now_us());
         self.replica.handle(from, message, &mut env.at(now_us));
-        // Before the number of any task that came of the message, as if the poll had been queued.
+        // Reserve the poll's number before the message's effects are scheduled, as if the poll had been queued.
         let next = self.executor.reserve(1).unwrap_or_default();
         self.schedule_effects(env);
         next
     }
 
-    /// Polls the state now; whether there was nothing to do.
+    /// Polls the state without queueing a task. Returns whether there was nothing to do.
     #[inline(always)]
     pub fn poll_state_now(&mut self, env: &mut Environment<'_>) -> bool {
         let now_us = self.clock.local_us(self.executor.now_us());
@@ -141,13 +143,13 @@ impl RaftClient<MockEventExecutor<Task>> {
         is_quiet
     }
 
-    /// Says how a taken task has ended.
+    /// Records the result of a dequeued task.
     #[inline]
     pub fn complete(&mut self, number: u64, result: Result<Option<u64>, TaskError>) {
         self.executor.complete(number, result.map_or_else(Outcome::Error, Outcome::Value));
     }
 
-    /// Writes everything that decides its future, for a state digest.
+    /// Encodes all state that affects future behaviour, for a state digest.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         self.replica.encode(out);
@@ -155,22 +157,22 @@ impl RaftClient<MockEventExecutor<Task>> {
         out.u64(self.clock.offset_us);
         out.u32(self.clock.rate_ppm);
         out.option(self.polled_at_us);
-        // Future tasks are named by how many there were.
+        // The task counter determines the names of future tasks.
         out.u64(self.executor.counters().0);
         for &(from, ref message) in &self.inbox {
             out.u8(from.0);
             message.encode(out);
         }
-        if self.is_unseen && !out.is_preview {
+        if self.needs_poll && !out.is_preview {
             out.u8(7);
         }
-        if self.must_tell && !out.is_preview {
+        if self.must_notify && !out.is_preview {
             out.u8(8);
         }
-        for timer in &self.hurried {
+        for timer in &self.forced_timers {
             timer.encode(out);
         }
-        // Tasks in their order; their numbers are part of their names.
+        // Encode the tasks in execution order, with their numbers, which are part of their event names.
         let mut waiting: Vec<_> = self.executor.waiting().collect();
         waiting.sort_by_key(|&(due_us, number, _)| (due_us, number));
         for (due_us, number, task) in waiting {

@@ -1,6 +1,4 @@
-//! The engine: executors, protocol and simulation; nothing that is shown.
-//!
-//! A package of its own for its compiler settings alone; the library takes it in as if its rooms were its own.
+#![doc = include_str!("crate.md")]
 
 mod compat;
 pub mod executor;

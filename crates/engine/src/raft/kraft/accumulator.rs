@@ -1,32 +1,34 @@
-//! What clients have appended at a leader and what waits to be written (spec 3.6).
+//! The leader's buffer of records that are not in the log yet (spec 3.6).
 //!
-//! The records of one call share a batch; calls share one too while it has room. The first append after a drain starts
-//! the linger timer, and when it ends everything is drained. A batch that is complete does not wait for it.
+//! The records of one append share a batch, and later appends join that batch if they fit. The first append after a
+//! drain starts the linger timer. All records are drained when the timer expires or a batch is complete.
 //!
-//! Left out: records that are prepared and scheduled in two calls, and what they hold back.
+//! Kafka prepares and schedules an append in two calls. The delay between them is not modelled.
 
 use crate::raft::digest::Encoder;
 use crate::raft::log::{BATCH_ENTRIES, Entry, Payload, encode_entry};
 
-/// Complete batches that may wait.
+/// The number of complete batches at which the accumulator is full.
 const BATCHES_MAX: usize = 10;
 
 /// Records that are not in the log yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Accumulator {
     entries: Vec<Entry>,
-    /// Entries in the last batch, which is still open; 0 with nothing pending.
+    /// The number of entries in the open batch, which is the last; 0 if no batch is open.
     open: usize,
+    /// The number of complete batches.
     complete: usize,
 }
 
 impl Accumulator {
-    /// Whether ten complete batches wait already. The first record of an epoch is a batch of its own.
+    /// Whether the limit of complete batches is reached. The epoch's first record counts as a batch until it is
+    /// appended.
     pub(super) const fn is_full(&self, is_first_record_due: bool) -> bool {
         self.complete + is_first_record_due as usize >= BATCHES_MAX
     }
 
-    /// Takes the records of one call, unless it [is full](Self::is_full).
+    /// Adds the records of one append. The caller must check [`is_full`](Self::is_full) first.
     pub(super) fn append(&mut self, epoch: u32, payloads: impl ExactSizeIterator<Item = Payload>) {
         let starts_batch = self.open == 0 || self.open + payloads.len() > BATCH_ENTRIES;
         if starts_batch && self.open > 0 {
@@ -39,7 +41,7 @@ impl Accumulator {
         }
     }
 
-    /// Takes records of the protocol's own: a batch that is complete at once, after what is open so far.
+    /// Completes the open batch, and adds control records as a complete batch of their own.
     pub(super) fn append_control(&mut self, epoch: u32, payloads: &[Payload]) {
         self.complete += usize::from(self.open > 0) + 1;
         self.open = 0;
@@ -55,12 +57,12 @@ impl Accumulator {
         self.entries.is_empty()
     }
 
-    /// Whether a batch is complete and need not wait for more.
+    /// Whether a batch is complete, so that the leader drains without waiting for the linger timer.
     pub(super) const fn has_complete(&self) -> bool {
         self.complete > 0
     }
 
-    /// Everything that waits, in whole batches; [`clear`](Self::clear) it once written.
+    /// The buffered records, in whole batches. Call [`clear`](Self::clear) after appending them to the log.
     pub(super) fn entries(&self) -> &[Entry] {
         &self.entries
     }

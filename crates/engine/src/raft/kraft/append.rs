@@ -10,7 +10,8 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::AppendError;
 
 impl KRaftReplica {
-    /// Takes records of a client (spec 3.6, `prepareAppend` and `schedulePreparedAppend` in one); gives the last one's offset.
+    /// Adds a client's records to the accumulator, and returns the offset of the last one (spec 3.6). Combines Kafka's
+    /// `prepareAppend` and `schedulePreparedAppend`.
     pub(super) fn prepare_append(
         &mut self,
         epoch: u32,
@@ -50,7 +51,7 @@ impl KRaftReplica {
         Ok(offset)
     }
 
-    /// The offset that the next record will have that waits to be written.
+    /// The offset that the next record added to the accumulator will have.
     pub(super) fn next_prepared_offset(&self) -> u64 {
         let first = match &self.role {
             Role::Leader { is_first_record_due: true, granting, .. } => self.first_records(*granting).len(),
@@ -59,7 +60,10 @@ impl KRaftReplica {
         self.log.end_offset() + (first + self.accumulator.len()) as u64
     }
 
-    /// Writes what is due: the first record of the epoch, and what clients have appended once it need not wait.
+    /// Appends the epoch's first records if they are due. Drains the accumulator into the log if the linger time has
+    /// expired or a batch is complete.
+    ///
+    /// Follows `KafkaRaftClient.maybeAppendBatches`.
     pub(super) fn drain(&mut self, cx: &mut Cx<'_>) {
         let Role::Leader { is_first_record_due, granting, .. } = &mut self.role else {
             return;
@@ -91,7 +95,7 @@ impl KRaftReplica {
         {
             (own.end_offset, own.directory) = (Some(end_offset), directory);
         }
-        // Before the flush, as in Kafka (spec 2.4).
+        // The high watermark is updated before the flush, as in Kafka (spec 2.4).
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
         if self.served_end() > before {
@@ -99,12 +103,13 @@ impl KRaftReplica {
         }
     }
 
-    /// The end of the records that a leader serves. If its sync blocks, it serves them before the sync, as Kafka does.
+    /// The offset up to which the leader serves records. With a background sync, it serves only synced records. With a
+    /// blocking sync, it serves them before the sync, as Kafka does.
     pub(super) fn served_end(&self) -> u64 {
         if self.sync_limit.is_background == Some(true) { self.sync_limit.end } else { u64::MAX }
     }
 
-    /// A sync that took time has ended, so the leader counts its own copy of more records.
+    /// Handles the end of a delayed sync, after which more of the leader's own log counts towards the high watermark.
     #[cold]
     pub(super) fn on_synced(&mut self, cx: &mut Cx<'_>) {
         self.sync_limit.has_advanced = false;

@@ -1,7 +1,8 @@
-//! Snapshots: written, sent to a follower that lacks older records, and loaded there (spec 2.5 and 3.5).
+//! Taking snapshots, and transferring them with FetchSnapshot to followers that are behind the log start offset (spec
+//! 2.5 and 3.5).
 //!
-//! A replica keeps its newest snapshot and, unless it was asked by hand to forget all it can, the one before, where its log then
-//! begins; so a follower that is only a little behind still gets records.
+//! An automatic snapshot keeps the previous one, at whose end the log then starts, so a follower that is slightly
+//! behind can still fetch records. A snapshot that the user requests replaces all earlier ones.
 
 use super::message::{Answer, Body, ErrorCode};
 use super::note::Note;
@@ -18,7 +19,8 @@ use crate::raft::request::{Fault, RequestError};
 use std::sync::Arc;
 
 impl KRaftReplica {
-    /// Writes a snapshot of what the state machine has applied, and lets the log begin at the oldest snapshot that is kept.
+    /// Takes a snapshot of the state machine, and deletes the log before the oldest retained snapshot. Returns the new
+    /// snapshot's end offset.
     pub(super) fn take_snapshot(&mut self, keeps_previous: bool, cx: &mut Cx<'_>) -> Result<u64, RequestError> {
         let end_offset = self.listener.next_offset();
         let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
@@ -38,10 +40,11 @@ impl KRaftReplica {
         let kept = if keeps_previous { 2 } else { 1 };
         let gone = self.snapshots.len().saturating_sub(kept);
         self.snapshots.drain(..gone);
-        // The log is kept from its first entry on until there is an older snapshot to begin at.
+        // The first automatic snapshot deletes no records, because there is no previous snapshot to start the log at.
         if self.snapshots.len() == kept {
             cx.forget(&self.log);
-            // With a rule switched off the log may have changed below the older snapshot, and another batch lies there.
+            // With a rule disabled, the log may have been rewritten, so the snapshot may no longer end at a batch
+            // boundary.
             self.log.drop_before(self.log.batch_start(self.snapshots[0].id.end_offset));
         }
         applied!(rulebook::TAKE_SNAPSHOT, ["endOffset" = end_offset], ["logStartOffset" = self.log.start().end_offset]);
@@ -76,7 +79,9 @@ impl KRaftReplica {
         found
     }
 
-    /// Answers a request for a piece of a snapshot.
+    /// Serves one chunk of a snapshot.
+    ///
+    /// Follows `KafkaRaftClient.handleFetchSnapshotRequest`.
     pub(super) fn on_snapshot_request(
         &mut self,
         from: ReplicaId,
@@ -113,7 +118,8 @@ impl KRaftReplica {
         self.send_request(leader, Body::FetchSnapshotRequest { epoch: self.signed_epoch(), id, position }, cx);
     }
 
-    /// Begins to fetch a snapshot, unless that is under way. The empty one that disks are formatted with is never sent.
+    /// Starts fetching a snapshot, unless it is already being fetched. The bootstrap checkpoint at offset 0 is never
+    /// transferred.
     pub(super) fn begin_download(&mut self, id: EpochEnd, cx: &mut Cx<'_>) {
         if id.end_offset == 0 {
             return;
@@ -126,7 +132,9 @@ impl KRaftReplica {
         }
     }
 
-    /// Takes a piece of a snapshot; with the last one the log begins anew after it. True: the connection is ready.
+    /// Accepts a chunk, and installs the snapshot after the last one. Returns true, as the connection never backs off.
+    ///
+    /// Follows `KafkaRaftClient.handleFetchSnapshotResponse`.
     pub(super) fn on_snapshot_answer(
         &mut self,
         from: ReplicaId,
@@ -147,7 +155,7 @@ impl KRaftReplica {
             return true;
         };
         if answer.error == ErrorCode::SnapshotNotFound {
-            // The leader has a newer one by now; the next fetch names it.
+            // The leader has replaced the snapshot. The next Fetch response will name the new one.
             *download = None;
             cx.note(Note::SnapshotGone);
             return true;

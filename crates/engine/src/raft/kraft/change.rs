@@ -19,10 +19,10 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::{ChangeError, RequestError};
 use crate::raft::voters::Voters;
 
-/// How long ago a new voter may have last fetched, at most.
+/// A new voter counts as caught up only if it has fetched within this time.
 const CAUGHT_UP_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
-/// The code with which an answer says why the voters were not changed.
+/// The error code of the response to a failed voter change.
 const fn code(why: ChangeError) -> ErrorCode {
     match why {
         ChangeError::NotLeader => ErrorCode::NotLeaderOrFollower,
@@ -48,7 +48,7 @@ impl KRaftReplica {
         self.voters.contains(id) && info.is_none_or(|info| info.directory == 0 || info.directory == directory)
     }
 
-    /// Checks [`is_voter_key`](Self::is_voter_key), and shows the node under `name`.
+    /// Checks [`is_voter_key`](Self::is_voter_key), and reports the node id under the label `name`.
     #[inline]
     pub(super) fn check_voter(
         &self,
@@ -66,18 +66,18 @@ impl KRaftReplica {
         check!(*rule, is_voter, [name = id], ["voters" = voters], ["directoryId" = directory, "listed" = listed])
     }
 
-    /// Checks that it leads `epoch`.
+    /// Checks that this replica is the leader of `epoch`.
     pub(super) fn check_leading(&self, epoch: i32) -> bool {
         let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
         check!(rulebook::ONLY_LEADER, is_leader, ["state" = self.role.kind()], ["epoch" = epoch, "own" = self.epoch])
     }
 
-    /// The directory id that its messages carry.
+    /// The directory id in this replica's requests; 0 for a static quorum that cannot be upgraded.
     pub(super) fn sender(&self) -> u16 {
         if self.membership.is_some() { self.directory } else { 0 }
     }
 
-    /// The key under which it knows a peer.
+    /// The identifiers for a request to `peer`, with the peer's directory id from the latest voter set.
     pub(super) fn address_of(&self, peer: ReplicaId) -> Address {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(peer));
         Address { directory: info.map_or(0, |info| info.directory), sender: self.sender(), ..Address::of(peer) }
@@ -114,7 +114,8 @@ impl KRaftReplica {
         self.select_disks();
     }
 
-    /// The records with which a leader's epoch begins.
+    /// The control records that start a leader's epoch: LeaderChange, and the voter set if the log lacks it or has
+    /// outdated endpoints for the leader.
     pub(super) fn first_records(&self, granting: ReplicaSet) -> Vec<Payload> {
         let mut records = vec![Payload::LeaderChange { leader: self.id, granting }];
         let Some(membership) = &self.membership else { return records };
@@ -127,7 +128,7 @@ impl KRaftReplica {
         records
     }
 
-    /// Appends records to what waits to be written; gives the offset of the first.
+    /// Adds control records to the accumulator, and returns the offset of the first.
     fn prepare_control(&mut self, records: &[Payload]) -> u64 {
         let offset = self.next_prepared_offset();
         for batch in records.chunks(BATCH_ENTRIES) {
@@ -141,7 +142,9 @@ impl KRaftReplica {
         self.prepare_control(&[Payload::Voters { members, changed, directory, listeners }])
     }
 
-    /// Whether only a leader may answer a request, and this one may not (spec 2.1).
+    /// Checks that this replica leads `epoch` and is not shutting down (spec 2.1).
+    ///
+    /// Follows `KafkaRaftClient.validateLeaderOnlyRequest`.
     pub(super) fn check_leader_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<(), ErrorCode> {
         if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
@@ -157,7 +160,9 @@ impl KRaftReplica {
         if self.is_shutting_down() { Err(ErrorCode::BrokerNotAvailable) } else { Ok(()) }
     }
 
-    /// Answers a request to change the voters, or begins to work on it and answers later.
+    /// Handles a request to change the voter set. Returns `None` if the leader will respond later.
+    ///
+    /// Follows `KafkaRaftClient.handleAddVoterRequest`, `handleRemoveVoterRequest` and `handleUpdateVoterRequest`.
     pub(super) fn on_change_request(
         &mut self,
         from: ReplicaId,
@@ -304,6 +309,8 @@ impl KRaftReplica {
     }
 
     /// Handles a new voter's ApiVersions response. Returns false if the connection must back off.
+    ///
+    /// Follows `AddVoterHandler.handleApiVersionsResponse`.
     pub(super) fn on_versions_response(
         &mut self,
         from: ReplicaId,
@@ -351,7 +358,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Ends the change under way, if there is one.
+    /// Ends the pending change, if there is one, and responds to its requester.
     pub(super) fn end_change(&mut self, result: Result<(), ChangeError>, cx: &mut Cx<'_>) {
         let Some(pending) = self.change.take() else { return };
         cx.disarm(&mut self.timers, VOTER_CHANGE);
@@ -364,7 +371,7 @@ impl KRaftReplica {
         });
     }
 
-    /// Completes the pending change if its record is committed. After a removal, a leader that is no longer a voter resigns.
+    /// Completes the pending change if its record is committed. A leader that has removed itself then resigns.
     pub(super) fn commit_change(&mut self, high_watermark: u64, cx: &mut Cx<'_>) {
         let is_committed =
             |pending: &Pending| matches!(pending.stage, Stage::Written { offset } if offset < high_watermark);

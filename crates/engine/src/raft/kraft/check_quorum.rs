@@ -36,7 +36,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Starts a full period.
+    /// Restarts the timer with the full timeout.
     pub(super) fn restart_check_quorum(&mut self, cx: &mut Cx<'_>) {
         let timeout_us = cx.settings.check_quorum_us();
         if self.voters.all().len() > 1 {

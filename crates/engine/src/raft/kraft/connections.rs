@@ -1,8 +1,11 @@
-//! Which peer may be asked now (spec 1.5, `RequestManager`).
+//! The state of the connection to each peer, as in Kafka's `RequestManager` (spec 1.5).
 //!
-//! One request at a time is in flight to a peer. A good answer makes the connection ready, a bad one makes it back
-//! off, and one that does not come within the request timeout makes it ready again. An answer is taken only if its
-//! correlation id is the one in flight.
+//! A connection is ready, awaiting a response, or backing off. A handled response or a request timeout makes it ready,
+//! and an unhandled error makes it back off.
+//!
+//! # Invariants
+//!
+//! At most one request to each peer is in flight. A response is accepted only if it has that request's correlation id.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -10,18 +13,19 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 /// The connections of one replica.
 #[derive(Clone, Debug)]
 pub(super) struct Connections {
-    /// The correlation id in flight, where one is.
+    /// The correlation id of the request to each peer; valid only for the peers in `waiting`.
     in_flight: Vec<u32>,
+    /// The peers with a request in flight.
     pub(super) waiting: ReplicaSet,
-    /// Of those, the ones whose time is over and that nobody has given up yet.
+    /// The peers in `waiting` whose request has timed out but has not been abandoned yet.
     pub(super) overdue: ReplicaSet,
     pub(super) backing_off: ReplicaSet,
     next_correlation: u32,
 }
 
 impl Connections {
-    /// Connections that are all ready. `next_correlation` goes on where the last life of this replica stopped: an
-    /// answer to a request of before a crash must not look like an answer to one of after it.
+    /// Creates connections that are all ready. `next_correlation` continues from before a restart, so that a response
+    /// to an old request cannot match a new request.
     #[inline]
     pub(super) fn new(replicas: u8, next_correlation: u32) -> Self {
         Self {
@@ -33,7 +37,7 @@ impl Connections {
         }
     }
 
-    /// How many peers there can be.
+    /// The number of replicas in the cluster, including this one.
     #[inline]
     pub(super) fn len(&self) -> u8 {
         u8::try_from(self.in_flight.len()).unwrap_or(u8::MAX)
@@ -44,7 +48,7 @@ impl Connections {
         !self.waiting.contains(peer) && !self.backing_off.contains(peer)
     }
 
-    /// Takes the next correlation id for a request to `peer`.
+    /// Marks a request to `peer` as in flight, and returns its correlation id.
     #[inline]
     pub(super) fn begin(&mut self, peer: ReplicaId) -> u32 {
         let correlation = self.next_correlation;
@@ -71,7 +75,7 @@ impl Connections {
 
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
-        // The preview release gave up an overdue request at once.
+        // The preview release abandoned an overdue request immediately, so its digests omit such requests.
         let waiting = if out.is_preview { self.waiting.without(self.overdue) } else { self.waiting };
         out.u32(waiting.0);
         out.u32(self.backing_off.0);

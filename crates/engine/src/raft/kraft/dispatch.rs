@@ -31,6 +31,7 @@ impl Replica for KRaftReplica {
         self.poll_current_state(cx)
     }
 
+    /// Follows `KafkaRaftClient.handleInboundMessage`.
     fn handle(&mut self, from: ReplicaId, message: KRaftMessage, cx: &mut Cx<'_>) {
         let KRaftMessage { address, correlation, body } = message;
         self.notice_update_period();
@@ -78,7 +79,7 @@ impl Replica for KRaftReplica {
                 return;
             }
         };
-        // Whoever stops on what it was told answers nobody.
+        // A replica that failed while handling the request sends no response.
         if !cx.has_failed() {
             cx.send(from, KRaftMessage { address: Address::default(), correlation, body: answer });
         }
@@ -105,7 +106,7 @@ impl Replica for KRaftReplica {
                     MemberChange::Remove => false,
                     MemberChange::Learn | MemberChange::Replace => return Err(RequestError::NoSuchThing),
                 };
-                // One voter at a time.
+                // KRaft changes one voter at a time.
                 let mut voters = who.iter();
                 let (Some(voter), None) = (voters.next(), voters.next()) else {
                     return Err(ChangeError::Invalid.into());
@@ -116,7 +117,7 @@ impl Replica for KRaftReplica {
             UserRequest::TakeSnapshot => self.take_snapshot(false, cx).map(Some),
             UserRequest::Upgrade { epoch } => self.upgrade(epoch),
             UserRequest::Shutdown { timeout_us } => {
-                // A second request has its own time.
+                // A second request restarts the shutdown timeout.
                 if !matches!(self.shutdown, Some(Shutdown::Ended(_))) {
                     self.shutdown = Some(Shutdown::Waits);
                     cx.disarm(&mut self.timers, ELECTION);
@@ -163,7 +164,7 @@ impl Replica for KRaftReplica {
             role: self.role.kind(),
             epoch: self.epoch,
             leader: self.leader(),
-            // A leader's own vote is not kept, see `persist`.
+            // A leader's own vote is not persisted; see `persist`.
             voted: self.voted.filter(|_| self.leader() != Some(self.id)),
             committed: self.high_watermark,
             end_offset: self.log.end_offset(),
@@ -221,7 +222,7 @@ impl Replica for KRaftReplica {
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Links keep this digest: a new field is written only where it is not at its default.
+        // Shared links store this digest, so a new field must be encoded only if it differs from its default.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);
@@ -249,7 +250,7 @@ impl Replica for KRaftReplica {
         for parked in &self.parked {
             parked.encode(out);
         }
-        // What came later is written only where it is used.
+        // The remaining fields are encoded only when in use, which keeps the digests in existing links valid.
         if let Some(membership) = &self.membership {
             membership.encode(out);
             out.u8(self.listeners);

@@ -1,7 +1,8 @@
-//! Fetch: how followers get records and how a leader learns how far they are (spec 2.4).
+//! Fetch, which replicates records to followers and reports their progress to the leader (spec 2.4).
 //!
-//! A fetch with nothing to bring is *parked* at the leader until records come, the high watermark moves, leadership
-//! ends, or its wait is over; in the last case the answer computed at its arrival is sent (KAFKA-15100).
+//! If the leader has nothing new, it *parks* the request until records are appended, the high watermark advances, it
+//! stops leading, or the maximum wait expires. In the last case, it sends the response that it computed when the
+//! request arrived (KAFKA-15100).
 
 use super::message::{Address, Body, ErrorCode, FetchOutcome, KRaftMessage};
 use super::note::Note;
@@ -29,7 +30,9 @@ impl KRaftReplica {
         self.send_request(to, body, cx);
     }
 
-    /// Answers a fetch, or parks it and answers nothing yet.
+    /// Handles a Fetch request. Returns `None` if the request is parked.
+    ///
+    /// Follows `KafkaRaftClient.handleFetchRequest`.
     pub(super) fn on_fetch_request(
         &mut self,
         mut fetch: ParkedFetch,
@@ -78,7 +81,8 @@ impl KRaftReplica {
         Body::FetchResponse { answer: self.answer(error), high_watermark: -1, outcome: FetchOutcome::Records(None) }
     }
 
-    /// Steps 3 to 6 of the leader's part: checks, position, read, high watermark.
+    /// Builds the response to a Fetch. If the follower's log matches the leader's, this also records the follower's
+    /// progress, which may advance the high watermark.
     fn serve_fetch(&mut self, fetch: &ParkedFetch, cx: &mut Cx<'_>) -> Body {
         if let Err(error) = self.check_leader_request(fetch.from, fetch.epoch, cx) {
             return self.fetch_error(error);
@@ -133,8 +137,10 @@ impl KRaftReplica {
         self.log.read_at_most(start, u8::try_from(self.served_end().saturating_sub(start)).unwrap_or(u8::MAX))
     }
 
-    /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first record
-    /// (KAFKA-12619).
+    /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first
+    /// record (KAFKA-12619).
+    ///
+    /// Follows `LeaderState.maybeUpdateHighWatermark`.
     pub(super) fn update_high_watermark(&mut self, cx: &mut Cx<'_>) {
         // With the whole log committed, the computation is needed only to report its checks.
         if self.high_watermark == Some(self.log.end_offset()) && !is_recording() {
@@ -143,7 +149,7 @@ impl KRaftReplica {
         let Role::Leader { epoch_start, followers, .. } = &self.role else {
             return;
         };
-        // 0 stands for unknown; it never exceeds an epoch's start.
+        // An unknown end offset counts as 0, which never exceeds the epoch start offset.
         let reached = |id: ReplicaId| {
             let follower = followers.get(id).filter(|follower| self.is_voter_key(id, follower.directory));
             let end = follower.and_then(|follower| follower.end_offset).unwrap_or(0);
@@ -152,7 +158,7 @@ impl KRaftReplica {
         let majority = if cx.settings.rules.only_voters {
             self.voters.agreed(reached)
         } else {
-            // As if every replica that fetches were a voter; what is needed stays.
+            // With the rule disabled, observers count as voters, but the size of a majority is unchanged.
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
             reached_by(self.voters.majority(), &mut ends).min(self.sync_limit.end)
         };
@@ -201,7 +207,7 @@ impl KRaftReplica {
         cx.send(fetch.from, KRaftMessage { address: Address::default(), correlation: fetch.correlation, body });
     }
 
-    /// The wait of some fetches is over: they get the answer computed when they came.
+    /// Sends each parked Fetch whose maximum wait has expired the response that was computed on its arrival.
     #[inline]
     pub(super) fn expire_parked(&mut self, cx: &mut Cx<'_>) {
         if self.timers.is_expired(LONG_POLL, cx.now_us) {
@@ -210,14 +216,14 @@ impl KRaftReplica {
     }
 
     fn answer_expired(&mut self, cx: &mut Cx<'_>) {
-        // A timer fired by hand ends the wait of the first fetch early.
+        // If the user fired the timer early, the earliest deadline counts as expired.
         let hurried_us = self.parked.iter().map(|fetch| fetch.until_us).min().unwrap_or(cx.now_us).max(cx.now_us);
         let mut place = 0;
         while place < self.parked.len() {
             if self.parked[place].until_us <= hurried_us {
                 let fetch = self.parked.remove(place);
                 let body = Body::FetchResponse {
-                    // It led the epoch that the fetch asked for.
+                    // This replica was the leader of the request's epoch when it parked the request.
                     answer: super::Answer { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
                     high_watermark: fetch.arrival_high_watermark,
                     outcome: FetchOutcome::Records(None),
@@ -233,7 +239,7 @@ impl KRaftReplica {
         self.arm_long_poll(cx);
     }
 
-    /// There are new records, or the high watermark moved: every parked fetch is evaluated again.
+    /// Re-evaluates and responds to every parked Fetch, after an append or an advance of the high watermark.
     pub(super) fn complete_parked(&mut self, cx: &mut Cx<'_>) {
         while !self.parked.is_empty() {
             let fetch = self.parked.remove(0);
@@ -244,7 +250,7 @@ impl KRaftReplica {
         self.arm_long_poll(cx);
     }
 
-    /// Leadership ended: parked fetches fail at once (KAFKA-10677).
+    /// Fails every parked Fetch immediately, because this replica is no longer the leader (KAFKA-10677).
     pub(super) fn fail_parked(&mut self, cx: &mut Cx<'_>) {
         while !self.parked.is_empty() {
             let fetch = self.parked.remove(0);
@@ -255,7 +261,10 @@ impl KRaftReplica {
         self.arm_long_poll(cx);
     }
 
-    /// Takes what a fetch brought. True: the connection is ready.
+    /// Truncates the log, starts a snapshot transfer or appends records, as the response directs. Returns true, as the
+    /// connection never backs off.
+    ///
+    /// Follows `KafkaRaftClient.handleFetchResponse`.
     pub(super) fn on_fetch_answer(
         &mut self,
         from: ReplicaId,
@@ -270,7 +279,7 @@ impl KRaftReplica {
         match outcome {
             FetchOutcome::Diverging(known) => {
                 let to = self.log.truncation_point(known);
-                // What a snapshot stands for is committed, too.
+                // The records before the log start offset are in a snapshot, and so are committed too.
                 let committed = self.committed.max(self.log.start().end_offset);
                 if known.end_offset < committed || to < committed {
                     check!(
@@ -287,7 +296,7 @@ impl KRaftReplica {
                 self.forget_voters_from(self.log.end_offset(), cx);
                 cx.note(Note::Truncated { end_offset: to });
             }
-            // The request named only the synced part of a log that already reaches the snapshot.
+            // The request reported only the synced part of the log, and the whole log already covers the snapshot.
             FetchOutcome::Snapshot(id)
                 if self.sync_limit.is_background.is_some() && (id.epoch, id.end_offset) <= self.log_position() => {}
             FetchOutcome::Snapshot(id) => self.begin_download(id, cx),
@@ -296,8 +305,8 @@ impl KRaftReplica {
                 if let Some(records) = records
                     && records.base() == self.log.end_offset()
                 {
-                    // Stop before the first batch of an epoch above our own (KAFKA-18723). Epochs never fall within a log either; that
-                    // such records come takes a rule that is switched off.
+                    // Stop before the first batch whose epoch is higher than this replica's (KAFKA-18723). Also stop
+                    // before an epoch lower than the last record's, which can arrive only if a rule is disabled.
                     let lowest = before.checked_sub(1).and_then(|last| self.log.get(last)).map_or(0, |last| last.epoch);
                     let fits = |entry: &&Entry| (lowest..=self.epoch).contains(&entry.epoch);
                     let usable = records.entries().iter().take_while(fits).count();
@@ -334,7 +343,7 @@ impl KRaftReplica {
     }
 }
 
-/// Reports a successful Fetch response. For any other, a failed check gives the reason.
+/// Reports a successful Fetch response in *Rules applied*. For any other response, a failed check gives the reason.
 fn report_response(to: ReplicaId, body: &Body) {
     if let Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) } = body
         && answer.error == ErrorCode::None
@@ -348,7 +357,7 @@ fn report_response(to: ReplicaId, body: &Body) {
     }
 }
 
-/// An offset as the schemas carry it.
+/// Converts an offset to the signed type of Kafka's schemas.
 fn signed(offset: u64) -> i64 {
     i64::try_from(offset).unwrap_or(i64::MAX)
 }

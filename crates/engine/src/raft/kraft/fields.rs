@@ -1,4 +1,4 @@
-//! What is shown of a replica and of its messages, by the names of Kafka's schemas.
+//! The displayed fields of a replica and of its messages. Message fields have the names in Kafka's schemas.
 
 use super::message::{Answer, Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage};
 use super::replica::KRaftReplica;
@@ -60,7 +60,7 @@ impl KRaftReplica {
     }
 }
 
-/// Kafka's name of an error code.
+/// Kafka's name for an error code.
 const fn error_name(error: ErrorCode) -> &'static str {
     match error {
         ErrorCode::None => "NONE",

@@ -71,17 +71,17 @@ impl KRaftReplica {
         }
         let voters = me.voters;
         applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
-        // Spec 1.2, in this order.
+        // The first matching case of spec 1.2 applies.
         if quorum.epoch < me.log.last_epoch() {
             me.epoch = me.log.last_epoch();
             me.voted = None;
             me.arm_election(cx);
         } else if quorum.leader == Some(id) {
-            // Never Leader again: unflushed records of this epoch may be lost (KAFKA-10527).
+            // The replica must not lead this epoch again, because it may have lost unflushed records (KAFKA-10527).
             me.role = Role::Resigned { unacked: voters.others(id), successors: Successors::new([]) };
             me.arm_election(cx);
         } else if quorum.voted == Some(id) && quorum.leader.is_none() && me.is_voter() {
-            // If another node won the epoch, it is over: an only voter would lead it a second time.
+            // This requires that no leader is known. Otherwise a sole voter could lead an epoch that another node won.
             let tally = Tally { granted: ReplicaSet::only(id), refused: ReplicaSet::default() };
             me.role = Role::Candidate { tally, is_lost: false };
             me.arm_election(cx);
@@ -115,7 +115,7 @@ impl KRaftReplica {
         me
     }
 
-    /// An older epoch than ours is over anyway; a newer one cannot be given up.
+    /// Makes the leader of `epoch` resign at its next poll. A lower epoch is ignored, and a higher one is an error.
     pub(super) fn ask_to_resign(&mut self, epoch: u32, cx: &mut Cx<'_>) -> Result<(), RequestError> {
         let current = self.epoch;
         if epoch > current {
@@ -135,8 +135,10 @@ impl KRaftReplica {
         Ok(())
     }
 
-    /// Whether the graceful shutdown is over: by its time, or because nobody needs this replica (spec 1.5): somebody
-    /// else leads, it is an observer, or there is nobody else.
+    /// Ends a graceful shutdown if it has timed out, another replica leads, or this replica is an observer or the only
+    /// voter (spec 1.5). Returns true if the shutdown has ended.
+    ///
+    /// Follows `KafkaRaftClient.maybeCompleteShutdown`.
     pub(super) fn end_shutdown(&mut self, cx: &mut Cx<'_>) -> bool {
         if matches!(self.shutdown, Some(Shutdown::Ended(_))) {
             return true;

@@ -1,7 +1,7 @@
-//! What KRaft replicas say to each other (spec 4; KIP-595, KIP-996).
+//! The requests and responses of KRaft (spec 2; KIP-595, KIP-630, KIP-853, KIP-996).
 //!
-//! Epochs and offsets are signed as in Kafka's schemas: a negative one is a bad request and is answered as such. An
-//! answer carries the request's correlation id; it is taken only while the request is in flight.
+//! Epochs and offsets are signed, as in Kafka's schemas, so a request can carry a negative value, which the receiver
+//! rejects. A response carries its request's correlation id, and is accepted only while that request is in flight.
 
 use super::snapshot::Snapshot;
 use crate::raft::digest::Encoder;
@@ -12,52 +12,50 @@ use crate::raft::projection::{MessageSummary, Traffic, Verdict};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Kafka's error codes, as far as the consensus module answers them.
+/// The Kafka error codes that the Raft client uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum ErrorCode {
-    /// No error.
     None = 0,
-    /// The request's epoch is below ours.
+    /// The request's epoch is lower than the receiver's.
     FencedLeaderEpoch = 1,
-    /// The request's epoch is above ours, and it is not of the kind that raises it.
+    /// The request's epoch is higher than the receiver's, and this type of request does not advance the epoch.
     UnknownLeaderEpoch = 2,
-    /// Only a leader answers this.
+    /// The request is for the leader, and the receiver is not the leader.
     NotLeaderOrFollower = 3,
-    /// The request contradicts itself.
+    /// The request's fields are invalid or inconsistent.
     InvalidRequest = 4,
     /// The leader is shutting down.
     BrokerNotAvailable = 5,
-    /// The request was meant for another voter than the one it reached.
+    /// The request's voter key does not match the receiver.
     InvalidVoterKey = 6,
-    /// The request is of another cluster. A top-level error.
+    /// The request has a different cluster id. A top-level error.
     InconsistentClusterId = 7,
-    /// The receiver does not know this version of the request. A top-level error.
+    /// The receiver does not support this request version, or the quorum is static. A top-level error.
     UnsupportedVersion = 8,
-    /// The voters cannot be changed now, or the change was not committed in time.
+    /// The voter set cannot be changed now, or the change was not committed in time.
     RequestTimedOut = 9,
-    /// It votes already.
+    /// The node to add is already a voter.
     DuplicateVoter = 10,
-    /// There is no such voter.
+    /// The replica to remove or update is not a voter.
     VoterNotFound = 11,
-    /// The leader does not have that snapshot any more.
+    /// The leader no longer has the requested snapshot.
     SnapshotNotFound = 12,
-    /// The snapshot has no such place.
+    /// The requested position is outside the snapshot.
     PositionOutOfRange = 13,
 }
 
-/// What every answer says of its sender.
+/// The fields that responses have in common: the error code, and the responder's leader and epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// What went wrong, if anything.
     pub error: ErrorCode,
-    /// The leader the sender knows.
+    /// `leaderId`: the leader that the responder knows.
     pub leader: Option<ReplicaId>,
-    /// The sender's epoch.
+    /// `leaderEpoch`: the responder's epoch.
     pub epoch: i32,
 }
 
-/// The preferred successors of a resigning leader, best first.
+/// The preferred successors of a resigning leader, most up-to-date first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Successors {
     ids: [u8; REPLICAS_MAX as usize],
@@ -65,7 +63,7 @@ pub struct Successors {
 }
 
 impl Successors {
-    /// A list of `ids` in their order.
+    /// Creates a list that keeps the order of `ids`.
     #[must_use]
     pub fn new(ids: impl IntoIterator<Item = ReplicaId>) -> Self {
         let mut list = Self { ids: [0; REPLICAS_MAX as usize], len: 0 };
@@ -76,63 +74,61 @@ impl Successors {
         list
     }
 
-    /// The ids in their order.
+    /// The ids in order of preference.
     pub fn iter(&self) -> impl Iterator<Item = ReplicaId> {
         self.ids[..usize::from(self.len)].iter().map(|&id| ReplicaId(id))
     }
 
-    /// How many they are.
     #[must_use]
     pub const fn len(&self) -> u8 {
         self.len
     }
 
-    /// Whether there is none.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
 }
 
-/// What a successful fetch brings.
+/// The content of a successful Fetch response.
 #[derive(Clone, Debug)]
 pub enum FetchOutcome {
-    /// Records from the fetch offset on; none when the follower has them all.
+    /// The records from the fetch offset on; `None` if there are no new records.
     Records(Option<Records>),
-    /// The logs differ: the largest epoch the leader has that is not above the follower's, and where it ends.
+    /// The diverging epoch: the leader's largest epoch that is not above the last fetched epoch, and its end offset.
     Diverging(EpochEnd),
-    /// The follower lacks entries that the leader no longer has: it needs this snapshot.
+    /// The id of the snapshot to fetch, because the leader no longer has the records that the follower needs.
     Snapshot(EpochEnd),
 }
 
-/// What a request asks of the set of voters (KIP-853).
+/// A request to change the voter set (KIP-853).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// AddRaftVoter.
     Add {
         voter: ReplicaId,
-        /// The id of its directory; 0 is not allowed.
+        /// The new voter's directory id; 0 is invalid.
         directory: u16,
-        /// Whether the request says where to reach it.
+        /// Whether the request includes an endpoint for the new voter.
         has_listener: bool,
-        /// Whether the answer waits until the change is committed.
+        /// Whether the leader responds only after the change is committed.
         acks_when_committed: bool,
     },
     /// RemoveRaftVoter.
     Remove { voter: ReplicaId, directory: u16 },
-    /// UpdateRaftVoter: a follower says what is true of it.
+    /// UpdateRaftVoter: a follower reports its directory id, endpoints and supported kraft.version.
     Update {
         epoch: i32,
         voter: ReplicaId,
         directory: u16,
-        /// The number of its address; `None` if the request names none.
+        /// The version number of the voter's endpoints; `None` if the request includes no endpoint.
         listeners: Option<u8>,
-        /// The highest kraft.version that it supports.
+        /// The highest kraft.version that the voter supports.
         supports: u8,
     },
 }
 
-/// Which change an answer belongs to.
+/// The type of a voter change: AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
@@ -153,93 +149,81 @@ impl Change {
     }
 }
 
-/// A request or an answer.
+/// A request or a response.
 #[derive(Clone, Debug)]
 pub enum Body {
-    /// Asks for a vote, or whether one would be given.
+    /// Requests a vote or a PreVote.
     VoteRequest {
         /// The sender's epoch.
         epoch: i32,
-        /// The epoch of its last record.
+        /// The epoch of the sender's last record.
         last_epoch: i32,
-        /// Its end offset.
+        /// The sender's end offset.
         last_offset: i64,
-        /// Only asks whether it could win (KIP-996).
+        /// Whether this is a PreVote, which does not bind the voter (KIP-996).
         pre_vote: bool,
     },
-    /// Answers a vote request.
+    /// The response to both Vote and PreVote.
     VoteResponse {
-        /// The common part.
         answer: Answer,
-        /// Whether the vote is given.
         granted: bool,
     },
-    /// A leader makes itself known.
+    /// Announces the leader of an epoch to a voter.
     BeginQuorumEpochRequest { leader: ReplicaId, epoch: i32 },
-    /// Answers it.
     BeginQuorumEpochResponse {
-        /// The common part.
         answer: Answer,
     },
-    /// A leader resigns.
+    /// Announces that the leader has resigned, so that the voters need not wait for the fetch timeout.
     EndQuorumEpochRequest {
         leader: ReplicaId,
         epoch: i32,
-        /// Who should follow it, best first.
         successors: Successors,
     },
-    /// Answers it.
     EndQuorumEpochResponse {
-        /// The common part.
         answer: Answer,
     },
-    /// Asks for records from `offset` on, and so tells how far the sender has come.
+    /// Requests the records from `offset` on, and acknowledges all earlier records.
     FetchRequest {
         /// The sender's epoch.
         epoch: i32,
-        /// Its end offset.
+        /// `fetchOffset`: the sender's end offset.
         offset: i64,
-        /// The epoch of its last record.
+        /// `lastFetchedEpoch`: the epoch of the sender's last record.
         last_epoch: i32,
-        /// The high watermark it knows, -1 for none.
+        /// The sender's high watermark; -1 if unknown.
         high_watermark: i64,
-        /// How long the leader may hold the answer back.
+        /// The longest time for which the leader may park the request.
         max_wait_ms: i32,
     },
-    /// Answers a fetch.
     FetchResponse {
-        /// The common part.
         answer: Answer,
-        /// The leader's high watermark, -1 for unknown.
+        /// The leader's high watermark; -1 if unknown.
         high_watermark: i64,
-        /// What was fetched.
         outcome: FetchOutcome,
     },
-    /// Asks for a piece of a snapshot.
+    /// Requests a chunk of a snapshot.
     FetchSnapshotRequest {
         /// The sender's epoch.
         epoch: i32,
-        /// Which snapshot: where it ends, and the epoch of the last record in it.
+        /// The snapshot id: its end offset and the epoch of its last record.
         id: EpochEnd,
-        /// From which of its records on.
+        /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
     },
-    /// Answers it.
     FetchSnapshotResponse {
-        /// The common part.
         answer: Answer,
-        /// From which record of the snapshot on.
+        /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
-        /// The snapshot, of which this brings [`PIECE`](super::snapshot::PIECE) records at most; none with an error.
+        /// The whole snapshot, of which this response transfers at most [`PIECE`](super::snapshot::PIECE) records;
+        /// `None` after an error.
         snapshot: Option<Arc<Snapshot>>,
     },
-    /// Asks to change the voters.
+    /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeRequest(Change),
-    /// Answers it. Only the answer to an update says who leads.
+    /// The response to a voter change. The receiver uses the leader and epoch only for UpdateRaftVoter.
     ChangeResponse { kind: ChangeKind, answer: Answer },
-    /// A leader asks a new voter what it supports.
+    /// Asks a node which kraft.version it supports, before the leader adds it as a voter.
     ApiVersionsRequest,
-    /// Answers it.
     ApiVersionsResponse {
         error: ErrorCode,
         /// The highest kraft.version that the sender supports.
@@ -247,25 +231,26 @@ pub enum Body {
     },
 }
 
-/// The cluster a request names.
+/// The cluster id in a request, relative to the receiver's.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(u8)]
 pub enum ClusterId {
-    /// The one it is sent in.
+    /// The receiver's cluster id.
     #[default]
     Ours = 0,
-    /// None; then it is not checked.
+    /// No cluster id, so the receiver skips the check.
     Unnamed = 1,
+    /// The id of a different cluster.
     Other = 2,
 }
 
-/// Whom a request is meant for, the receiver's key as the sender knows it, and which disk it comes from (KIP-853).
+/// The identifiers in a request: the cluster id, the receiver's voter key and the sender's directory id (KIP-853).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Address {
     pub cluster: ClusterId,
-    /// The voter's id; without one it is not checked.
+    /// The receiver's node id; `None` skips the check.
     pub voter: Option<ReplicaId>,
-    /// The voter's directory id; 0 is not checked. Static voters have none.
+    /// The receiver's directory id; 0 skips the check. Static voters have none.
     pub directory: u16,
     /// The sender's own directory id; 0 with kraft.version 0.
     pub sender: u16,
@@ -291,48 +276,41 @@ impl Address {
 /// A message with its correlation id.
 #[derive(Clone, Debug)]
 pub struct KRaftMessage {
-    /// Whom a request is meant for; answers carry none.
+    /// The identifiers in a request. A response carries the default value.
     pub address: Address,
-    /// Joins an answer to its request.
+    /// The correlation id, which matches a response to its request.
     pub correlation: u32,
-    /// What it says.
     pub body: Body,
 }
 
-/// Which message, for the catalogue and for drawing.
+/// The type of a message, for the text catalogue and the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageKind {
     /// Vote with `preVote`.
     PreVote,
-    /// Vote.
     Vote,
-    /// BeginQuorumEpoch.
     BeginQuorumEpoch,
-    /// EndQuorumEpoch.
     EndQuorumEpoch,
-    /// Fetch.
     Fetch,
-    /// The answer to a vote request of either kind (it does not say which).
+    /// The response to Vote or PreVote, which does not indicate the type of its request.
     VoteAnswer,
-    /// The answer to BeginQuorumEpoch.
+    /// The response to BeginQuorumEpoch.
     BeginQuorumEpochAnswer,
-    /// The answer to EndQuorumEpoch.
+    /// The response to EndQuorumEpoch.
     EndQuorumEpochAnswer,
-    /// The answer to Fetch.
+    /// The response to Fetch.
     FetchAnswer,
-    /// FetchSnapshot.
     FetchSnapshot,
-    /// The answer to FetchSnapshot.
+    /// The response to FetchSnapshot.
     FetchSnapshotAnswer,
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeVoters(ChangeKind),
-    /// The answer to one of them.
+    /// The response to AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeVotersAnswer(ChangeKind),
-    /// ApiVersions.
     ApiVersions,
-    /// The answer to ApiVersions.
+    /// The response to ApiVersions.
     ApiVersionsAnswer,
-    /// What clients of the cluster ask, and the answer: not a message of the protocol.
+    /// A client's request or the response to it, which is not part of the protocol.
     Client,
 }
 
@@ -353,7 +331,7 @@ impl Answer {
 }
 
 impl MessageSummary<MessageKind> {
-    /// Which part of the traffic it belongs to.
+    /// The traffic category of the message.
     #[must_use]
     pub const fn traffic(&self) -> Traffic {
         match self.kind {
@@ -373,7 +351,8 @@ impl MessageSummary<MessageKind> {
 }
 
 impl KRaftMessage {
-    /// A request that nobody has sent; leaders of KRaft send no entries by themselves.
+    /// Builds a synthetic request from a probe. Returns `None` for an append, because KRaft leaders do not push
+    /// records.
     pub fn probe(to: ReplicaId, probe: &Probe) -> Option<Self> {
         let signed = |epoch: u32| i32::try_from(epoch).unwrap_or(i32::MAX);
         let offset = |offset: u64| i64::try_from(offset).unwrap_or(i64::MAX);
@@ -396,7 +375,7 @@ impl KRaftMessage {
         Some(Self { address: Address::of(to), correlation: 0, body })
     }
 
-    /// Writes the message for a digest.
+    /// Encodes the message for a digest.
     pub fn encode(&self, out: &mut Encoder) {
         out.u32(self.correlation);
         self.address.encode(out);
@@ -480,7 +459,7 @@ impl KRaftMessage {
                 out.u8(9);
                 answer.encode(out);
                 out.i64((*position).into());
-                // A snapshot follows from the committed log up to its end.
+                // The committed log determines a snapshot's contents, so its end offset identifies it.
                 out.option(snapshot.as_ref().map(|snapshot| snapshot.id.end_offset));
             }
             Body::ChangeRequest(change) => {
@@ -520,7 +499,7 @@ impl KRaftMessage {
         }
     }
 
-    /// What is drawn of it.
+    /// The properties that the cluster view displays.
     #[must_use]
     pub fn summary(&self) -> MessageSummary<MessageKind> {
         let summary = |kind, epoch, verdict| MessageSummary { kind, epoch: shown(epoch), verdict, entries: 0 };

@@ -2,8 +2,9 @@
 //!
 //! The offset of a Fetch acknowledges all earlier records. Kafka's terms are used throughout: *epoch* for term, *high
 //! watermark* for commit index (exclusive), and *end offset* for one past the last record. The sources are KIP-595 (the
-//! protocol), KIP-853 (dynamic quorums), KIP-996 (PreVote), and Kafka 4.2's `raft` module. "Spec 1.5" in a comment refers
-//! to that section of `docs/reference/kraft.md`, which also lists the differences from Kafka.
+//! protocol), KIP-853 (dynamic quorums), KIP-996 (PreVote), and Kafka 4.2's `raft` module. "Spec 1.5" in a comment
+//! refers to that section of `docs/reference/kraft.md`, which also lists the differences from Kafka. "Behaviour 4"
+//! refers to a revision of the simulated rules; see [`Behaviour`].
 //!
 //! | File | Content |
 //! | --- | --- |

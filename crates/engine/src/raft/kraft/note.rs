@@ -1,4 +1,4 @@
-//! Reason codes: why a replica did what it did, with the numbers that decided it. No text.
+//! Reason codes: what a replica did and why, with the values that decided it. This module contains no display text.
 
 use super::message::ChangeKind;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -11,286 +11,280 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// Its election timer ran out.
+    /// The election timeout expired.
     ElectionTimeout,
-    /// It had not fetched from its leader for the fetch timeout.
+    /// The follower had no successful Fetch within the fetch timeout.
     FetchTimeout,
-    /// A leader that resigned named it a successor.
+    /// The election backoff after the leader's EndQuorumEpoch expired, whether or not the replica was listed in it.
     NamedSuccessor,
     /// A message carried a higher epoch.
     HigherEpoch,
     /// A message named a leader.
     LeaderNamed,
-    /// A majority said no.
+    /// So many voters rejected the PreVote that it could not succeed.
     MajorityRefused,
-    /// A majority said yes.
+    /// A majority granted the vote or PreVote.
     MajorityGranted,
-    /// A majority had not fetched from it.
+    /// The check-quorum timer expired, because a majority had not fetched from the leader.
     QuorumLost,
-    /// The election state found on disk.
+    /// The replica started, and recovered its role from the persisted election state.
     Restart,
-    /// It is the only voter.
+    /// The replica is the only voter.
     OnlyVoter,
-    /// PreVote is switched off.
+    /// PreVote is disabled, or a voter does not support it.
     NoPreVote,
-    /// It was asked to resign.
+    /// The leader was asked to resign.
     ResignAsked,
-    /// It is shutting down.
+    /// The leader is shutting down.
     ShuttingDown,
-    /// It has removed itself from the voters.
+    /// The leader committed its own removal from the voter set.
     Removed,
 }
 
-/// Why a vote was refused.
+/// Why a Vote or PreVote request was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// The asker's log ends before ours, epoch first.
+    /// The candidate's log is less up-to-date, by last epoch and then by end offset.
     LogBehind,
-    /// It voted for another in this epoch.
+    /// The replica has voted for another candidate in this epoch.
     VotedFor(ReplicaId),
-    /// It knows a leader of this epoch.
+    /// The replica knows the leader of this epoch.
     KnowsLeader(ReplicaId),
-    /// It has fetched from its leader, which so is alive (KAFKA-17641).
+    /// The follower has fetched from its leader, and so considers it alive (KAFKA-17641).
     Fetched(ReplicaId),
-    /// It votes for itself.
+    /// The replica is a candidate, and has voted for itself.
     OwnCandidate,
-    /// It leads.
+    /// The replica is the leader.
     Leads,
-    /// It led in this epoch.
+    /// The replica was the leader of this epoch.
     HasResigned,
-    /// The asker's epoch is over.
+    /// The request's epoch is lower than the replica's (FENCED_LEADER_EPOCH).
     OldEpoch,
-    /// The request contradicts itself.
+    /// The request's fields are invalid or inconsistent (INVALID_REQUEST).
     Invalid,
-    /// The request was meant for another voter.
+    /// The request's voter key does not match the replica (INVALID_VOTER_KEY).
     NotMeant,
 }
 
-/// Why something happened.
+/// An action or decision of a replica, with its reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Note {
-    /// It changed its role.
+    /// The replica changed its role.
     Became {
-        /// What it was; `None` at the start.
+        /// The previous role; `None` at startup.
         from: Option<RoleKind>,
-        /// What it is.
         to: RoleKind,
-        /// Its epoch now.
+        /// The epoch after the transition.
         epoch: u32,
         cause: Cause,
-        /// The leader it knows now.
+        /// The known leader after the transition.
         leader: Option<ReplicaId>,
     },
-    /// It answered a vote request with yes.
+    /// The replica granted a Vote or PreVote request.
     Granted {
         to: ReplicaId,
         epoch: u32,
-        /// Whether it was a PreVote.
         pre_vote: bool,
-        /// The asker's (end offset, last epoch).
+        /// The candidate's last epoch and end offset.
         theirs: LogEnd,
-        /// Ours.
+        /// This replica's last epoch and end offset.
         ours: LogEnd,
     },
-    /// It gave a second vote in one epoch: the rule against it is switched off.
+    /// The replica granted a second vote in one epoch, because the one-vote rule is disabled.
     VotedAgain {
         to: ReplicaId,
-        /// For whom it had voted.
+        /// The candidate that received the first vote.
         before: ReplicaId,
         epoch: u32,
     },
-    /// It answered a vote request with no.
+    /// The replica rejected a Vote or PreVote request.
     Refused {
         to: ReplicaId,
-        /// Our epoch.
+        /// This replica's epoch.
         epoch: u32,
-        /// Whether it was a PreVote.
         pre_vote: bool,
         why: Refusal,
-        /// The asker's (end offset, last epoch), 0 for what was not legal.
+        /// The candidate's last epoch and end offset; both 0 if the request had a negative field.
         theirs: LogEnd,
-        /// Ours.
+        /// This replica's last epoch and end offset.
         ours: LogEnd,
     },
-    /// It counted an answer to its vote request.
+    /// The replica counted a response to its Vote or PreVote request.
     Counted {
         from: ReplicaId,
         granted: bool,
-        /// Whether it was a PreVote.
         pre_vote: bool,
-        /// How many said yes, itself included.
+        /// The number of votes granted, including the replica's own.
         have: u8,
-        /// How many it needs.
+        /// The size of a majority.
         need: u8,
     },
     /// A candidate can no longer win and waits for its timeout.
     Lost { epoch: u32 },
-    /// An answer came to a request that is no longer in flight.
+    /// A response was ignored, because its request is no longer in flight or the replica's role has no use for it.
     LateAnswer { from: ReplicaId },
-    /// An answer of an older epoch was ignored.
+    /// A response was ignored, because it had a lower epoch or the error UNKNOWN_LEADER_EPOCH.
     OldAnswer { from: ReplicaId, epoch: u32 },
-    /// A request of an older epoch was refused.
+    /// A request with a lower epoch was rejected with FENCED_LEADER_EPOCH.
     Fenced { from: ReplicaId, epoch: u32 },
-    /// A request for the leader came to somebody else.
+    /// The replica sent or received NOT_LEADER_OR_FOLLOWER.
     NotLeader {
         from: ReplicaId,
-        /// The leader we know.
+        /// The leader that the responder knows.
         leader: Option<ReplicaId>,
     },
-    /// A leader served a fetch.
+    /// The leader responded to a Fetch with records.
     Served {
         to: ReplicaId,
         offset: u64,
-        /// How many records it got.
+        /// The number of records in the response.
         records: u8,
     },
-    /// A leader parked a fetch: there is nothing new.
+    /// The leader parked a Fetch, because it has nothing new.
     Parked { from: ReplicaId, offset: u64 },
-    /// A leader told a follower that its log differs.
+    /// The leader responded to a Fetch with a diverging epoch.
     ToldDiverging {
         to: ReplicaId,
-        /// Where the leader's log of that epoch ends.
+        /// The leader's largest epoch that is not above the follower's last fetched epoch.
         epoch: u32,
+        /// The end offset of that epoch in the leader's log.
         end_offset: u64,
     },
-    /// A parked fetch was answered because its wait was over.
+    /// The leader responded to a parked Fetch, because its maximum wait expired.
     WaitOver { to: ReplicaId },
     /// A follower appended fetched records.
     Appended {
         count: u8,
-        /// Its end offset now.
+        /// The end offset after the append.
         end_offset: u64,
     },
-    /// A follower cut its log back to where it agrees with the leader's.
+    /// A follower truncated its log after receiving a diverging epoch.
     Truncated {
-        /// Its end offset now.
+        /// The end offset after the truncation.
         end_offset: u64,
     },
-    /// A follower got an empty answer: it is up to date.
+    /// A follower received a Fetch response with no records to append.
     UpToDate {
-        /// Its end offset.
         end_offset: u64,
     },
-    /// A leader appended the first record of its epoch.
+    /// The leader appended LeaderChange, the first record of its epoch.
     LeaderChangeAppended { offset: u64 },
-    /// The high watermark moved.
+    /// The high watermark advanced.
     HighWatermark { to: u64 },
-    /// The high watermark stayed: a majority does not hold this leader's first record yet.
+    /// The high watermark did not advance, because no record of the leader's epoch has reached a majority.
     HighWatermarkWaits {
-        /// What a majority holds.
+        /// The offset that a majority has reached.
         majority: u64,
-        /// What it must exceed.
+        /// The epoch start offset, which `majority` must exceed.
         epoch_start: u64,
     },
-    /// A follower fetches from before what it had told.
+    /// A replica's fetch offset decreased.
     FellBack {
         from: ReplicaId,
-        /// What it had.
+        /// The previous fetch offset.
         before: u64,
-        /// What it has now.
+        /// The new fetch offset.
         now: u64,
     },
-    /// The high watermark stayed: too few have come further.
+    /// The high watermark did not advance, because too few voters are past it.
     HighWatermarkStays {
-        /// Where it is.
+        /// The high watermark.
         at: u64,
-        /// How many voters have come further.
+        /// The number of voters that are past the high watermark.
         have: u8,
-        /// How many are needed.
+        /// The size of a majority.
         need: u8,
     },
-    /// A request was not answered in time.
+    /// A request timed out and was abandoned.
     RequestTimedOut { peer: ReplicaId },
-    /// A peer may be asked again.
+    /// The retry backoff of the connection to a peer ended.
     BackoffOver { peer: ReplicaId },
-    /// A leader's BeginQuorumEpoch round.
+    /// The leader's BeginQuorumEpoch timer expired.
     BeginQuorumRound {
-        /// How many voters were told.
+        /// The number of voters that were sent a request.
         told: u8,
     },
-    /// A follower was told that its leader leads.
+    /// The replica received BeginQuorumEpoch.
     HeardLeader { leader: ReplicaId, epoch: u32 },
-    /// A leader heard that a voter knows it leads.
+    /// A voter acknowledged BeginQuorumEpoch or EndQuorumEpoch.
     Acknowledged { by: ReplicaId },
-    /// A follower of a resigned leader waits its turn.
+    /// A follower received EndQuorumEpoch and started its election backoff.
     SuccessorWait {
         leader: ReplicaId,
-        /// How long, in milliseconds.
+        /// The backoff, in milliseconds.
         wait_ms: u32,
     },
-    /// It was asked to resign.
+    /// The replica was asked to resign.
     ResignAsked {
-        /// From which epoch; an older one than its own is ignored.
+        /// The epoch to resign from. The request is ignored if this is lower than `current`.
         epoch: u32,
         current: u32,
     },
-    /// A leader took records of a client; they wait to be written.
+    /// The leader accepted a client's records into the accumulator.
     AppendTaken {
-        /// The offset of the last of them.
+        /// The offset of the last record.
         offset: u64,
         count: u8,
     },
-    /// A leader wrote what clients had appended.
+    /// The leader drained the accumulator into the log.
     Drained {
-        /// How many records.
+        /// The number of records.
         count: u16,
-        /// Its end offset now.
+        /// The end offset after the append.
         end_offset: u64,
     },
-    /// By its log, other nodes vote from here on.
+    /// The replica's latest voter set changed.
     VotersChanged { added: ReplicaSet, removed: ReplicaSet },
-    /// A leader did not change the voters.
+    /// The leader rejected or abandoned a voter change before appending its record.
     ChangeRefused { why: ChangeError },
-    /// A voter change failed after its record was appended: it is in force but not committed. The requester gets the same error
-    /// as for a refusal, and programs get the same code.
+    /// A voter change failed after its record was appended, so it is in effect but not committed. The requester
+    /// receives the same error as for a rejection, and the note is serialised with the same code.
     #[serde(rename = "change_refused")]
     ChangeUncommitted { why: ChangeError },
-    /// A change of the voters is committed.
+    /// A voter change was committed.
     ChangeCommitted { voter: ReplicaId },
-    /// The leader has answered what this replica said of itself.
+    /// The replica received the response to its AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeAnswered { kind: ChangeKind, is_done: bool },
-    /// It wrote a snapshot.
+    /// The replica took a snapshot.
     SnapshotTaken {
-        /// Where the snapshot ends.
         end_offset: u64,
-        /// Where its log begins now.
+        /// The log start offset after the snapshot.
         log_start: u64,
     },
-    /// Its leader no longer has the records that it lacks, so it fetches a snapshot.
+    /// The follower started fetching a snapshot, because the leader no longer has the records that it needs.
     SnapshotNeeded { end_offset: u64 },
-    /// A leader told a follower that it needs a snapshot.
+    /// The leader responded to a Fetch with a snapshot id.
     ToldSnapshot { to: ReplicaId, end_offset: u64 },
-    /// A leader sent a piece of a snapshot.
+    /// The leader sent a chunk of a snapshot.
     SnapshotServed { to: ReplicaId, end_offset: u64 },
-    /// A piece of a snapshot came.
+    /// The follower received a chunk of a snapshot, other than the last.
     SnapshotPiece {
-        /// How many of its records are here.
+        /// The number of records received so far.
         have: u32,
         size: u32,
     },
-    /// The leader has that snapshot no more.
+    /// The follower received SNAPSHOT_NOT_FOUND and abandoned the transfer.
     SnapshotGone,
-    /// It has a whole snapshot, and its log begins anew after it.
+    /// The follower installed a snapshot. Its log is empty and starts at the snapshot's end offset.
     SnapshotLoaded { end_offset: u64 },
-    /// The state machine heard who leads, or that nobody is known.
+    /// The state machine was notified of a leader change. `leader` is `None` if the leader is unknown.
     Told { epoch: u32, leader: Option<ReplicaId> },
-    /// It was asked to shut down gracefully.
+    /// The replica was asked to shut down gracefully.
     ShutdownAsked {
-        /// Within how many milliseconds.
         timeout_ms: u32,
     },
-    /// Its graceful shutdown has ended.
+    /// The graceful shutdown completed or timed out.
     ShutdownEnded {
         ended: ShutdownOutcome,
-        /// The leader it knows.
+        /// The leader that the replica knows.
         leader: Option<ReplicaId>,
     },
 }
 
 impl Note {
-    /// Up to where it says that entries are committed, exclusive, if it says so.
+    /// The high watermark (exclusive) that the note reports, if any.
     #[must_use]
     pub const fn commit(&self) -> Option<u64> {
         match self {
@@ -299,7 +293,7 @@ impl Note {
         }
     }
 
-    /// The role that it says was taken on, if it says so.
+    /// The role transition that the note reports, if any.
     #[must_use]
     pub const fn role_change(&self) -> Option<RoleChange> {
         match *self {
@@ -308,7 +302,7 @@ impl Note {
         }
     }
 
-    /// What it is about, and how telling it is.
+    /// The note's category and importance.
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
         let (theme, weight) = match self {

@@ -18,7 +18,7 @@ impl KRaftReplica {
         cx.send(peer, KRaftMessage { address: self.address_of(peer), correlation, body });
     }
 
-    /// Gives up a request whose time is over, so that the connection is ready again.
+    /// Abandons the request to `peer` if it has timed out, which makes the connection ready.
     pub(super) fn release_connection(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
         if self.connections.overdue.contains(peer) {
             self.connections.overdue.remove(peer);
@@ -28,13 +28,13 @@ impl KRaftReplica {
         }
     }
 
-    /// Whether a role looks at all its connections each time it is looked at. A leader looks at one when it has something to say to
-    /// that voter, and a candidate that has lost looks at none: both still take a late answer.
+    /// Whether the role abandons timed-out requests at every poll. A leader abandons one only when it has another
+    /// request for that peer, and a candidate that has lost abandons none. Both therefore still accept a late response.
     const fn looks_at_connections(&self) -> bool {
         !matches!(self.role, Role::Leader { .. } | Role::Candidate { is_lost: true, .. })
     }
 
-    /// Makes connections ready whose request or backoff time is over.
+    /// Handles expired request timeouts and retry backoffs.
     pub(super) fn sweep_connections(&mut self, cx: &mut Cx<'_>) {
         for peer in self.connections.waiting.iter() {
             let timer = Timer::of(TimerKind::Request, peer);
@@ -56,7 +56,8 @@ impl KRaftReplica {
         }
     }
 
-    /// An answer came: the connection is ready again, or backs off.
+    /// Ends the request to `peer` after its response. The connection becomes ready if `is_handled`, and otherwise backs
+    /// off.
     pub(super) fn settle_connection(&mut self, peer: ReplicaId, is_handled: bool, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, Timer::of(TimerKind::Request, peer));
         self.connections.waiting.remove(peer);
@@ -69,7 +70,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Answers to older requests are expected no longer.
+    /// Makes all connections ready. Responses to the requests in flight will be ignored.
     pub(super) fn reset_connections(&mut self, cx: &mut Cx<'_>) {
         for peer in self.connections.waiting.iter() {
             cx.disarm(&mut self.timers, Timer::of(TimerKind::Request, peer));

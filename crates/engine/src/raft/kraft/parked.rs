@@ -1,22 +1,22 @@
-//! A fetch that a leader answers later, once it has something new.
+//! A Fetch request that the leader holds until it has new data or the maximum wait expires (a long poll).
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 
-/// A fetch request and, once parked, when its wait is over.
+/// A Fetch request and, once it is parked, its deadline.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParkedFetch {
     pub(super) from: ReplicaId,
-    /// The directory id of its sender's disk; 0 with kraft.version 0.
+    /// The sender's directory id; 0 with kraft.version 0.
     pub(super) directory: u16,
     pub(super) correlation: u32,
     pub(super) epoch: i32,
     pub(super) offset: i64,
     pub(super) last_epoch: i32,
     pub(super) high_watermark: i64,
-    /// When its wait is over, in local microseconds.
+    /// The end of the maximum wait, in local microseconds.
     pub(super) until_us: u64,
-    /// The leader's high watermark at its arrival.
+    /// The leader's high watermark when it parked the request; -1 if unknown.
     pub(super) arrival_high_watermark: i64,
 }
 

@@ -1,29 +1,28 @@
-//! A change of the voters that a leader works on.
+//! The state of the voter change that a leader has in progress.
 
 use super::message::ChangeKind;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 
-/// A change that a leader works on.
+/// An AddRaftVoter or RemoveRaftVoter in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pending {
-    /// Who waits for the answer, and the correlation id of the request; nobody when it was asked by hand, or is answered.
+    /// The requester and the request's correlation id; `None` for a user's request, or once the response has been sent.
     pub(super) asked_by: Option<(ReplicaId, u32)>,
     pub(super) kind: ChangeKind,
     pub(super) voter: ReplicaId,
     pub(super) stage: Stage,
 }
 
-/// How far a change is.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stage {
-    /// The new voter was asked what it supports.
+    /// The leader has sent ApiVersions to the new voter.
     Asked {
         directory: u16,
-        /// Whether the answer waits until the change is committed.
+        /// Whether the leader responds only after the change is committed.
         acks_when_committed: bool,
     },
-    /// The record with this offset must be committed.
+    /// The leader has accepted the change, whose voters record has this offset.
     Written { offset: u64 },
 }
 

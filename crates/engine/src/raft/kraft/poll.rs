@@ -1,4 +1,4 @@
-//! The work that each role does when its state is polled, as in Kafka's `pollCurrentState`.
+//! The work that each role does when it is polled: handling expired timers and sending requests (spec 1.5).
 
 use super::message::Body;
 use super::note::Cause;
@@ -15,6 +15,9 @@ use crate::raft::timers::{Timer, TimerKind};
 
 impl KRaftReplica {
     /// Does the current role's due work. Returns true if the role changed and needs another poll.
+    ///
+    /// Follows `KafkaRaftClient.pollCurrentState`. The first three arms follow `pollUnattached`, `pollProspective` and
+    /// `pollCandidate`.
     #[inline]
     pub(super) fn poll_current_state(&mut self, cx: &mut Cx<'_>) -> bool {
         if self.is_shutting_down() && self.end_shutdown(cx) {
@@ -74,6 +77,9 @@ impl KRaftReplica {
         }
     }
 
+    /// Sends Vote or PreVote to the voters that have not responded.
+    ///
+    /// Follows `KafkaRaftClient.maybeSendVoteRequests`.
     fn poll_nominee(&mut self, pre_vote: bool, cx: &mut Cx<'_>) {
         let (Role::Prospective { tally, .. } | Role::Candidate { tally, .. }) = &self.role else {
             return;
@@ -94,6 +100,7 @@ impl KRaftReplica {
         }
     }
 
+    /// Follows `KafkaRaftClient.pollLeader`.
     fn poll_leader(&mut self, cx: &mut Cx<'_>) -> bool {
         if self.is_shutting_down() {
             self.become_resigned(Cause::ShuttingDown, cx);
@@ -126,6 +133,7 @@ impl KRaftReplica {
         false
     }
 
+    /// Follows `KafkaRaftClient.pollResigned`.
     fn poll_resigned(&mut self, cx: &mut Cx<'_>) -> bool {
         self.end_quorum_round(cx);
         let is_over = self.timers.is_expired(ELECTION, cx.now_us);
@@ -136,6 +144,7 @@ impl KRaftReplica {
         is_over
     }
 
+    /// Follows `KafkaRaftClient.pollFollower`, for both voters and observers.
     fn poll_follower(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.timers.is_expired(FETCH, cx.now_us) && !self.is_voter() {
             // An observer starts no election and keeps fetching (KAFKA-19354).
@@ -172,12 +181,13 @@ impl KRaftReplica {
         false
     }
 
-    /// Asks a random ready bootstrap server, if nothing is in flight. Draws only when there is one to ask.
+    /// Fetches from a random ready bootstrap server, unless a request is in flight. Draws a random number only if a
+    /// server is ready.
     fn fetch_from_bootstrap(&mut self, cx: &mut Cx<'_>) {
         if cx.settings.bootstrap == Bootstrap::Nobody || !self.connections.waiting.is_empty() {
             return;
         }
-        // Their addresses are configured, whoever votes by now.
+        // The bootstrap servers are configured, so they do not change with the voter set.
         let servers = cx.settings.voters(self.connections.len()).all();
         if !servers.iter().any(|peer| self.connections.is_ready(peer)) {
             return;

@@ -84,7 +84,7 @@ impl KRaftReplica {
         }
     }
 
-    /// The record of a replica, which its first Fetch creates.
+    /// Returns a replica's progress, which is created at its first Fetch.
     #[inline]
     fn track(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
         if self.main_disk(id)?.directory == directory { self.main_disk(id) } else { self.track_other(id, directory) }

@@ -1,4 +1,5 @@
-//! BeginQuorumEpoch and EndQuorumEpoch (spec 2.2 and 2.3), and what all answers have in common (spec 2.1).
+//! BeginQuorumEpoch, EndQuorumEpoch and DescribeQuorum (spec 2.2, 2.3 and 2.7), and the handling that all responses
+//! share (spec 2.1).
 
 use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
 use super::note::{Cause, Note};
@@ -12,7 +13,7 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::request::Fault;
 
 impl KRaftReplica {
-    /// Checks a request that comes from a leader; an error is answered as it stands.
+    /// Validates the epoch of a BeginQuorumEpoch or EndQuorumEpoch request. An error is the response's error code.
     fn check_leadership_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<u32, ErrorCode> {
         if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             let epoch = u32::try_from(epoch).unwrap_or(0);
@@ -22,7 +23,8 @@ impl KRaftReplica {
         u32::try_from(epoch).map_err(|_| ErrorCode::InvalidRequest)
     }
 
-    /// The answer to a request of another cluster, which is not even looked at; `None` for an answer.
+    /// Builds the response to a request with a different cluster id. Returns `None` for ApiVersions and for responses,
+    /// whose cluster id is not checked.
     pub(super) fn refuse_foreign(&self, body: &Body) -> Option<Body> {
         let answer = self.answer(ErrorCode::InconsistentClusterId);
         match body {
@@ -45,7 +47,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Whether a request names this replica, as far as it names one (KIP-853).
+    /// Checks that the request's voter key matches this replica. Missing parts of the key are not compared (KIP-853).
     pub(super) fn is_meant(&self, address: Address) -> bool {
         let Address { voter, directory, .. } = address;
         let has_id = voter.is_none_or(|voter| voter == self.id);
@@ -60,6 +62,7 @@ impl KRaftReplica {
         )
     }
 
+    /// Follows `KafkaRaftClient.handleBeginQuorumEpochRequest`.
     pub(super) fn on_begin_quorum_request(
         &mut self,
         address: Address,
@@ -71,7 +74,7 @@ impl KRaftReplica {
             Ok(epoch) => {
                 self.adopt(epoch, Some(leader), cx);
                 cx.note(Note::HeardLeader { leader, epoch });
-                // After having followed (spec 2.2).
+                // The voter key is checked only after the transition to Follower (spec 2.2).
                 if self.is_meant(address) { ErrorCode::None } else { ErrorCode::InvalidVoterKey }
             }
             Err(error) => error,
@@ -79,6 +82,9 @@ impl KRaftReplica {
         Body::BeginQuorumEpochResponse { answer: self.acknowledge(error) }
     }
 
+    /// Replaces a follower's fetch timeout with its election backoff as a successor.
+    ///
+    /// Follows `KafkaRaftClient.handleEndQuorumEpochRequest`.
     pub(super) fn on_end_quorum_request(
         &mut self,
         leader: ReplicaId,
@@ -112,7 +118,7 @@ impl KRaftReplica {
         self.answer(error)
     }
 
-    /// A leader makes itself known to voters that have not fetched for half the fetch timeout.
+    /// Sends BeginQuorumEpoch to the voters that have not fetched for half the fetch timeout.
     pub(super) fn begin_quorum_round(&mut self, cx: &mut Cx<'_>) {
         let Role::Leader { followers, .. } = &self.role else {
             return;
@@ -137,11 +143,11 @@ impl KRaftReplica {
         }
         applied!(rulebook::BEGIN_QUORUM, ["voters" = silent]);
         cx.note(Note::BeginQuorumRound { told: u8::try_from(silent.len()).unwrap_or(u8::MAX) });
-        // A period of 0 would be due again at this very instant.
+        // With a period of 0, the timer would expire again immediately.
         cx.arm(&mut self.timers, BEGIN_QUORUM, period_us.max(MICROS_PER_MILLI));
     }
 
-    /// A resigned leader tells those who have not answered.
+    /// Sends EndQuorumEpoch to the voters that have not acknowledged it.
     pub(super) fn end_quorum_round(&mut self, cx: &mut Cx<'_>) {
         let Role::Resigned { unacked, successors } = &self.role else {
             return;
@@ -156,7 +162,10 @@ impl KRaftReplica {
         }
     }
 
-    /// Takes an answer if its request is in flight (spec 2.1; first match wins).
+    /// Routes a response to its handler, if its request is still in flight (spec 2.1).
+    ///
+    /// Follows `KafkaRaftClient.handleResponse`, and includes `handleBeginQuorumEpochResponse` and
+    /// `handleEndQuorumEpochResponse`.
     pub(super) fn on_answer(&mut self, from: ReplicaId, correlation: u32, body: Body, cx: &mut Cx<'_>) {
         if !check!(
             rulebook::EXPECTED_RESPONSE,
@@ -186,11 +195,12 @@ impl KRaftReplica {
             && matches!(body, Body::VoteResponse { .. })
             && matches!(self.role, Role::Prospective { .. })
         {
-            // Some voter has no PreVote: the election goes on without (KIP-996).
+            // A voter does not support PreVote, so the election proceeds without it (KIP-996).
             self.become_candidate(Cause::NoPreVote, cx);
             return;
         }
-        // These answers say nothing of the epoch; and a leader that knows no updates says so only once.
+        // These responses carry no epoch. UNSUPPORTED_VERSION must reach the UpdateRaftVoter handler, which then stops
+        // sending updates to this leader.
         let is_plain = match body {
             Body::ApiVersionsResponse { .. } => true,
             Body::ChangeResponse { kind, .. } => {
@@ -231,13 +241,17 @@ impl KRaftReplica {
                 | Body::ApiVersionsRequest => true,
             },
         };
-        // A transition on the way has reset the connections already.
+        // If the handler changed the role, the connections have already been reset.
         if self.connections.expects(from, correlation) {
             self.settle_connection(from, is_handled, cx);
         }
     }
 
-    /// `Some(handled)` if the answer needs no further handling.
+    /// Handles the epoch, the leader and the errors that all responses share. The first matching rule applies.
+    ///
+    /// Returns `None` if the response's own handler must run, and `Some(false)` if the connection must back off.
+    ///
+    /// Follows `KafkaRaftClient.maybeHandleCommonResponse`.
     fn on_common_answer(&mut self, from: ReplicaId, answer: Answer, cx: &mut Cx<'_>) -> Option<bool> {
         let Ok(epoch) = u32::try_from(answer.epoch) else {
             return Some(true);
@@ -279,19 +293,20 @@ impl KRaftReplica {
     }
 }
 
-/// A line of DescribeQuorum's answer.
+/// The state of one replica in a DescribeQuorum response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplicaDescription {
     pub id: ReplicaId,
-    /// Its end offset, as far as the leader knows.
+    /// The replica's end offset, if the leader knows it.
     pub log_end_offset: Option<u64>,
-    /// When it last fetched, in local microseconds; for the leader: now.
+    /// The time of the last Fetch, in local microseconds. For the leader, this is the current time.
     pub last_fetch_us: Option<u64>,
-    /// When it last had all the leader had; for the leader: now.
+    /// The last time at which the replica was caught up, in local microseconds. For the leader, this is the current
+    /// time.
     pub last_caught_up_us: Option<u64>,
 }
 
-/// What DescribeQuorum answers (spec 2.7).
+/// The DescribeQuorum response (spec 2.7).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumDescription {
     pub leader: ReplicaId,
@@ -303,14 +318,16 @@ pub struct QuorumDescription {
     pub observers: Vec<ReplicaDescription>,
 }
 
-/// How long the leader remembers an observer that does not fetch.
+/// The time after its last Fetch at which the leader discards an observer's progress.
 const OBSERVER_SESSION_US: u64 = 300_000 * MICROS_PER_MILLI;
 
 impl KRaftReplica {
-    /// What the leader knows of its quorum. Observers that have not fetched for five minutes are forgotten by this.
+    /// Reports each replica's progress, and discards observers that have not fetched for five minutes.
+    ///
+    /// Follows `KafkaRaftClient.handleDescribeQuorumRequest`.
     ///
     /// # Errors
-    /// [`ErrorCode::NotLeaderOrFollower`] elsewhere.
+    /// [`ErrorCode::NotLeaderOrFollower`] if this replica is not the leader.
     pub fn describe_quorum(&mut self, now_us: u64) -> Result<QuorumDescription, ErrorCode> {
         let (id, epoch, high_watermark, voters) = (self.id, self.epoch, self.high_watermark, self.voters);
         let Role::Leader { followers, .. } = &mut self.role else {
@@ -347,9 +364,9 @@ impl KRaftReplica {
     }
 }
 
-/// How long a follower waits before it may seek votes after its leader resigned (spec 2.3).
+/// The election backoff of a follower whose leader has resigned (spec 2.3).
 ///
-/// The first successor, and anyone when the list is empty, does not wait; one that is not named waits longest.
+/// The backoff is 0 for the first successor, or if the list is empty. It is `max_ms` for a replica that is not listed.
 fn successor_wait_ms(max_ms: u32, me: ReplicaId, successors: &Successors) -> u32 {
     if successors.is_empty() {
         return 0;

@@ -31,43 +31,45 @@ pub(super) const LONG_POLL: Timer = Timer::new(TimerKind::LongPoll);
 pub(super) const UPDATE_VOTER: Timer = Timer::new(TimerKind::UpdateVoter);
 pub(super) const VOTER_CHANGE: Timer = Timer::new(TimerKind::VoterChange);
 
-/// One KRaft member.
+/// A KRaft voter or observer.
 #[derive(Clone, Debug)]
 pub struct KRaftReplica {
     pub(super) id: ReplicaId,
-    /// The latest voters that it knows of.
+    /// The latest known voter set, committed or not.
     pub(super) voters: Voters,
-    /// Where it knows them from, unless they are configured for ever.
+    /// The history of the voter set; `None` for a static quorum that cannot be upgraded.
     pub(super) membership: Option<Membership>,
     pub(super) role: Role,
     pub(super) epoch: u32,
     pub(super) voted: Option<ReplicaId>,
     pub(super) voted_directory: u16,
+    /// The election state as it was last persisted.
     pub(super) stored: QuorumRecord,
     pub(super) log: Log,
+    /// The end offset of the flushed part of the log.
     pub(super) flushed: u64,
     pub(in crate::raft) sync_limit: SyncLimit,
     /// Exclusive; `None` while unknown.
     pub(super) high_watermark: Option<u64>,
-    /// The highest it has known since it started, whatever its role was: its log is never cut below that.
+    /// The largest high watermark known since startup, in any role. The log is never truncated below it.
     pub(super) committed: u64,
     pub(super) listener: Listener,
     pub(super) accumulator: Accumulator,
     pub(super) directory: u16,
-    /// The number of its own address.
+    /// The version number of this replica's endpoints; see `VoterInfo::listeners`.
     pub(super) listeners: u8,
-    /// The oldest first.
+    /// Oldest first.
     pub(super) snapshots: Vec<Arc<Snapshot>>,
-    /// What a leader works on.
+    /// The voter change that a leader has in progress.
     pub(super) change: Option<Pending>,
-    /// Whether a leader has written kraft.version 1, which may not be in the log yet.
+    /// Whether this leader has accepted the upgrade to kraft.version 1. The records may still be in the accumulator.
     pub(super) has_upgraded: bool,
     pub(super) connections: Connections,
     pub(super) timers: TimerTable,
     pub(super) parked: Vec<ParkedFetch>,
     pub(super) shutdown: Option<Shutdown>,
     pub(super) behaviour: Behaviour,
-    /// Whether it became Prospective from Unattached, a state that keeps the leader's id but not its endpoints.
+    /// Whether the replica became Prospective from Unattached, which keeps the leader's id but not its endpoints.
     pub(super) was_unattached: bool,
     /// A leader's records of the replicas that are not in its role's `followers`; see `progress`.
     pub(super) other_disks: Vec<(ReplicaId, Follower)>,
@@ -75,17 +77,15 @@ pub struct KRaftReplica {
     pub(super) sole_voter_deadline_us: u64,
 }
 
-/// How far a graceful shutdown is.
+/// The progress of a graceful shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shutdown {
-    /// It waits for somebody else to lead.
+    /// The replica is waiting for another leader to be elected.
     Waits,
-    /// It is over.
     Ended(ShutdownOutcome),
 }
 
 impl KRaftReplica {
-    /// Its role with what belongs to it.
     #[must_use]
     pub const fn role(&self) -> &Role {
         &self.role
@@ -97,13 +97,13 @@ impl KRaftReplica {
         self.stored
     }
 
-    /// The voters it knows of.
+    /// The latest known voter set, committed or not.
     #[must_use]
     pub const fn voters(&self) -> Voters {
         self.voters
     }
 
-    /// How many appended records wait to be written.
+    /// The number of records in the accumulator, which are not in the log yet.
     #[must_use]
     pub fn waiting_records(&self) -> usize {
         self.accumulator.len()
@@ -113,13 +113,13 @@ impl KRaftReplica {
         self.snapshots.last().map(Arc::as_ref)
     }
 
-    /// How far the log is flushed.
+    /// The end offset of the flushed part of the log.
     #[must_use]
     pub const fn flushed(&self) -> u64 {
         self.flushed
     }
 
-    /// The leader it knows.
+    /// The leader of the current epoch, if it is known.
     #[must_use]
     pub const fn leader(&self) -> Option<ReplicaId> {
         match &self.role {
@@ -134,7 +134,7 @@ impl KRaftReplica {
         self.is_voter_key(self.id, self.directory)
     }
 
-    /// Whether it knows who leads but not how to reach that node (spec 1.3).
+    /// Whether the replica knows the leader's id but not its endpoints (spec 1.3).
     pub(super) fn lacks_leader_endpoints(&self) -> bool {
         self.behaviour >= Behaviour::V2
             && match self.role {
@@ -144,6 +144,7 @@ impl KRaftReplica {
             }
     }
 
+    /// Builds the common fields of a response.
     pub(super) fn answer(&self, error: ErrorCode) -> Answer {
         Answer { error, leader: self.leader(), epoch: self.signed_epoch() }
     }

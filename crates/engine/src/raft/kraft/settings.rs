@@ -4,24 +4,24 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 use crate::raft::voters::Voters;
 
-/// Whom a replica asks that knows no leader.
+/// The bootstrap servers, from which a replica fetches to discover the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bootstrap {
-    /// The static voters under their real ids, itself included: Kafka's rule when no addresses are configured.
+    /// The configured voters, including this replica. This is Kafka's rule when no bootstrap servers are configured.
     Voters,
-    /// Nobody: it waits to be told.
+    /// No bootstrap servers: the replica learns of the leader only from other messages.
     Nobody,
 }
 
-/// Who says who the voters are.
+/// The source of the voter set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum VoterSource {
-    /// The configuration, for ever: kraft.version 0, and nobody prepares for another.
+    /// A static quorum (kraft.version 0) that cannot be upgraded.
     #[default]
     Configured,
-    /// The configuration, until the cluster is upgraded: followers tell their leader what it needs for that, as Kafka's always do.
+    /// A static quorum that can be upgraded. Followers send the UpdateRaftVoter that an upgrade needs, as in Kafka.
     Upgradable,
-    /// The log: kraft.version 1. Voters can be added and removed.
+    /// A dynamic quorum (kraft.version 1): the voter set is in the log, and voters can be added and removed.
     Log,
 }
 
@@ -29,7 +29,8 @@ pub enum VoterSource {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Behaviour {
-    /// `V1` with the task numbers of the preview release. It is used only while a record is migrated, and is never stored.
+    /// `V1` with the task numbers of the preview release. It is used only to migrate a recorded run, and is never
+    /// stored.
     #[doc(hidden)]
     Preview = 0,
     /// The rules of release 1.0. `docs/reference/kraft.md` lists how the older rules differ.
@@ -44,31 +45,31 @@ pub enum Behaviour {
     Unspecified = 255,
 }
 
-/// Rules that can be switched, to see what each is for. All on is Kafka 4.2.
+/// Rules that can be disabled to show what each one prevents. With all enabled, a replica follows Kafka 4.2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    /// Ask before raising the epoch (KIP-996).
+    /// A voter must win a PreVote before it increments its epoch (KIP-996).
     pub pre_vote: bool,
-    /// A leader that a majority does not fetch from resigns (KAFKA-15489).
+    /// A leader resigns unless a majority of the voters keeps fetching from it (KAFKA-15489).
     pub check_quorum: bool,
-    /// A follower that has fetched from its leader refuses PreVotes (KAFKA-17641).
+    /// A follower that has fetched from its leader rejects PreVotes (KAFKA-17641).
     pub fetched_refuses_pre_vote: bool,
-    /// A replica votes once in an epoch (KIP-595).
+    /// A replica votes for at most one candidate per epoch (KIP-595).
     pub one_vote: bool,
-    /// A vote is on disk before it is sent (KIP-595).
+    /// A vote is persisted before the response is sent (KIP-595).
     pub vote_on_disk: bool,
-    /// Nobody votes for a replica whose log is behind (KIP-595).
+    /// A replica votes only for a candidate whose log is at least as up-to-date as its own (KIP-595).
     pub compare_logs: bool,
-    /// The high watermark waits for a record of the leader's own epoch (KAFKA-12619).
+    /// The high watermark advances only once a majority has a record of the leader's epoch (KAFKA-12619).
     pub own_epoch: bool,
-    /// What observers have fetched does not count (KIP-595).
+    /// Only the voters' fetch offsets count towards the high watermark (KIP-595).
     pub only_voters: bool,
-    /// One voter changes at a time (KIP-853).
+    /// A voter change starts only after the previous one is committed (KIP-853).
     pub one_change: bool,
 }
 
 impl Rules {
-    /// All on.
+    /// All rules enabled.
     pub const ON: Self = Self {
         pre_vote: true,
         check_quorum: true,
@@ -81,11 +82,11 @@ impl Rules {
         one_change: true,
     };
 
-    /// Those without which it is not KRaft any more, by their names in files.
+    /// The names, as used in files, of the rules that safety depends on.
     pub const NEEDED: [&'static str; 6] =
         ["one_vote", "vote_on_disk", "compare_logs", "own_epoch", "only_voters", "one_change"];
 
-    /// One of them.
+    /// Returns the switch for one of the names in [`NEEDED`](Self::NEEDED).
     pub fn needed(&mut self, name: &str) -> Option<&mut bool> {
         Some(match name {
             "one_vote" => &mut self.one_vote,
@@ -105,38 +106,35 @@ impl Default for Rules {
     }
 }
 
-/// Timeouts in whole milliseconds, as in Kafka's `controller.quorum.*`.
+/// The configuration of a KRaft cluster. Timeouts are in milliseconds, as in Kafka's `controller.quorum.*`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KRaftSettings {
     /// `election.timeout.ms`: the timeout is drawn from [T, 2T - 1].
     pub election_timeout_ms: u32,
-    /// `fetch.timeout.ms`: exact; the base of check-quorum (1.5 times) and of BeginQuorumEpoch (half).
+    /// `fetch.timeout.ms`, which is not randomised. It also sets the check-quorum and BeginQuorumEpoch periods.
     pub fetch_timeout_ms: u32,
-    /// `election.backoff.max.ms`: the longest wait of an EndQuorumEpoch successor.
+    /// `election.backoff.max.ms`: the longest election backoff after EndQuorumEpoch.
     pub election_backoff_max_ms: u32,
     /// `request.timeout.ms`, per connection.
     pub request_timeout_ms: u32,
-    /// `retry.backoff.ms`, per connection after a failed answer.
+    /// `retry.backoff.ms`, per connection after an error response.
     pub retry_backoff_ms: u32,
-    /// How long a fetch may be parked at the leader.
+    /// The longest time for which the leader may park a Fetch.
     pub fetch_max_wait_ms: u32,
-    /// `append.linger.ms`: how long appended records wait for more to share a batch.
+    /// `append.linger.ms`: how long the accumulator waits for more records before it is drained.
     pub linger_ms: u32,
-    /// Replicas that fetch and never campaign; the others are the voters.
+    /// The initial observers, which fetch but start no elections. The other replicas are the initial voters.
     pub observers: ReplicaSet,
-    /// Whether observers could become voters, and so flush what they fetch.
+    /// Whether observers flush the records that they fetch, which they must do to become voters.
     pub observers_flush: bool,
-    /// Whom to ask for the leader.
     pub bootstrap: Bootstrap,
-    /// Rule flags.
     pub rules: Rules,
-    /// Who says who the voters are.
     pub voters_from: VoterSource,
-    /// `controller.quorum.auto.join.enable`: an observer asks to become a voter, if it flushes what it fetches.
+    /// `controller.quorum.auto.join.enable`: an observer asks to become a voter. Requires `observers_flush`.
     pub auto_join: bool,
-    /// Nodes that have another address than the set of voters says when the run begins.
+    /// The nodes whose endpoints differ from those in the initial voter set.
     pub moved: ReplicaSet,
-    /// After how many committed records a replica writes a snapshot; 0: only when asked.
+    /// The number of applied records between automatic snapshots; 0 disables them.
     pub snapshot_every: u32,
     /// The revision of the rules.
     pub behaviour: Behaviour,
@@ -166,20 +164,20 @@ impl Default for KRaftSettings {
 }
 
 impl KRaftSettings {
-    /// The longest time for which a replica waits before it seeks votes or, as a leader, gives up, in microseconds.
+    /// An upper bound on the election, fetch and check-quorum timeouts, in microseconds.
     #[must_use]
     pub fn longest_timeout_us(&self) -> u64 {
         let election_us = u64::from(self.election_timeout_ms) * 2 * MICROS_PER_MILLI;
         election_us.max(self.fetch_timeout_us()).max(self.check_quorum_us())
     }
 
-    /// The voters among `replicas`.
+    /// The initial voters of a cluster with `replicas` nodes.
     #[must_use]
     pub fn voters(&self, replicas: u8) -> Voters {
         Voters::new(ReplicaSet::first(replicas).without(self.observers))
     }
 
-    /// How long a leader lives without fetches of a majority: 1.5 times the fetch timeout, in microseconds.
+    /// The check-quorum timeout: 1.5 times the fetch timeout, in microseconds.
     #[must_use]
     pub fn check_quorum_us(&self) -> u64 {
         u64::from(self.fetch_timeout_ms) * 3 / 2 * MICROS_PER_MILLI

@@ -1,20 +1,20 @@
-//! What a state machine held at some offset, in the place of the records that led there (spec 2.5 and 3.5).
+//! Snapshots of the state machine, which replace a prefix of the log (spec 2.5 and 3.5).
 
 use super::voter_set::VoterSet;
 use crate::raft::digest::Encoder;
 use crate::raft::log::{EpochEnd, SnapshotContents};
 
-/// How many records one answer to FetchSnapshot brings at most.
+/// The chunk size: the maximum number of records in one FetchSnapshot response.
 pub const PIECE: u32 = 16;
 
-/// A snapshot. It is shared and never changed.
+/// An immutable snapshot, shared between replicas and messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// Where it ends, and the epoch of the last record in it.
+    /// The snapshot's end offset and the epoch of its last record.
     pub id: EpochEnd,
-    /// What the state machine held, rising by key.
+    /// The contents of the state machine, sorted by key.
     pub map: Vec<(u16, u64)>,
-    /// Who the voters were, if they stand in the log.
+    /// The voter set at the end offset; `None` with kraft.version 0.
     pub voters: Option<VoterSet>,
 }
 
@@ -23,7 +23,7 @@ impl Snapshot {
         (self.id, &self.map)
     }
 
-    /// Its size in records: a header, and one for each key.
+    /// The size in records: one header, and one record per key.
     #[must_use]
     pub fn size(&self) -> u32 {
         u32::try_from(self.map.len()).unwrap_or(u32::MAX).saturating_add(1)
@@ -42,11 +42,11 @@ impl Snapshot {
     }
 }
 
-/// A snapshot on its way from the leader.
+/// The progress of a follower's snapshot transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Download {
-    /// Which snapshot.
+    /// The snapshot id.
     pub id: EpochEnd,
-    /// How many of its records have come.
+    /// The number of records received so far.
     pub position: u32,
 }

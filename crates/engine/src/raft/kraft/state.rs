@@ -1,4 +1,4 @@
-//! Roles and what is kept across a restart (spec 1.1 to 1.3).
+//! The roles of a replica, and the state that survives a restart (spec 1.1 to 1.3).
 //!
 //! | from | to | when | epoch |
 //! | --- | --- | --- | --- |
@@ -13,7 +13,11 @@
 //! | Unattached, Prospective, Candidate | Follower | the same epoch, a leader named, none known | same |
 //! | Prospective | Follower | PreVote lost or timed out, leader known | same |
 //!
-//! Holds always: within an epoch a vote and a leader, once known, are kept; that is what makes one leader per epoch hold.
+//! A sole voter also goes from Unattached, Follower or Resigned to Prospective at startup, without a timeout.
+//!
+//! # Invariants
+//!
+//! Within an epoch, a replica never changes its vote or its known leader. This ensures at most one leader per epoch.
 
 use super::snapshot::{Download, Snapshot};
 use crate::raft::digest::Encoder;
@@ -23,18 +27,18 @@ use crate::raft::projection::RoleKind;
 use crate::raft::replica::DiskContents;
 use std::sync::Arc;
 
-/// What a leader knows of a follower.
+/// The leader's record of one replica's progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Follower {
-    /// How far it has come: the offset it last fetched from.
+    /// The offset of the replica's last Fetch, which acknowledges all earlier records.
     pub end_offset: Option<u64>,
-    /// When it last fetched, in local microseconds.
+    /// The time of the last Fetch, in local microseconds.
     pub last_fetch_us: Option<u64>,
-    /// When it last had all the leader had, in local microseconds.
+    /// The last time at which the replica was caught up with the leader's end offset, in local microseconds.
     pub caught_up_us: Option<u64>,
-    /// The leader's end offset at its last fetch.
+    /// The leader's end offset at the time of the last Fetch.
     pub leader_end: u64,
-    /// The directory id of its disk, as its last request said; 0 with kraft.version 0.
+    /// The directory id in the replica's last Fetch; 0 with kraft.version 0.
     pub directory: u16,
 }
 
@@ -50,65 +54,65 @@ impl Follower {
     }
 }
 
-/// Votes gathered and refused.
+/// The responses to one round of Vote or PreVote requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Those who said yes.
+    /// The voters that granted the request, including this replica.
     pub granted: ReplicaSet,
-    /// Those who said no.
+    /// The voters that rejected the request.
     pub refused: ReplicaSet,
 }
 
-/// A role with what belongs to it. Its timer is in the timer table.
+/// A role and its volatile state. Its timers are in the replica's timer table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Waits for an election timeout or for news of a leader.
+    /// Waits until it discovers a leader or its election timeout expires.
     Unattached {
-        /// A leader found on disk that cannot be followed.
+        /// The epoch's leader, if its id is known but its endpoints are not.
         leader: Option<ReplicaId>,
     },
-    /// Asks for PreVotes.
+    /// Requests PreVotes, without incrementing its epoch.
     Prospective {
-        /// The leader it followed.
+        /// The epoch's leader, if one is known.
         leader: Option<ReplicaId>,
         tally: Tally,
     },
-    /// Asks for votes.
+    /// Has incremented its epoch and requests votes.
     Candidate {
         tally: Tally,
-        /// Whether a majority has refused.
+        /// Whether so many voters have rejected the candidate that it cannot win.
         is_lost: bool,
     },
-    /// Leads.
+    /// Appends records and serves Fetch requests.
     Leader {
-        /// The offset of its first record: only above it does it commit.
+        /// The offset of the epoch's first record. The high watermark advances only to offsets above it.
         epoch_start: u64,
-        /// Whether that record still waits to be appended.
+        /// Whether the epoch's first record, LeaderChange, has yet to be appended.
         is_first_record_due: bool,
-        /// Who voted for it.
+        /// The voters that elected this leader.
         granting: ReplicaSet,
-        /// What it knows of each replica; its own line holds its own end offset.
+        /// The progress of each replica. The leader's own entry holds its end offset.
         followers: ById<Follower>,
-        /// Who has fetched since check-quorum was last reached.
+        /// The voters that have contacted the leader since the check-quorum timer last restarted.
         fetched: ReplicaSet,
-        /// Whether somebody asked it to resign.
+        /// Whether the leader resigns at its next poll, on request or because it was removed from the voter set.
         must_resign: bool,
     },
     /// Fetches from a leader.
     Follower {
         leader: ReplicaId,
-        /// Whether a fetch has succeeded while in this role.
+        /// Whether the leader has responded successfully since this replica became its follower.
         has_fetched: bool,
-        /// Whether the leader said that it has resigned, so that the fetch timer is a successor's wait.
+        /// Whether the leader has sent EndQuorumEpoch, so that the fetch timer holds the election backoff.
         leader_resigned: bool,
-        /// The snapshot that it fetches, in the place of records that its leader no longer has.
+        /// The snapshot being fetched, because the leader no longer has the records that this replica needs.
         download: Option<Download>,
     },
-    /// Led, and says so to the voters.
+    /// Was the leader of this epoch, and sends EndQuorumEpoch to the voters.
     Resigned {
-        /// Who has not answered.
+        /// The voters that have not acknowledged EndQuorumEpoch.
         unacked: ReplicaSet,
-        /// Who should follow, best first.
+        /// The preferred successors, most up-to-date first.
         successors: super::message::Successors,
     },
 }
@@ -126,7 +130,7 @@ impl Role {
         }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the role for a state digest.
     pub(super) fn encode(&self, out: &mut Encoder) {
         let option = |out: &mut Encoder, id: Option<ReplicaId>| out.u8(id.map_or(u8::MAX, |id| id.0));
         match self {
@@ -183,7 +187,7 @@ impl Role {
     }
 }
 
-/// Kafka's quorum-state file: written durably before each durable transition.
+/// The election state, as in Kafka's quorum-state file. It is persisted with every durable transition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QuorumRecord {
     /// `leaderEpoch`.
@@ -192,12 +196,12 @@ pub struct QuorumRecord {
     pub leader: Option<ReplicaId>,
     /// `votedId`.
     pub voted: Option<ReplicaId>,
-    /// `votedDirectoryId`; 0 with kraft.version 0, where a vote is for a node whatever its disk.
+    /// `votedDirectoryId`; 0 with kraft.version 0, where a vote names only a node id.
     pub voted_directory: u16,
 }
 
 impl QuorumRecord {
-    /// Writes it for a digest.
+    /// Encodes the election state for a digest.
     pub fn encode(self, out: &mut Encoder) {
         out.u32(self.epoch);
         out.u8(self.leader.map_or(u8::MAX, |id| id.0));
@@ -208,25 +212,25 @@ impl QuorumRecord {
     }
 }
 
-/// What survives a crash.
+/// The persistent state, which survives a crash.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The election state.
     pub quorum: QuorumRecord,
     /// The flushed log.
     pub log: Log,
-    /// Snapshots, the oldest first. Where the log does not begin with its first record, it begins at the end of the oldest.
+    /// The snapshots, oldest first. If the log's prefix has been deleted, the log starts at the end of the oldest.
     pub snapshots: Vec<Arc<Snapshot>>,
-    /// The high watermark that was known, where a scenario starts from one; a disk that was written to has none.
+    /// The initial high watermark, if a scenario sets one. A replica never persists its high watermark.
     pub high_watermark: Option<u64>,
-    /// The id of this disk's directory; a new disk has a new one.
+    /// The directory id. A replacement disk has a new one.
     pub directory: u16,
-    /// The next correlation id: stands for the connections of one life not reaching into the next.
+    /// The next correlation id. Keeping it models that connections, and their responses, do not survive a restart.
     pub correlation: u32,
 }
 
 impl Disk {
-    /// A disk with these contents; by default it is empty.
+    /// Creates a node's first disk with the given contents.
     #[must_use]
     pub fn of(contents: DiskContents) -> Self {
         let DiskContents { epoch, leader, voted, committed, log } = contents;
@@ -234,14 +238,14 @@ impl Disk {
         Self { quorum, log, snapshots: Vec::new(), high_watermark: committed, directory: 1, correlation: 0 }
     }
 
-    /// A new disk in the place of this one, which was lost. It has a new directory id; answers to the requests of before must
-    /// not look like answers to those of after.
+    /// Creates an empty replacement for a lost disk, with a new directory id. Correlation ids continue, so that a
+    /// response to an old request cannot match a new request.
     #[must_use]
     pub fn replaced(&self) -> Self {
         Self { directory: self.directory + 1, correlation: self.correlation, ..Self::default() }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the disk for a state digest.
     pub fn encode(&self, out: &mut Encoder) {
         self.quorum.encode(out);
         self.log.encode(out);

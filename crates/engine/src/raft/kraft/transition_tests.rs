@@ -1,4 +1,4 @@
-//! Transitions that must not happen (spec 1.3): each is an assertion that fires.
+//! Checks that each illegal role transition fails an assertion (spec 1.3).
 
 use super::replica::KRaftReplica;
 use super::{Cause, Disk, KRaftSettings, QuorumRecord};
@@ -18,7 +18,7 @@ impl Random for Zero {
 
 type Cx<'a> = Context<'a, KRaftSettings>;
 
-/// Runs something with replica 0 of 3 as its disk says; replicas from `observers` on are observers.
+/// Starts replica `id` from `disk` and passes it to `run`. Replicas 0 to 2 are voters, and replica 3 is an observer.
 fn with<R>(id: u8, disk: Disk, run: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>) -> R) -> R {
     let mut settings = KRaftSettings::default();
     settings.observers.insert(ReplicaId(3));
@@ -33,7 +33,7 @@ fn disk(epoch: u32, leader: Option<u8>, voted: Option<u8>) -> Disk {
     Disk { quorum, ..Disk::default() }
 }
 
-/// Whether a transition is refused.
+/// Whether the transition panics.
 fn is_illegal(id: u8, disk: &Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) -> bool {
     let disk = disk.clone();
     catch_unwind(AssertUnwindSafe(|| with(id, disk, transition))).is_err()
@@ -118,6 +118,6 @@ fn q26_from_resigned() {
     with(0, resigned.clone(), |it, _| assert_eq!(it.role().kind(), RoleKind::Resigned));
     assert!(!is_illegal(0, &resigned, |it, cx| it.become_unattached(6, CAUSE, cx)));
     assert!(is_illegal(0, &resigned, |it, cx| it.become_follower(5, ReplicaId(0), CAUSE, cx)));
-    // Legal today, though it should not be (KAFKA-18379); no message gets here.
+    // This transition is allowed, although it should not be (KAFKA-18379). No message can trigger it.
     assert!(!is_illegal(0, &resigned, |it, cx| it.become_follower(5, ReplicaId(1), CAUSE, cx)));
 }

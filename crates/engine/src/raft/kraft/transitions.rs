@@ -17,9 +17,10 @@ use crate::raft::projection::RoleKind;
 use crate::raft::request::{ChangeError, Fault};
 
 impl KRaftReplica {
+    /// Writes the election state to disk.
     pub(super) fn persist(&mut self, cx: &mut Cx<'_>) {
         let leader = self.leader();
-        // A leader's own vote is not kept (spec 1.1; KAFKA-18389 would keep it).
+        // A leader's own vote is not persisted (spec 1.1). KAFKA-18389 would change this.
         let is_kept = leader != Some(self.id) && cx.settings.rules.vote_on_disk;
         let voted = self.voted.filter(|_| is_kept);
         let voted_directory = if voted.is_some() { self.voted_directory } else { 0 };
@@ -38,8 +39,8 @@ impl KRaftReplica {
         cx.notify();
     }
 
-    /// A new random election timeout: uniform in [T, 2T - 1] milliseconds. None while shutting down: it would be
-    /// ignored (spec 1.5).
+    /// Arms the election timer with a timeout drawn uniformly from [T, 2T - 1] milliseconds. During a shutdown the
+    /// timeout would be ignored, so the timer is disarmed instead (spec 1.5).
     pub(super) fn arm_election(&mut self, cx: &mut Cx<'_>) {
         if self.is_shutting_down() {
             cx.disarm(&mut self.timers, ELECTION);
@@ -66,7 +67,7 @@ impl KRaftReplica {
         cx.disarm(&mut self.timers, BEGIN_QUORUM);
     }
 
-    /// The leader has sent a valid response.
+    /// Restarts a follower's fetch timer after a valid response from the leader.
     pub(super) fn reset_fetch_timer(&mut self, cx: &mut Cx<'_>) {
         if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
             (*has_fetched, *leader_resigned) = (true, false);
@@ -122,7 +123,7 @@ impl KRaftReplica {
         self.note_role(from, cause, cx);
     }
 
-    /// Votes for a candidate, whose disk has that directory id (0 with kraft.version 0).
+    /// Records and persists a vote. `directory` is the candidate's directory id, or 0 with kraft.version 0.
     pub(super) fn add_vote(&mut self, candidate: ReplicaId, directory: u16, cx: &mut Cx<'_>) {
         assert!(self.voted.is_none() && candidate != self.id, "a second vote in epoch {}", self.epoch);
         let role = self.role.kind();
@@ -217,7 +218,7 @@ impl KRaftReplica {
             panic!("Resigned from {from:?}");
         };
         let mut others: Vec<_> = self.voters.others(self.id).iter().collect();
-        // Furthest first, unknown last, ties by ascending id (spec 2.3).
+        // Highest end offset first, unknown offsets last, ties by ascending id (spec 2.3).
         others.sort_by_key(|id: &ReplicaId| {
             let known = followers.get(*id).and_then(|follower| follower.end_offset);
             (std::cmp::Reverse(known), *id)
@@ -258,7 +259,8 @@ impl KRaftReplica {
         self.fail_parked(cx);
     }
 
-    /// A Prospective that cannot win goes back to what it knows (spec 1.3).
+    /// Ends a failed PreVote. The replica becomes Follower if it can reach a known leader, and otherwise Unattached
+    /// (spec 1.3).
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         applied!(rulebook::PRE_VOTE_FAILED);
         let is_reachable = |leader| match self.behaviour {
@@ -273,7 +275,9 @@ impl KRaftReplica {
         }
     }
 
-    /// Takes over what a message says of epoch and leader, which may change the role (spec 2.1, `maybeTransition`).
+    /// Adopts the epoch and leader in a message, which may change the role (spec 2.1).
+    ///
+    /// Follows `KafkaRaftClient.maybeTransition`.
     pub(super) fn adopt(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
         let contradicts = match leader {
             Some(leader) if leader == self.id => {
@@ -289,7 +293,7 @@ impl KRaftReplica {
         if epoch > self.epoch {
             applied!(rulebook::HIGHER_EPOCH, ["epoch" = epoch, "own" = self.epoch]);
         }
-        // A leader that is nowhere to be reached cannot be followed.
+        // A leader id outside the cluster has no endpoints, and counts as no leader.
         match leader.filter(|leader| leader.0 < self.connections.len()) {
             Some(leader) if epoch > self.epoch => self.become_follower(epoch, leader, Cause::HigherEpoch, cx),
             None if epoch > self.epoch => self.become_unattached(epoch, Cause::HigherEpoch, cx),

@@ -1,7 +1,7 @@
 //! A follower's periodic check of its own entry in the voter set: UpdateRaftVoter and auto-join (KIP-853; spec 2.6).
 //!
-//! In Kafka, the end of the period does not wake the client, which notices it at its next poll. A replica here is polled
-//! more often, so from behaviour 4 on it postpones the check until an event that would wake Kafka's client.
+//! In Kafka, the end of the period does not wake the client, which notices it at its next poll. A replica here is
+//! polled more often, so from behaviour 4 on it postpones the check until an event that would wake Kafka's client.
 
 use super::message::{Answer, Body, Change, ChangeKind, ErrorCode};
 use super::note::Note;
@@ -26,8 +26,8 @@ impl KRaftReplica {
         cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us());
     }
 
-    /// Records the end of the period. The request may have to wait for the connection, and an expired timer would keep the
-    /// client busy until then (KAFKA-17751).
+    /// Records the end of the period and disarms its timer. The request may have to wait for the connection, and an
+    /// expired timer would cause a busy loop until then (KAFKA-17751).
     pub(super) fn expire_update_period(&mut self, cx: &mut Cx<'_>) {
         if self.timers.is_expired(UPDATE_VOTER, cx.now_us)
             && let Some(membership) = &mut self.membership
@@ -45,8 +45,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Makes the check if it is due. Returns true if a request was sent or is waiting for the leader's connection, in
-    /// which case the follower does not fetch.
+    /// Runs the check if it is due. Returns true if a request was sent or is waiting for the connection to the leader,
+    /// in which case the follower does not fetch.
     #[inline]
     pub(super) fn poll_voter_update(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         match self.update_period() {
@@ -73,7 +73,7 @@ impl KRaftReplica {
         true
     }
 
-    /// The check before behaviour 4, which is made just before a Fetch to the leader. Returns true if a request was sent.
+    /// The check as it runs before behaviour 4: just before a Fetch to the leader. Returns true if a request was sent.
     pub(super) fn update_voter_before_fetch(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.behaviour >= Behaviour::V4 || self.update_period() == UpdatePeriod::Running {
             return false;
@@ -82,7 +82,9 @@ impl KRaftReplica {
         self.needed_change(cx).map(|change| self.request_change(leader, change, cx)).is_some()
     }
 
-    /// Handles the leader's response. Returns false if the connection must back off.
+    /// Handles the response to a voter change. Returns false if the connection must back off.
+    ///
+    /// For UpdateRaftVoter, follows `KafkaRaftClient.handleUpdateVoterResponse`.
     pub(super) fn on_change_response(&mut self, kind: ChangeKind, response: Answer, cx: &mut Cx<'_>) -> bool {
         cx.note(Note::ChangeAnswered { kind, is_done: response.error == ErrorCode::None });
         if kind != ChangeKind::Update {
@@ -95,7 +97,8 @@ impl KRaftReplica {
             return is_handled;
         }
         if !matches!(response.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
-            // Kafka backs off and fetches from a random bootstrap server. If the leader can be that server, it is selected.
+            // Kafka backs off and fetches from a random bootstrap server. If the leader is one of those servers, the
+            // simulation selects it by skipping the backoff.
             return self.behaviour < Behaviour::V4 || self.has_bootstrap_connection_to_leader(cx);
         }
         if let Some(membership) = &mut self.membership {
@@ -105,7 +108,7 @@ impl KRaftReplica {
         true
     }
 
-    /// Whether Kafka would have a second connection to the leader, as it has to each bootstrap server of a dynamic quorum.
+    /// Whether Kafka would have a second connection to the leader, as a bootstrap server of a dynamic quorum.
     fn has_bootstrap_connection_to_leader(&self, cx: &Cx<'_>) -> bool {
         let servers = cx.settings.voters(self.connections.len());
         cx.settings.voters_from == VoterSource::Log

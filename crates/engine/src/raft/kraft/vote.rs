@@ -10,7 +10,9 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::LogEnd;
 
 impl KRaftReplica {
-    /// Decides on a vote request and gives the answer, which `handle` sends. `last` is the asker's (last epoch, end offset).
+    /// Handles a Vote or PreVote request and returns the response. `last` is the sender's (last epoch, end offset).
+    ///
+    /// Follows `KafkaRaftClient.handleVoteRequest`.
     pub(super) fn on_vote_request(
         &mut self,
         from: ReplicaId,
@@ -28,7 +30,7 @@ impl KRaftReplica {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, none, ErrorCode::InvalidRequest, cx);
         };
         let theirs = LogEnd { epoch: last_epoch, end: last_offset };
-        // Nobody asks itself.
+        // A replica never requests its own vote.
         if !legal_last || from == self.id {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
@@ -36,7 +38,7 @@ impl KRaftReplica {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if asked_epoch > self.epoch {
-            // Vote and PreVote requests always count as naming no leader (spec 1.3).
+            // A Vote or PreVote request names no leader, so the replica becomes Unattached (spec 1.3).
             self.adopt(asked_epoch, None, cx);
         }
         if !self.is_meant(address) {
@@ -62,7 +64,7 @@ impl KRaftReplica {
         Body::VoteResponse { answer: self.answer(ErrorCode::None), granted: true }
     }
 
-    /// Why a vote in our own epoch is refused, if it is (spec 1.6).
+    /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it (spec 1.6).
     fn refusal(&self, from: ReplicaId, directory: u16, theirs: LogEnd, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;
@@ -109,7 +111,7 @@ impl KRaftReplica {
         let known_leader = match self.role {
             Role::Unattached { leader } | Role::Prospective { leader, .. } => {
                 let is_free = one_vote(self.voted.is_none_or(|voted| voted == from && is_same_disk));
-                // The same vote again is given without looking at the log again.
+                // A repeated request from the same candidate is granted without comparing the logs again.
                 if let Some(voted) = self.voted.filter(|_| rules.one_vote) {
                     return (!is_free).then_some(Refusal::VotedFor(voted));
                 }
@@ -141,7 +143,9 @@ impl KRaftReplica {
         Body::VoteResponse { answer: self.answer(error), granted: false }
     }
 
-    /// Counts an answer to our own request. True: the connection is ready.
+    /// Counts a Vote or PreVote response. Returns true, as the connection never backs off.
+    ///
+    /// Follows `KafkaRaftClient.handleVoteResponse`.
     pub(super) fn on_vote_answer(&mut self, from: ReplicaId, granted: bool, cx: &mut Cx<'_>) -> bool {
         let voters = self.voters;
         let (tally, pre_vote) = match &mut self.role {
@@ -170,7 +174,7 @@ impl KRaftReplica {
             Role::Prospective { .. } if !can_still_win => self.give_up_pre_vote(Cause::MajorityRefused, cx),
             Role::Candidate { .. } if is_won => self.become_leader(Cause::MajorityGranted, cx),
             Role::Candidate { is_lost, .. } if !can_still_win && !*is_lost => {
-                // It stays Candidate and waits for the rest of its timeout (KAFKA-18345).
+                // The replica remains Candidate until its election timeout expires (KAFKA-18345).
                 *is_lost = true;
                 cx.note(Note::Lost { epoch: self.epoch });
             }

@@ -1,11 +1,11 @@
-//! Voters as records of the log (KIP-853; spec 1.1 and 3.4).
+//! The voter set, and its history in the log (KIP-853; spec 1.1 and 3.4).
 //!
-//! With kraft.version 0 the voters are configured: the same on every node, for ever. With version 1 a change of the voters is
-//! a record, and a replica goes by the latest one in its log, committed or not. A voter is then a node together with the
-//! directory id of its disk, so that a node with a new disk is another voter.
+//! With kraft.version 0, the voter set is static and configured identically on every node. With version 1, each change
+//! is a voters record, and a replica uses the latest one in its log, committed or not. A voter is then identified by
+//! its *key*, a node id and a directory id, so a node with a new disk is a different replica.
 //!
-//! Kafka writes the whole set into each record. Here a record names its members and the key of the one that changed, which
-//! keeps an entry small; the keys of the others follow from the records before it.
+//! Kafka writes the whole voter set into each record. To keep entries small, a record here has the node ids of all
+//! voters but the key of only the one that changed. The other keys come from earlier records.
 
 use super::settings::Behaviour;
 use crate::raft::digest::Encoder;
@@ -15,16 +15,16 @@ use crate::raft::log::{Log, Payload};
 /// The highest kraft.version that these replicas support.
 pub(super) const SUPPORTED_VERSION: u8 = 1;
 
-/// What the set of voters says of one of them.
+/// One voter's entry in the voter set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VoterInfo {
-    /// The directory id of its disk; 0 while it is not known.
+    /// The voter's directory id; 0 if unknown.
     pub directory: u16,
-    /// Which of its addresses the others know. A node that moves has the next number.
+    /// A version number that represents the voter's endpoints. It is incremented when the node's address changes.
     pub listeners: u8,
 }
 
-/// The key of a node that has neither moved nor lost its disk.
+/// The entry of a node that has its original disk and endpoints.
 const FIRST: VoterInfo = VoterInfo { directory: 1, listeners: 0 };
 
 /// The voters at some offset of a log.
@@ -36,13 +36,12 @@ impl VoterSet {
         Self(ById::of_each(ids, &FIRST))
     }
 
-    /// Who they are.
     #[must_use]
     pub fn ids(&self) -> ReplicaSet {
         self.0.iter().map(|(id, _)| id).collect()
     }
 
-    /// What it says of `id`, if that is a voter.
+    /// The entry of `id`, if that node is a voter.
     #[must_use]
     pub fn get(&self, id: ReplicaId) -> Option<VoterInfo> {
         self.0.get(id).copied()
@@ -57,7 +56,7 @@ impl VoterSet {
         Self(next)
     }
 
-    /// The records that say who they are: one for each voter whose key is not the first it had, and at least one.
+    /// The voters records that describe this set: one for each voter whose entry is not `FIRST`, and at least one.
     pub(super) fn records(&self) -> Vec<Payload> {
         let members = self.ids();
         let record = |(changed, info): (ReplicaId, &VoterInfo)| {
@@ -77,14 +76,13 @@ impl VoterSet {
     }
 }
 
-/// The sets of voters that a replica knows of, one for each record of its log that changed them.
+/// The history of the voter set: the initial set, and one set for each voters record in the log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Membership {
-    /// Before the first record.
+    /// The voter set before the first voters record in the log.
     base: VoterSet,
-    /// Where the base comes from.
     origin: Origin,
-    /// The offset of each record and the voters from there on.
+    /// The offset of each voters record, and the resulting voter set.
     changes: Vec<(u64, VoterSet)>,
     /// With kraft.version 0: the voters with the keys that they have reported to this leader, once one has.
     reported: Option<VoterSet>,
@@ -99,19 +97,18 @@ pub(super) enum UpdatePeriod {
     #[default]
     Running = 0,
     Expired = 1,
-    /// It has expired, and the follower has woken since. Used from behaviour 4 on.
+    /// The period has expired, and the follower has woken since. Used from behaviour 4 on.
     Noticed = 2,
 }
 
 /// The source of the first voter set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Origin {
-    /// The configuration: kraft.version 0, until a record says otherwise.
+    /// The static configuration. The quorum has kraft.version 0 until the log has a voters record.
     #[default]
     Configured,
-    /// What its disk was formatted with.
+    /// The initial voters that the disk was formatted with.
     Formatted,
-    /// A snapshot.
     Snapshot,
 }
 
@@ -127,7 +124,7 @@ impl Membership {
         Self { base: VoterSet::first(voters), origin: Origin::Formatted, ..Self::default() }
     }
 
-    /// The voters of a snapshot, which for kraft.version 0 has none.
+    /// Resets the history to a snapshot's voter set. With kraft.version 0 a snapshot has none, and the base is kept.
     pub(super) fn load(&mut self, voters: Option<&VoterSet>) {
         self.changes.clear();
         if let Some(voters) = voters {
@@ -135,17 +132,17 @@ impl Membership {
         }
     }
 
-    /// Whether voters stand in the log: kraft.version 1.
+    /// Whether the quorum is dynamic (kraft.version 1), which means that the log defines the voter set.
     pub(super) fn is_in_log(&self) -> bool {
         self.origin != Origin::Configured || !self.changes.is_empty()
     }
 
-    /// Whether no record of the log names the voters yet, although they should stand there.
+    /// Whether the quorum was formatted as dynamic, but the log has no voters record yet.
     pub(super) fn lacks_record(&self) -> bool {
         self.origin == Origin::Formatted && self.changes.is_empty()
     }
 
-    /// The latest voters.
+    /// The latest voter set, committed or not.
     pub(super) fn latest(&self) -> &VoterSet {
         self.changes.last().map_or(&self.base, |(_, voters)| voters)
     }
@@ -165,7 +162,7 @@ impl Membership {
         self.reported.as_ref().unwrap_or(&self.base)
     }
 
-    /// Reports last only as long as the leadership.
+    /// Discards the reported keys when this replica stops leading.
     pub(super) fn forget_reports(&mut self) {
         self.reported = None;
     }
@@ -175,18 +172,18 @@ impl Membership {
         self.origin == Origin::Formatted && !self.base.ids().is_empty()
     }
 
-    /// The voters before `offset`, if they stand in the log.
+    /// The voter set defined by the records before `offset`; `None` if the quorum is static at that point.
     pub(super) fn before(&self, offset: u64) -> Option<VoterSet> {
         let last = self.changes.iter().rev().find(|(at, _)| *at < offset).map(|(_, voters)| voters);
         last.or_else(|| (self.origin != Origin::Configured).then_some(&self.base)).cloned()
     }
 
-    /// The offset of the last record that changed them.
+    /// The offset of the last voters record.
     pub(super) fn last_change(&self) -> Option<u64> {
         self.changes.last().map(|&(offset, _)| offset)
     }
 
-    /// Reads the records from `from` on; whether any changed the voters.
+    /// Reads the voters records from offset `from` on. Returns true if there were any.
     pub(super) fn read(&mut self, log: &Log, from: u64) -> bool {
         let known = self.changes.len();
         for offset in from.max(log.start().end_offset)..log.end_offset() {
@@ -202,7 +199,7 @@ impl Membership {
         self.changes.len() > known
     }
 
-    /// Forgets the records from `end` on, which were cut; whether there were any.
+    /// Discards the voters records from offset `end` on, after a log truncation. Returns true if there were any.
     pub(super) fn truncate(&mut self, end: u64) -> bool {
         let kept = self.changes.partition_point(|&(offset, _)| offset < end);
         let is_cut = kept < self.changes.len();
@@ -247,7 +244,7 @@ mod tests {
         log.append_batch(1, &[record(&[0, 1], 0, 1)]);
         log.append_batch(1, &[record(&[0, 1, 2], 2, 7)]);
         log.append_batch(1, &[record(&[1, 2], 0, 1)]);
-        // An observer that knows nothing learns the same as a voter that was formatted with them.
+        // An observer formatted without voters derives the same voter sets as a voter formatted with them.
         for mut known in [Membership::formatted(ids(&[0, 1])), Membership::formatted(ReplicaSet::default())] {
             assert!(known.read(&log, 0));
             assert_eq!((known.latest().ids(), known.last_change()), (ids(&[1, 2]), Some(3)));

@@ -11,34 +11,33 @@ use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::{Encoder, ReplicaId};
 use std::collections::VecDeque;
 
-/// The most requests that wait at a client.
+/// The maximum number of queued requests per client.
 pub const WAITING_MAX: usize = 50;
-/// The settled requests that are remembered.
+/// The number of completed requests that a client retains.
 pub const KEPT_MAX: usize = 50;
 
-/// What the writes of a client do.
+/// The kind of write that a client issues.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Writes {
-    /// They set a key. To do that twice does no harm.
+    /// Sets a key, which is idempotent.
     #[default]
     Set = 0,
-    /// They add to a key, and again if they are sent again.
+    /// Increments a key. A retry can be applied twice.
     Add = 1,
-    /// They add to a key in a session, where each runs once.
+    /// Increments a key in a client session, which applies each request at most once.
     AddOnce = 2,
 }
 
-/// How a client behaves.
+/// A client's timeouts, retry limit and kind of write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientOptions {
-    /// How long it waits for an answer, in milliseconds.
+    /// The time to wait for a response.
     pub timeout_ms: u32,
-    /// How long it waits before it asks again, when nobody is known to lead, in milliseconds.
+    /// The delay before a retry when a rejection does not redirect to a known leader.
     pub backoff_ms: u32,
-    /// How often it sends a request at most.
+    /// The maximum number of attempts per request.
     pub attempts: u8,
-    /// What its writes do.
     pub writes: Writes,
 }
 
@@ -48,37 +47,36 @@ impl Default for ClientOptions {
     }
 }
 
-/// What a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientTimer {
-    /// The answer is late.
+    /// The request timeout.
     Timeout,
-    /// It asks again.
+    /// The end of the backoff before a retry.
     Retry,
-    /// It has something new to set.
+    /// The next periodic write.
     Next,
 }
 
 #[derive(Clone, Debug)]
 pub struct ClientState {
     options: ClientOptions,
-    believes: ReplicaId,
-    /// Oldest first: settled ones, then the one on its way, then those that wait.
+    presumed_leader: ReplicaId,
+    /// Oldest first: the completed requests, then the one in flight, then the queued ones.
     requests: VecDeque<ClientRequest>,
     sent: u32,
     tally: Tally,
-    /// The timeout or the retry of the request on its way: when, and which.
-    alarm: (u64, ClientTimer),
+    /// The deadline and kind of the current request's timer: its timeout or its retry.
+    request_timer: (u64, ClientTimer),
     every_us: u64,
     next_us: u64,
-    /// How often the timeout or the retry was set, and how often the next request was.
-    alarms: (u32, u32),
-    /// Its session; 0 without one.
+    /// How many times the request timer and the periodic timer have been armed.
+    timer_numbers: (u32, u32),
+    /// The session id; 0 without a session.
     session: u32,
 }
 
-/// What a client does: it sends, or it has something to say.
-pub(in crate::sim) enum Act {
+/// An output of a client: a request to send, or a note for the trace.
+pub(in crate::sim) enum ClientEffect {
     Send(ReplicaId, Ask),
     Note(ClientNote),
 }
@@ -87,74 +85,73 @@ impl ClientState {
     pub(in crate::sim) const fn new(options: ClientOptions) -> Self {
         Self {
             options,
-            believes: ReplicaId(0),
+            presumed_leader: ReplicaId(0),
             requests: VecDeque::new(),
             sent: 0,
             tally: Tally { acknowledged: 0, refused: 0, unknown: 0, skipped: 0 },
-            alarm: (NEVER, ClientTimer::Timeout),
+            request_timer: (NEVER, ClientTimer::Timeout),
             every_us: 0,
             next_us: NEVER,
-            alarms: (0, 0),
+            timer_numbers: (0, 0),
             session: 0,
         }
     }
 
-    /// How it behaves.
     #[must_use]
     pub const fn options(&self) -> ClientOptions {
         self.options
     }
 
-    /// Whom it believes to lead.
+    /// The presumed leader, which receives the next request.
     #[must_use]
     pub const fn believes(&self) -> ReplicaId {
-        self.believes
+        self.presumed_leader
     }
 
-    /// The requests that are remembered, oldest first.
+    /// The retained requests, oldest first.
     pub fn requests(&self) -> impl DoubleEndedIterator<Item = &ClientRequest> {
         self.requests.iter()
     }
 
-    /// How many requests ended how.
+    /// The number of requests with each outcome.
     #[must_use]
     pub const fn tally(&self) -> Tally {
         self.tally
     }
 
-    /// How often it has something new to set, in microseconds; 0: only when told.
+    /// The interval between periodic writes; 0 if there are none.
     #[must_use]
     pub const fn every_us(&self) -> u64 {
         self.every_us
     }
 
-    /// Its alarms that are set: when, in global microseconds, which, and under which number.
+    /// The armed timers: deadline in global microseconds, kind, and how many times each has been armed.
     pub fn alarms(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
-        [(self.alarm.0, self.alarm.1, self.alarms.0), (self.next_us, ClientTimer::Next, self.alarms.1)]
+        [(self.request_timer.0, self.request_timer.1, self.timer_numbers.0), (self.next_us, ClientTimer::Next, self.timer_numbers.1)]
             .into_iter()
             .filter(|(at_us, ..)| *at_us != NEVER)
     }
 
-    /// The alarm that goes off first.
-    pub(in crate::sim) fn first_alarm(&self) -> (u64, ClientTimer) {
-        if self.next_us < self.alarm.0 { (self.next_us, ClientTimer::Next) } else { self.alarm }
+    /// The timer that fires first. Its deadline is [`NEVER`] if none is armed.
+    pub(in crate::sim) fn first_timer(&self) -> (u64, ClientTimer) {
+        if self.next_us < self.request_timer.0 { (self.next_us, ClientTimer::Next) } else { self.request_timer }
     }
 
-    /// Whether that alarm is set, under that number.
-    pub(in crate::sim) fn has_alarm(&self, alarm: ClientTimer, number: u32) -> bool {
-        self.alarms().any(|(_, set, n)| (set, n) == (alarm, number))
+    /// Whether the timer is armed and `number` identifies its current arming.
+    pub(in crate::sim) fn has_timer(&self, timer: ClientTimer, number: u32) -> bool {
+        self.alarms().any(|(_, set, n)| (set, n) == (timer, number))
     }
 
-    pub(in crate::sim) fn push_back(&mut self, alarm: ClientTimer, by_us: u64) {
-        match alarm {
+    pub(in crate::sim) fn push_back(&mut self, timer: ClientTimer, by_us: u64) {
+        match timer {
             ClientTimer::Next => self.next_us += by_us,
-            ClientTimer::Timeout | ClientTimer::Retry => self.alarm.0 += by_us,
+            ClientTimer::Timeout | ClientTimer::Retry => self.request_timer.0 += by_us,
         }
     }
 
-    fn set(&mut self, at_us: u64, alarm: ClientTimer) {
-        self.alarm = (at_us, alarm);
-        self.alarms.0 = self.alarms.0.wrapping_add(1);
+    fn arm_request_timer(&mut self, at_us: u64, timer: ClientTimer) {
+        self.request_timer = (at_us, timer);
+        self.timer_numbers.0 = self.timer_numbers.0.wrapping_add(1);
     }
 
     fn waiting(&self) -> usize {
@@ -168,37 +165,37 @@ impl ClientState {
     pub(in crate::sim) fn set_rate(&mut self, every_us: u64, now_us: u64) {
         self.every_us = every_us;
         self.next_us = if every_us == 0 { NEVER } else { now_us };
-        self.alarms.1 = self.alarms.1.wrapping_add(1);
+        self.timer_numbers.1 = self.timer_numbers.1.wrapping_add(1);
     }
 
-    /// It has something to write, and does so as it always writes.
-    pub(in crate::sim) fn write(&mut self, key: u16, value: u64, now_us: u64, acts: &mut Vec<Act>) {
-        let want =
+    /// Queues a write of the configured kind.
+    pub(in crate::sim) fn write(&mut self, key: u16, value: u64, now_us: u64, effects: &mut Vec<ClientEffect>) {
+        let operation =
             if self.options.writes == Writes::Set { ClientOperation::Set } else { ClientOperation::Add { session: 0 } };
-        self.request(want, key, value, now_us, acts);
+        self.request(operation, key, value, now_us, effects);
     }
 
-    /// It wants something.
+    /// Queues a request, and sends it if the client is idle.
     pub(in crate::sim) fn request(
         &mut self,
-        want: ClientOperation,
+        operation: ClientOperation,
         key: u16,
         value: u64,
         now_us: u64,
-        acts: &mut Vec<Act>,
+        effects: &mut Vec<ClientEffect>,
     ) {
-        let request = self.new_request(want, key, value);
+        let request = self.new_request(operation, key, value);
         self.requests.push_back(request);
-        if self.alarm.0 == NEVER {
-            self.begin(now_us, acts);
+        if self.request_timer.0 == NEVER {
+            self.send_next(now_us, effects);
         }
     }
 
-    const fn new_request(&mut self, want: ClientOperation, key: u16, value: u64) -> ClientRequest {
+    const fn new_request(&mut self, operation: ClientOperation, key: u16, value: u64) -> ClientRequest {
         self.sent += 1;
         ClientRequest {
             number: self.sent,
-            want,
+            want: operation,
             key,
             value,
             result: None,
@@ -209,27 +206,27 @@ impl ClientState {
         }
     }
 
-    /// Sends the first request that waits, if there is one.
-    fn begin(&mut self, now_us: u64, acts: &mut Vec<Act>) {
-        self.alarm.0 = NEVER;
+    /// Sends the first queued request, if any.
+    fn send_next(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
+        self.request_timer.0 = NEVER;
         let is_settled = |request: &&ClientRequest| !matches!(request.outcome, Outcome::Waits | Outcome::Asked);
         while self.requests.iter().filter(is_settled).count() > KEPT_MAX {
             self.requests.pop_front();
         }
-        let Some(place) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
-        // A command that is to run once needs a session first.
-        let is_command = matches!(self.requests[place].want, ClientOperation::Add { .. });
+        let Some(index) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
+        // An exactly-once command needs a session first.
+        let is_command = matches!(self.requests[index].want, ClientOperation::Add { .. });
         if is_command && self.options.writes == Writes::AddOnce && self.session == 0 {
             let register = self.new_request(ClientOperation::Register, 0, 0);
-            self.requests.insert(place, register);
+            self.requests.insert(index, register);
         }
-        self.requests[place].outcome = Outcome::Asked;
-        self.send(now_us, acts);
+        self.requests[index].outcome = Outcome::Asked;
+        self.send(now_us, effects);
     }
 
-    /// Sends the request that is on its way, for the first time or again.
-    fn send(&mut self, now_us: u64, acts: &mut Vec<Act>) {
-        let to = self.believes;
+    /// Sends or resends the current request.
+    fn send(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
+        let to = self.presumed_leader;
         let Some(request) = self.requests.iter_mut().find(|request| request.outcome == Outcome::Asked) else {
             return;
         };
@@ -238,54 +235,53 @@ impl ClientState {
         }
         let ClientRequest { number, want, attempts: attempt, key, value, .. } = *request;
         request.attempts += 1;
-        self.set(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
-        acts.push(Act::Note(ClientNote::Asked { number, attempt, to }));
-        acts.push(Act::Send(to, Ask { number, attempt, want, key, value }));
+        self.arm_request_timer(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
+        effects.push(ClientEffect::Note(ClientNote::Asked { number, attempt, to }));
+        effects.push(ClientEffect::Send(to, Ask { number, attempt, want, key, value }));
     }
 
-    /// An alarm goes off.
-    pub(in crate::sim) fn wake(
+    pub(in crate::sim) fn on_timer(
         &mut self,
-        alarm: ClientTimer,
+        timer: ClientTimer,
         client: u8,
         replicas: u8,
         now_us: u64,
-        acts: &mut Vec<Act>,
+        effects: &mut Vec<ClientEffect>,
     ) {
-        match alarm {
+        match timer {
             ClientTimer::Next => {
                 self.next_us = now_us + self.every_us;
-                self.alarms.1 = self.alarms.1.wrapping_add(1);
+                self.timer_numbers.1 = self.timer_numbers.1.wrapping_add(1);
                 if self.is_full() {
                     self.tally.skipped += 1;
-                    acts.push(Act::Note(ClientNote::Skipped));
+                    effects.push(ClientEffect::Note(ClientNote::Skipped));
                 } else {
                     let value = if self.options.writes == Writes::Set { u64::from(self.sent) + 1 } else { 1 };
-                    self.write(u16::from(client) + 1, value, now_us, acts);
+                    self.write(u16::from(client) + 1, value, now_us, effects);
                 }
             }
-            ClientTimer::Retry => self.send(now_us, acts),
+            ClientTimer::Retry => self.send(now_us, effects),
             ClientTimer::Timeout => {
-                let by = self.believes;
-                self.believes = ReplicaId((by.0 + 1) % replicas);
-                let Some(request) = self.asked() else { return };
+                let by = self.presumed_leader;
+                self.presumed_leader = ReplicaId((by.0 + 1) % replicas);
+                let Some(request) = self.current_request() else { return };
                 request.is_doubtful = true;
-                acts.push(Act::Note(ClientNote::TimedOut { number: request.number, by }));
+                effects.push(ClientEffect::Note(ClientNote::TimedOut { number: request.number, by }));
                 if request.attempts < self.options.attempts {
-                    self.send(now_us, acts);
+                    self.send(now_us, effects);
                 } else {
-                    self.give_up(now_us, acts);
+                    self.give_up(now_us, effects);
                 }
             }
         }
     }
 
-    fn asked(&mut self) -> Option<&mut ClientRequest> {
+    fn current_request(&mut self) -> Option<&mut ClientRequest> {
         self.requests.iter_mut().find(|request| request.outcome == Outcome::Asked)
     }
 
-    fn give_up(&mut self, now_us: u64, acts: &mut Vec<Act>) {
-        let Some(request) = self.asked() else { return };
+    fn give_up(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
+        let Some(request) = self.current_request() else { return };
         let (number, is_unknown) = (request.number, request.is_doubtful);
         request.outcome = if is_unknown { Outcome::Unknown } else { Outcome::Refused };
         if is_unknown {
@@ -293,22 +289,21 @@ impl ClientState {
         } else {
             self.tally.refused += 1;
         }
-        acts.push(Act::Note(ClientNote::GaveUp { number, is_unknown }));
-        self.begin(now_us, acts);
+        effects.push(ClientEffect::Note(ClientNote::GaveUp { number, is_unknown }));
+        self.send_next(now_us, effects);
     }
 
-    /// An answer comes.
-    pub(in crate::sim) fn hear(
+    pub(in crate::sim) fn on_reply(
         &mut self,
         from: ReplicaId,
         reply: Reply,
         replicas: u8,
         now_us: u64,
-        acts: &mut Vec<Act>,
+        effects: &mut Vec<ClientEffect>,
     ) {
         let number = reply.number;
         let Some(request) = self.requests.iter_mut().find(|request| request.number == number) else {
-            acts.push(Act::Note(ClientNote::Stale { number }));
+            effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             return;
         };
         let is_current = request.outcome == Outcome::Asked;
@@ -321,66 +316,66 @@ impl ClientState {
                     self.session = value.and_then(|id| u32::try_from(id).ok()).unwrap_or(0);
                 }
                 self.tally.acknowledged += 1;
-                self.believes = from;
-                acts.push(Act::Note(ClientNote::Heard { number, want, value }));
+                self.presumed_leader = from;
+                effects.push(ClientEffect::Note(ClientNote::Heard { number, want, value }));
                 if is_current {
-                    self.begin(now_us, acts);
+                    self.send_next(now_us, effects);
                 } else {
                     self.tally.unknown -= 1;
                 }
             }
             ReplyStatus::Expired if is_current => {
                 self.session = 0;
-                acts.push(Act::Note(ClientNote::SessionEnded { number }));
-                self.give_up(now_us, acts);
+                effects.push(ClientEffect::Note(ClientNote::SessionEnded { number }));
+                self.give_up(now_us, effects);
             }
             ReplyStatus::Committed { offset } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
                 self.tally.acknowledged += 1;
-                self.believes = from;
+                self.presumed_leader = from;
                 if is_current {
-                    acts.push(Act::Note(ClientNote::Acknowledged { number, offset }));
-                    self.begin(now_us, acts);
+                    effects.push(ClientEffect::Note(ClientNote::Acknowledged { number, offset }));
+                    self.send_next(now_us, effects);
                 } else {
                     self.tally.unknown -= 1;
-                    acts.push(Act::Note(ClientNote::AcknowledgedLate { number, offset }));
+                    effects.push(ClientEffect::Note(ClientNote::AcknowledgedLate { number, offset }));
                 }
             }
-            // Only the answer to the last attempt has something to say about where to go next.
-            _ if !is_current || reply.attempt + 1 != request.attempts || self.alarm.1 != ClientTimer::Timeout => {
-                acts.push(Act::Note(ClientNote::Stale { number }));
+            // Only the response to the latest attempt may redirect the client.
+            _ if !is_current || reply.attempt + 1 != request.attempts || self.request_timer.1 != ClientTimer::Timeout => {
+                effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
-            says => {
-                request.is_doubtful |= says == ReplyStatus::NoLonger;
-                let is_spent = request.attempts >= self.options.attempts;
-                let leader = match says {
+            status => {
+                request.is_doubtful |= status == ReplyStatus::NoLonger;
+                let is_last_attempt = request.attempts >= self.options.attempts;
+                let leader = match status {
                     ReplyStatus::Declined { leader } => leader.filter(|leader| *leader != from && leader.0 < replicas),
                     _ => None,
                 };
-                let to = match (leader, says) {
+                let to = match (leader, status) {
                     (Some(leader), _) => leader,
                     (None, ReplyStatus::Full) => from,
                     (None, ReplyStatus::HandsOver { to }) => to,
                     (None, _) => ReplicaId((from.0 + 1) % replicas),
                 };
-                self.believes = to;
-                if is_spent {
-                    self.give_up(now_us, acts);
+                self.presumed_leader = to;
+                if is_last_attempt {
+                    self.give_up(now_us, effects);
                 } else if leader.is_some() {
-                    acts.push(Act::Note(ClientNote::Redirected { number, to }));
-                    self.send(now_us, acts);
+                    effects.push(ClientEffect::Note(ClientNote::Redirected { number, to }));
+                    self.send(now_us, effects);
                 } else {
-                    acts.push(Act::Note(ClientNote::BacksOff { number, to }));
-                    self.set(now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI, ClientTimer::Retry);
+                    effects.push(ClientEffect::Note(ClientNote::BacksOff { number, to }));
+                    self.arm_request_timer(now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI, ClientTimer::Retry);
                 }
             }
         }
     }
 
-    /// A node put a request somewhere: what people may know and the client does not.
-    pub(in crate::sim) fn note_taken(&mut self, number: u32, taken: AppendedAt) {
+    /// Records where a node appended a request. This is for display only; the client never acts on it.
+    pub(in crate::sim) fn record_append(&mut self, number: u32, position: AppendedAt) {
         if let Some(request) = self.requests.iter_mut().find(|request| request.number == number) {
-            request.taken.push(taken);
+            request.taken.push(position);
         }
     }
 
@@ -388,7 +383,7 @@ impl ClientState {
         out.u32(self.options.timeout_ms);
         out.u32(self.options.backoff_ms);
         out.u8(self.options.attempts);
-        out.u8(self.believes.0);
+        out.u8(self.presumed_leader.0);
         out.u32(self.sent);
         for request in &self.requests {
             out.u32(request.number);
@@ -408,12 +403,12 @@ impl ClientState {
                 Outcome::Unknown => out.u8(4),
             }
         }
-        out.u64(self.alarm.0);
-        out.u8(self.alarm.1 as u8);
+        out.u64(self.request_timer.0);
+        out.u8(self.request_timer.1 as u8);
         out.u64(self.every_us);
         out.u64(self.next_us);
-        out.u32(self.alarms.0);
-        out.u32(self.alarms.1);
+        out.u32(self.timer_numbers.0);
+        out.u32(self.timer_numbers.1);
         if self.options.writes != Writes::Set {
             out.u8(self.options.writes as u8);
             out.u32(self.session);

@@ -2,12 +2,12 @@
 
 use crate::raft::{AnyKind, AnyMessage, Encoder, MessageSummary, ReplicaId, Verdict};
 
-/// What a client wants with a request.
+/// The operation that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientOperation {
     /// Set a key.
     Set,
-    /// Add to a key; in a session, or without one (0).
+    /// Increment a key. `session` is 0 without a session.
     Add { session: u32 },
     /// Read a key.
     Read,
@@ -29,52 +29,52 @@ impl ClientOperation {
     }
 }
 
-/// What a client sends.
+/// A client's request message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ask {
-    /// Its number at the client, from 1.
+    /// The client's sequence number for the request, from 1.
     pub number: u32,
-    /// How often it was sent before.
+    /// The number of earlier attempts.
     pub attempt: u8,
     pub want: ClientOperation,
     pub key: u16,
     pub value: u64,
 }
 
-/// What a node answers.
+/// A node's response to a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reply {
-    /// The request's number at the client.
+    /// The client's sequence number for the request.
     pub number: u32,
-    /// Which of its attempts this answers, from 0.
+    /// The attempt that this responds to, from 0.
     pub attempt: u8,
-    /// What came of it.
+    /// The status of the request.
     pub says: ReplyStatus,
 }
 
-/// What came of a request, according to a node.
+/// The status in a node's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyStatus {
-    /// It is committed at that offset.
+    /// The request is committed at `offset`.
     Committed { offset: u64 },
-    /// The node does not lead, and took nothing.
+    /// Rejected, because the node is not the leader.
     Declined {
-        /// The leader it knows.
+        /// The leader, if the node knows it.
         leader: Option<ReplicaId>,
     },
-    /// The node has no room for it, and took nothing.
+    /// Rejected, because the node's append buffer is full.
     Full,
-    /// The node took it and leads no more: it may still be committed, or not.
+    /// The node accepted the request and then lost leadership, so the outcome is unknown.
     NoLonger,
-    /// It is done, and that is what came of it; of a new session its number.
+    /// The request completed with the result `value`. For a registration, that is the session id.
     Answered { offset: u64, value: Option<u64> },
-    /// The node hands over to another, and took nothing.
+    /// Rejected, because the node is transferring leadership to `to`.
     HandsOver { to: ReplicaId },
-    /// The session has ended.
+    /// The client's session has expired.
     Expired,
 }
 
-/// What flies on links: between replicas, or from and to clients.
+/// A message on a link: between two replicas, or between a replica and a client.
 #[derive(Clone, Debug)]
 pub enum NetworkMessage {
     /// Between replicas.
@@ -125,7 +125,7 @@ impl Reply {
 }
 
 impl NetworkMessage {
-    /// What is drawn of it.
+    /// The details that are needed to display the message.
     #[must_use]
     #[inline(always)]
     pub fn summary(&self) -> MessageSummary<AnyKind> {
@@ -140,7 +140,7 @@ impl NetworkMessage {
         }
     }
 
-    /// Writes it for a digest.
+    /// Encodes the message for a digest.
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Peer(message) => message.encode(out),

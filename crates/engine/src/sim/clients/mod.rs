@@ -9,7 +9,7 @@ mod note;
 mod request;
 mod server;
 
-pub(super) use client::Act;
+pub(super) use client::ClientEffect;
 pub use client::{ClientOptions, ClientState, ClientTimer, WAITING_MAX, Writes};
 pub use message::{Ask, ClientOperation, NetworkMessage, Reply, ReplyStatus};
 pub use note::ClientNote;
@@ -18,9 +18,9 @@ pub(super) use server::{Call, PendingRequests};
 
 use crate::raft::ReplicaId;
 
-/// Ids from here up are those of clients, which only links know.
+/// The link id of the first client. Ids from here up exist only in the network.
 pub const FIRST_CLIENT: u8 = 32;
-/// The most clients.
+/// The maximum number of clients.
 pub const CLIENTS_MAX: u8 = 9;
 
 /// The id of a client on its links.
@@ -29,7 +29,7 @@ pub const fn client_id(client: u8) -> ReplicaId {
     ReplicaId(FIRST_CLIENT + client)
 }
 
-/// Which client it is, if it is one.
+/// The index of the client with this link id; `None` for a replica.
 #[must_use]
 #[inline]
 pub const fn client_number(id: ReplicaId) -> Option<u8> {

@@ -3,57 +3,57 @@
 use super::message::ClientOperation;
 use crate::raft::ReplicaId;
 
-/// What happened at a client or at a node's desk, as codes.
+/// An event in the handling of a client request, at the client or at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientNote {
     /// The client sent a request.
     Asked {
         number: u32,
-        /// How often before.
+        /// The number of earlier attempts.
         attempt: u8,
         to: ReplicaId,
     },
-    /// A node took a request in.
+    /// The leader accepted a request and assigned it an offset.
     Taken { client: u8, number: u32, offset: u64 },
-    /// A node does not lead.
+    /// A node rejected a request because it is not the leader.
     Declined {
         client: u8,
         number: u32,
-        /// The leader it knows.
+        /// The leader, if the node knows it.
         leader: Option<ReplicaId>,
     },
-    /// A node has no room.
+    /// A node rejected a request because its append buffer is full.
     Full { client: u8, number: u32 },
-    /// A node knows a request to be committed, and says so.
+    /// The leader responded that a request is committed.
     Committed { client: u8, number: u32, offset: u64 },
-    /// A node that took a request leads no more, and says so.
+    /// A node responded that it lost leadership after accepting a request.
     NoLonger { client: u8, number: u32 },
-    /// The client heard that its request is committed.
+    /// The client learned that its request is committed.
     Acknowledged { number: u32, offset: u64 },
-    /// The client heard what came of its request.
+    /// The client received the result of its request.
     Heard { number: u32, want: ClientOperation, value: Option<u64> },
-    /// The client heard that its session has ended.
+    /// The client learned that its session has expired.
     SessionEnded { number: u32 },
-    /// The client heard so of a request that it had given up.
+    /// The client learned that a request is committed after it had given up on it.
     AcknowledgedLate { number: u32, offset: u64 },
-    /// The client was sent to another node.
+    /// The client was redirected to the leader.
     Redirected { number: u32, to: ReplicaId },
-    /// The client will ask another node a little later.
+    /// The client will retry at `to` after a backoff.
     BacksOff { number: u32, to: ReplicaId },
-    /// No answer came in time.
+    /// No response arrived before the timeout.
     TimedOut {
         number: u32,
-        /// Who did not answer.
+        /// The node that did not respond.
         by: ReplicaId,
     },
-    /// The client gave a request up.
+    /// The client gave up on a request.
     GaveUp {
         number: u32,
-        /// Whether somebody may have taken it.
+        /// Whether a node may have accepted it.
         is_unknown: bool,
     },
-    /// The client heard something about a request that is settled.
+    /// The client ignored a response to a completed request or to an earlier attempt.
     Stale { number: u32 },
-    /// So many requests wait that the client makes no new one.
+    /// The client skipped a periodic write because its queue is full.
     Skipped,
 }

@@ -7,7 +7,7 @@
 use super::message::ClientOperation;
 use crate::raft::ReplicaId;
 
-/// Where a node put a request.
+/// The node that appended a request, and the epoch and offset of the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AppendedAt {
     pub by: ReplicaId,
@@ -15,58 +15,54 @@ pub struct AppendedAt {
     pub offset: u64,
 }
 
-/// What a client knows of a request.
+/// The state of a request, as the client knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It waits for the one before it.
+    /// Queued behind an earlier request.
     Waits,
-    /// It was sent and there is no answer yet.
+    /// Sent, and not yet completed.
     Asked,
-    /// It is committed at that offset.
+    /// The request is committed at `offset`.
     Acknowledged { offset: u64 },
-    /// Nobody took it.
+    /// Every attempt was rejected.
     Refused,
-    /// Somebody may have taken it.
+    /// The client gave up, but a node may have accepted the request.
     Unknown,
 }
 
-/// A request of a client.
+/// A client's record of one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientRequest {
-    /// Its number at the client, from 1.
+    /// The client's sequence number for the request, from 1.
     pub number: u32,
     pub want: ClientOperation,
     pub key: u16,
     pub value: u64,
-    /// What came of it, where that is more than that it is committed.
+    /// The value that the operation returned, if any.
     pub result: Option<u64>,
-    /// How often it was sent.
+    /// The number of times that it was sent.
     pub attempts: u8,
-    /// Whether somebody may have taken it without an answer.
+    /// Whether an attempt has an unknown outcome, because it timed out or the node lost leadership.
     pub is_doubtful: bool,
-    /// What the client knows.
     pub outcome: Outcome,
-    /// Where nodes put it; the client knows nothing of that.
+    /// Where nodes appended the request. The client itself does not know this.
     pub taken: Vec<AppendedAt>,
 }
 
 impl ClientRequest {
-    /// Whether the client expects nothing more of it.
+    /// Whether the request has completed, in any way.
     #[must_use]
     pub const fn is_settled(&self) -> bool {
         !matches!(self.outcome, Outcome::Waits | Outcome::Asked)
     }
 }
 
-/// How many requests ended how.
+/// The number of requests with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Acknowledged.
     pub acknowledged: u32,
-    /// Refused.
     pub refused: u32,
-    /// Of unknown outcome.
     pub unknown: u32,
-    /// Not even begun, because too many waited.
+    /// Periodic writes that were skipped because the queue was full.
     pub skipped: u32,
 }

@@ -7,26 +7,25 @@ use super::message::ReplyStatus;
 use super::request::AppendedAt;
 use crate::raft::{AppendError, Encoder, ReplicaId, RequestError, RoleKind, Status};
 
-/// How far a node is with a request.
+/// The progress of a request at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// It waits on the executor, as that task.
+    /// Queued on the executor, as the task with this number.
     Queued(u64),
-    /// It is in the log, or will be, at that offset in that epoch.
-    Taken { epoch: u32, offset: u64 },
-    /// The Raft client will answer, by that ticket.
-    Promised(u32),
+    /// Accepted for this epoch and offset. The entry may not be in the log yet.
+    Accepted { epoch: u32, offset: u64 },
+    /// The replica will respond itself, with this ticket.
+    Ticketed(u32),
 }
 
-/// A request at a node that is not answered yet.
 #[derive(Clone, Copy, Debug)]
-struct Open {
+struct PendingRequest {
     replica: ReplicaId,
     call: Call,
     stage: Stage,
 }
 
-/// Which request of which client, and which attempt at it.
+/// Identifies one attempt at a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::sim) struct Call {
     pub(in crate::sim) client: u8,
@@ -34,42 +33,42 @@ pub(in crate::sim) struct Call {
     pub(in crate::sim) attempt: u8,
 }
 
-/// What nodes have taken in from clients and not answered.
+/// The unanswered client requests of all nodes.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct PendingRequests {
-    open: Vec<Open>,
-    /// How many tickets were given out.
+    requests: Vec<PendingRequest>,
+    /// The number of tickets issued.
     tickets: u32,
 }
 
 impl PendingRequests {
     pub(in crate::sim) const fn is_empty(&self) -> bool {
-        self.open.is_empty()
+        self.requests.is_empty()
     }
 
-    /// A ticket by which an answer of a replica is known.
+    /// Issues a ticket, which matches a replica's response to its request.
     pub(in crate::sim) const fn next_ticket(&mut self) -> u32 {
         self.tickets = self.tickets.wrapping_add(1);
         self.tickets
     }
 
-    pub(in crate::sim) fn take_in(&mut self, replica: ReplicaId, call: Call, task: u64) {
-        self.open.push(Open { replica, call, stage: Stage::Queued(task) });
+    pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, call: Call, task: u64) {
+        self.requests.push(PendingRequest { replica, call, stage: Stage::Queued(task) });
     }
 
-    /// The Raft client of a node will answer by that ticket.
-    pub(in crate::sim) fn promise(&mut self, replica: ReplicaId, call: Call, ticket: u32) {
-        self.open.push(Open { replica, call, stage: Stage::Promised(ticket) });
+    /// Records a request that the replica will answer itself, with `ticket`.
+    pub(in crate::sim) fn add_ticket(&mut self, replica: ReplicaId, call: Call, ticket: u32) {
+        self.requests.push(PendingRequest { replica, call, stage: Stage::Ticketed(ticket) });
     }
 
-    /// Whose ticket it is, if a client of the cluster has it.
-    pub(in crate::sim) fn redeem(&mut self, ticket: u32) -> Option<Call> {
-        let place = self.open.iter().position(|open| open.stage == Stage::Promised(ticket))?;
-        Some(self.open.remove(place).call)
+    /// Removes and returns the request with this ticket; `None` if it did not come from a simulated client.
+    pub(in crate::sim) fn take_by_ticket(&mut self, ticket: u32) -> Option<Call> {
+        let index = self.requests.iter().position(|request| request.stage == Stage::Ticketed(ticket))?;
+        Some(self.requests.remove(index).call)
     }
 
-    /// The append was carried out, or refused: gives whose it was, where it is put, and what to answer at once.
-    pub(in crate::sim) fn carried_out(
+    /// Records the result of an append task. Returns its request, with the entry's position or the rejection to send.
+    pub(in crate::sim) fn complete_append(
         &mut self,
         replica: ReplicaId,
         task: u64,
@@ -77,77 +76,77 @@ impl PendingRequests {
         result: Result<Option<u64>, RequestError>,
         leader: Option<ReplicaId>,
     ) -> Option<(Call, Result<AppendedAt, ReplyStatus>)> {
-        let place = self.open.iter().position(|open| open.replica == replica && open.stage == Stage::Queued(task))?;
-        let Open { call, .. } = self.open[place];
+        let index = self.requests.iter().position(|request| request.replica == replica && request.stage == Stage::Queued(task))?;
+        let PendingRequest { call, .. } = self.requests[index];
         match result {
             Ok(Some(offset)) => {
-                self.open[place].stage = Stage::Taken { epoch, offset };
+                self.requests[index].stage = Stage::Accepted { epoch, offset };
                 return Some((call, Ok(AppendedAt { by: replica, epoch, offset })));
             }
-            Ok(None) | Err(_) => self.open.remove(place),
+            Ok(None) | Err(_) => self.requests.remove(index),
         };
-        let says = if result == Err(RequestError::Append(AppendError::Full)) {
+        let reply_status = if result == Err(RequestError::Append(AppendError::Full)) {
             ReplyStatus::Full
         } else {
             ReplyStatus::Declined { leader }
         };
-        Some((call, Err(says)))
+        Some((call, Err(reply_status)))
     }
 
-    /// What a node can answer now, given what it is: each once.
+    /// Removes the appends that a node can now answer, and returns them with their responses.
     pub(in crate::sim) fn answers(&mut self, replica: ReplicaId, status: &Status) -> Vec<(Call, ReplyStatus)> {
         let mut answers = Vec::new();
-        self.open.retain(|open| {
-            let Stage::Taken { epoch, offset } = open.stage else { return true };
-            if open.replica != replica {
+        self.requests.retain(|request| {
+            let Stage::Accepted { epoch, offset } = request.stage else { return true };
+            if request.replica != replica {
                 return true;
             }
             let leads = status.role == RoleKind::Leader && status.epoch == epoch;
-            let says = if leads && status.committed.is_some_and(|committed| committed > offset) {
+            let reply_status = if leads && status.committed.is_some_and(|committed| committed > offset) {
                 ReplyStatus::Committed { offset }
             } else if leads {
                 return true;
             } else {
                 ReplyStatus::NoLonger
             };
-            answers.push((open.call, says));
+            answers.push((request.call, reply_status));
             false
         });
         answers
     }
 
-    /// A node stopped and answers nothing any more.
+    /// Drops the requests of a stopped node.
     pub(in crate::sim) fn forget(&mut self, replica: ReplicaId) {
-        self.open.retain(|open| open.replica != replica);
+        self.requests.retain(|request| request.replica != replica);
     }
 
     pub(in crate::sim) fn holds(&self, client: u8, number: u32, offset: u64) -> bool {
-        let is_it = |open: &Open| (open.call.client, open.call.number) == (client, number);
-        self.open
+        let is_it = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
+        self.requests
             .iter()
-            .any(|open| is_it(open) && matches!(open.stage, Stage::Taken { offset: at, .. } if at == offset))
+            .any(|request| is_it(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset))
     }
 
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         if self.tickets > 0 {
             out.u32(self.tickets);
         }
-        for open in &self.open {
-            out.u8(open.replica.0);
-            out.u8(open.call.client);
-            out.u32(open.call.number);
-            out.u8(open.call.attempt);
-            match open.stage {
+        for request in &self.requests {
+            out.u8(request.replica.0);
+            out.u8(request.call.client);
+            out.u32(request.call.number);
+            out.u8(request.call.attempt);
+            match request.stage {
                 Stage::Queued(task) => {
                     out.u8(0);
                     out.u64(task);
                 }
-                Stage::Taken { epoch, offset } => {
+                Stage::Accepted { epoch, offset } => {
                     out.u8(1);
                     out.u32(epoch);
                     out.u64(offset);
                 }
-                Stage::Promised(ticket) => {
+                Stage::Ticketed(ticket) => {
                     out.u8(2);
                     out.u32(ticket);
                 }

@@ -1,11 +1,10 @@
-//! What was ever seen committed, for the properties that speak of it.
+//! The log of all entries that any replica has committed.
 //!
-//! A log of it is kept beside the run. *State Machine Safety* fills it, *Leader Completeness* and the two about high
-//! watermarks read it.
+//! The State Machine Safety check fills it. The Leader Completeness and Linearizable Reads checks read it.
 
 use crate::raft::{Entry, Log};
 
-/// Whether two entries are the same.
+/// Whether both entries exist and have the same epoch and payload.
 pub(super) fn is_same(one: Option<Entry>, other: Option<Entry>) -> bool {
     match (one, other) {
         (Some(one), Some(other)) => one.epoch == other.epoch && one.payload == other.payload,
@@ -13,7 +12,7 @@ pub(super) fn is_same(one: Option<Entry>, other: Option<Entry>) -> bool {
     }
 }
 
-/// Everything that was ever seen committed, in order.
+/// All entries that were ever committed, in order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Committed {
     pub log: Log,

@@ -3,19 +3,19 @@
 use super::property::{Property, Violation};
 use crate::raft::{ReplicaId, RoleKind, Status};
 
-/// Who has led, by epoch.
+/// The leader of each epoch so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ElectionSafety {
-    /// (epoch, leader), epochs rising.
+    /// Ordered by epoch.
     leaders: Vec<(u32, ReplicaId)>,
 }
 
 impl ElectionSafety {
     pub(super) fn forget_after(&mut self, replica: ReplicaId, epoch: u32) {
-        self.leaders.retain(|&(led, leader)| leader != replica || led <= epoch);
+        self.leaders.retain(|&(leader_epoch, leader)| leader != replica || leader_epoch <= epoch);
     }
 
-    pub(super) fn look(&mut self, step: u64, replica: ReplicaId, status: Status) -> Option<Violation> {
+    pub(super) fn check(&mut self, step: u64, replica: ReplicaId, status: Status) -> Option<Violation> {
         if !matches!(status.role, RoleKind::Leader | RoleKind::Resigned) {
             return None;
         }
@@ -24,8 +24,8 @@ impl ElectionSafety {
             return None;
         }
         match self.leaders.binary_search_by_key(&epoch, |&(epoch, _)| epoch) {
-            Ok(place) => {
-                let (_, other) = self.leaders[place];
+            Ok(index) => {
+                let (_, other) = self.leaders[index];
                 (other != replica).then_some(Violation {
                     property: Property::ElectionSafety,
                     step,
@@ -35,8 +35,8 @@ impl ElectionSafety {
                     offset: None,
                 })
             }
-            Err(place) => {
-                self.leaders.insert(place, (epoch, replica));
+            Err(index) => {
+                self.leaders.insert(index, (epoch, replica));
                 None
             }
         }
@@ -52,12 +52,12 @@ mod tests {
     }
 
     #[test]
-    fn two_leaders_in_one_epoch_are_seen_and_two_epochs_are_fine() {
-        let mut watch = ElectionSafety::default();
-        assert_eq!(watch.look(1, ReplicaId(0), leads(1)), None);
-        assert_eq!(watch.look(2, ReplicaId(1), leads(2)), None);
-        assert_eq!(watch.look(3, ReplicaId(0), leads(1)), None);
-        let seen = watch.look(4, ReplicaId(2), leads(1)).expect("a second leader of epoch 1");
+    fn two_leaders_in_one_epoch_are_detected_and_two_epochs_are_fine() {
+        let mut checker = ElectionSafety::default();
+        assert_eq!(checker.check(1, ReplicaId(0), leads(1)), None);
+        assert_eq!(checker.check(2, ReplicaId(1), leads(2)), None);
+        assert_eq!(checker.check(3, ReplicaId(0), leads(1)), None);
+        let seen = checker.check(4, ReplicaId(2), leads(1)).expect("a second leader of epoch 1");
         assert_eq!((seen.step, seen.replica, seen.other), (4, ReplicaId(2), Some(ReplicaId(0))));
     }
 }

@@ -1,76 +1,76 @@
-//! How far leaders commit.
+//! The checks on a leader's high watermark (commitIndex).
 //!
-//! - *On a majority* (Raft §5.3; Kafka's MajorityReachedHighWatermark): a majority of the voters, running or not, has come
-//!   as far as the leader's high watermark.
-//! - *Leaders go on* (Raft §5.4; Kafka's MonotonicHighWatermark): a leader that moves its high watermark moves it to no less
-//!   than what any leader had.
+//! - Raft §5.3, Kafka's MajorityReachedHighWatermark: the logs of a majority of the voters, running or not, reach the
+//!   leader's high watermark.
+//! - Raft §5.4, Kafka's MonotonicHighWatermark: a leader never moves its high watermark to a value below that of an
+//!   earlier leader.
 
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{RoleKind, Status, Voters};
 
-/// How far leaders have come.
+/// The highest high watermark of any leader so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct HighWatermark {
     highest: u64,
-    /// Who voted by the log of the leader that came so far.
+    /// The configuration under which `highest` was committed.
     voters: Voters,
-    /// The epoch of the last leader that was looked at, and its voters then.
-    led: u32,
+    /// The epoch of the last leader that was checked, and its configuration at that time.
+    leader_epoch: u32,
     last_voters: Voters,
     /// The first step in which a node discarded a committed entry and left it on too few voters.
     pub first_discard: Option<u64>,
 }
 
 impl HighWatermark {
-    /// Up to where any leader has committed, exclusive.
+    /// The end of the entries that any leader has committed, exclusive.
     pub(super) const fn highest(&self) -> u64 {
         self.highest
     }
 
-    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
-        let ChangedReplica { status, before, .. } = *it;
-        if status.role == RoleKind::Leader && status.epoch >= self.led {
-            self.led = status.epoch;
-            self.look_at_leader(it, found);
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        let ChangedReplica { status, before, .. } = *changed;
+        if status.role == RoleKind::Leader && status.epoch >= self.leader_epoch {
+            self.leader_epoch = status.epoch;
+            self.check_leader(changed, found);
         }
-        // A log that became shorter may have been counted.
+        // The truncated log may have been part of the majority.
         if status.end_offset < self.highest && before.end_offset >= self.highest {
             let known = found.len();
-            self.count_majority(it, found);
-            self.first_discard = self.first_discard.or((found.len() > known).then_some(it.step));
+            self.check_majority(changed, found);
+            self.first_discard = self.first_discard.or((found.len() > known).then_some(changed.step));
         }
     }
 
-    fn look_at_leader(&mut self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
-        let last_voters = std::mem::replace(&mut self.last_voters, it.voters);
-        // A new leader need not know how far the one before had come.
-        let moved = it.status.committed.filter(|_| it.status.committed != it.before.committed);
+    fn check_leader(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        let last_voters = std::mem::replace(&mut self.last_voters, changed.voters);
+        // A new leader may not know its predecessor's high watermark yet.
+        let moved = changed.status.committed.filter(|_| changed.status.committed != changed.before.committed);
         let Some(committed) = moved else { return };
         if committed < self.highest {
-            found.push(it.breaks(Property::LeaderHighWatermark, Some(committed)));
+            found.push(changed.breaks(Property::LeaderHighWatermark, Some(committed)));
         } else if committed > self.highest {
-            (self.highest, self.voters) = (committed, it.voters);
+            (self.highest, self.voters) = (committed, changed.voters);
             // One task can commit an entry and then append a new configuration.
-            let has_appended = it.before.role == RoleKind::Leader && it.before.end_offset < it.status.end_offset;
-            if has_appended && !self.is_on_majority(it) {
+            let has_appended = changed.before.role == RoleKind::Leader && changed.before.end_offset < changed.status.end_offset;
+            if has_appended && !self.is_on_majority(changed) {
                 self.voters = last_voters;
             }
-            self.count_majority(it, found);
+            self.check_majority(changed, found);
         }
     }
 
-    fn is_on_majority(&self, it: &ChangedReplica<'_>) -> bool {
+    fn is_on_majority(&self, changed: &ChangedReplica<'_>) -> bool {
         let has_it = |status: &Status| status.end_offset >= self.highest;
         let holders = self.voters.all().iter().filter(|id| {
-            let status = if *id == it.replica { &it.status } else { &it.statuses[id.index()] };
+            let status = if *id == changed.replica { &changed.status } else { &changed.statuses[id.index()] };
             has_it(status)
         });
         self.voters.is_majority(holders.collect())
     }
 
-    fn count_majority(&self, it: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
-        if !self.is_on_majority(it) {
-            found.push(it.breaks(Property::HighWatermarkOnMajority, Some(self.highest)));
+    fn check_majority(&self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+        if !self.is_on_majority(changed) {
+            found.push(changed.breaks(Property::HighWatermarkOnMajority, Some(self.highest)));
         }
     }
 }

@@ -1,29 +1,28 @@
-//! Linearizable Reads: an answer to a read shows at least what anybody had been told before the read was asked
-//! (dissertation §6.4).
+//! Linearizable Reads: a read reflects every write that completed, and everything that another read returned, before
+//! the read was submitted (dissertation §6.4).
 //!
-//! A client is told that its write is done as soon as a leader has committed it, so that is what counts here.
+//! A write counts as complete once a leader has committed it, because the leader acknowledges it at that point.
 
 use super::committed::Committed;
 use crate::raft::{Payload, ReplicaId};
 
-/// A read that was not answered yet.
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct PendingRead {
     ticket: u32,
     replica: ReplicaId,
-    /// Up to where the answer must show the log, exclusive.
-    must_show: u64,
+    /// The response must reflect all entries before this offset.
+    required_end: u64,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LinearizableReads {
-    asked: Vec<Asked>,
-    /// Up to where answers have shown the log.
-    shown: u64,
+    pending: Vec<PendingRead>,
+    /// The end of the entries that earlier responses have reflected, exclusive.
+    observed_end: u64,
 }
 
-/// Where the last entry of a client ends that is committed before `end`: what comes after it shows nobody anything.
-fn last_of_a_client(known: &Committed, end: u64) -> u64 {
+/// The offset after the last client write that is committed before `end`. Later entries cannot affect a read.
+fn client_writes_end(known: &Committed, end: u64) -> u64 {
     let is_of_client = |entry: &u64| {
         known.log.get(*entry).is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
     };
@@ -31,22 +30,23 @@ fn last_of_a_client(known: &Committed, end: u64) -> u64 {
 }
 
 impl LinearizableReads {
-    /// Somebody asks a replica, when leaders have committed everything before `done`.
-    pub(super) fn asked(&mut self, ticket: u32, replica: ReplicaId, done: u64, known: &Committed) {
-        let must_show = last_of_a_client(known, done).max(self.shown);
-        self.asked.push(Asked { ticket, replica, must_show });
+    /// Records a read that was submitted when all entries before `committed_end` were committed.
+    pub(super) fn on_submitted(&mut self, ticket: u32, replica: ReplicaId, committed_end: u64, known: &Committed) {
+        let required_end = client_writes_end(known, committed_end).max(self.observed_end);
+        self.pending.push(PendingRead { ticket, replica, required_end });
     }
 
-    /// The answer shows what was before `offset`. Gives what it should have shown if that is more.
-    pub(super) fn answered(&mut self, ticket: u32, offset: u64, known: &Committed) -> Option<(ReplicaId, u64)> {
-        let place = self.asked.iter().position(|asked| asked.ticket == ticket)?;
-        let Asked { replica, must_show, .. } = self.asked.remove(place);
-        self.shown = self.shown.max(last_of_a_client(known, offset));
-        (offset < must_show).then(|| (replica, must_show - 1))
+    /// Records a response that reflects the entries before `offset`. For a stale read, returns the replica and the
+    /// offset of the last entry that it missed.
+    pub(super) fn on_response(&mut self, ticket: u32, offset: u64, known: &Committed) -> Option<(ReplicaId, u64)> {
+        let index = self.pending.iter().position(|read| read.ticket == ticket)?;
+        let PendingRead { replica, required_end, .. } = self.pending.remove(index);
+        self.observed_end = self.observed_end.max(client_writes_end(known, offset));
+        (offset < required_end).then(|| (replica, required_end - 1))
     }
 
-    /// A replica stopped: it answers nobody any more.
+    /// Forgets the reads of a stopped replica, which will never answer them.
     pub(super) fn stopped(&mut self, replica: ReplicaId) {
-        self.asked.retain(|asked| asked.replica != replica);
+        self.pending.retain(|read| read.replica != replica);
     }
 }

@@ -1,7 +1,7 @@
-//! Safety properties, checked from outside after every event.
+//! Checks the safety properties after every event, from outside the replicas.
 //!
-//! One file each, with its source. A check looks only at what the event touched; a broken property is a value with the
-//! step it happened at, never a panic.
+//! Each check has its own file, which cites its source, and examines only what the event changed. A violation is
+//! recorded with its step and never causes a panic.
 
 mod committed;
 mod election_safety;
@@ -28,7 +28,7 @@ pub use property::{ChangedReplica, Property, Violation};
 use same_state::SameState;
 use state_machine_safety::StateMachineSafety;
 
-/// All watchers of one run.
+/// All safety checks of one run, and the violations that they have found.
 #[derive(Clone, Debug)]
 pub struct InvariantChecker {
     election_safety: ElectionSafety,
@@ -46,7 +46,6 @@ pub struct InvariantChecker {
 }
 
 impl InvariantChecker {
-    /// Watchers of a run with `replicas` members.
     #[must_use]
     pub fn new(replicas: u8) -> Self {
         Self {
@@ -65,29 +64,29 @@ impl InvariantChecker {
         }
     }
 
-    /// Looks no more, for whoever measures what looking costs.
+    /// Disables the checks on replicas and state machines, so that benchmarks can measure their cost.
     pub const fn stop(&mut self) {
         self.is_off = true;
     }
 
-    /// Looks at a replica that an event touched.
-    pub fn look(&mut self, it: &ChangedReplica<'_>) {
+    /// Checks a replica that an event changed.
+    pub fn check(&mut self, changed: &ChangedReplica<'_>) {
         if self.is_off {
             return;
         }
-        let ChangedReplica { replica, status, step, .. } = *it;
+        let ChangedReplica { replica, status, step, .. } = *changed;
         let found = &mut self.violations;
-        found.extend(self.election_safety.look(step, replica, status));
-        self.monotonic.look(step, replica, status, found);
-        self.leader_append_only.look(it, found);
-        self.log_matching.look(it, found);
-        self.state_machine_safety.look(it, &mut self.committed, found);
-        self.leader_completeness.look(it, &self.committed, found);
-        self.high_watermark.look(it, found);
+        found.extend(self.election_safety.check(step, replica, status));
+        self.monotonic.check(step, replica, status, found);
+        self.leader_append_only.check(changed, found);
+        self.log_matching.check(changed, found);
+        self.state_machine_safety.check(changed, &mut self.committed, found);
+        self.leader_completeness.check(changed, &self.committed, found);
+        self.high_watermark.check(changed, found);
     }
 
-    /// Looks at a state machine that more than the log decides.
-    pub fn look_at_machine(&mut self, replica: ReplicaId, status: Status, listener: &Listener, step: u64) {
+    /// Checks a state machine that has sessions or was loaded from a snapshot, for which comparing logs is not enough.
+    pub fn check_state_machine(&mut self, replica: ReplicaId, status: Status, listener: &Listener, step: u64) {
         if self.is_off {
             return;
         }
@@ -97,25 +96,25 @@ impl InvariantChecker {
         if listener.has_run_twice() && is_new(Property::ExactlyOnce) {
             self.violations.push(broken(Property::ExactlyOnce, None));
         }
-        if let Some(other) = self.same_state.look(replica, listener) {
+        if let Some(other) = self.same_state.check(replica, listener) {
             self.violations.push(broken(Property::StateMachineSafety, Some(other)));
         }
     }
 
-    /// Somebody asks a replica for a value.
-    pub fn read_asked(&mut self, ticket: u32, replica: ReplicaId) {
-        self.linearizable_reads.asked(ticket, replica, self.high_watermark.highest(), &self.committed);
+    /// Records that a read was submitted to a replica.
+    pub fn on_read_submitted(&mut self, ticket: u32, replica: ReplicaId) {
+        self.linearizable_reads.on_submitted(ticket, replica, self.high_watermark.highest(), &self.committed);
     }
 
-    /// A replica answers, by what its state machine held at `offset`.
-    pub fn answered(&mut self, ticket: u32, offset: u64, epoch: u32, step: u64) {
-        if let Some((replica, missing)) = self.linearizable_reads.answered(ticket, offset, &self.committed) {
+    /// Checks the response to a read, which reflects the entries before `offset`. Other tickets are ignored.
+    pub fn on_response(&mut self, ticket: u32, offset: u64, epoch: u32, step: u64) {
+        if let Some((replica, missing)) = self.linearizable_reads.on_response(ticket, offset, &self.committed) {
             let (property, offset) = (Property::LinearizableReads, Some(missing));
             self.violations.push(Violation { property, step, replica, other: None, epoch, offset });
         }
     }
 
-    /// A replica stopped: what it held in memory is gone.
+    /// Records that a replica has stopped and lost its volatile state.
     pub fn stopped(&mut self, replica: ReplicaId) {
         self.linearizable_reads.stopped(replica);
         self.monotonic.stopped(replica);
@@ -133,7 +132,7 @@ impl InvariantChecker {
         self.election_safety.forget_after(replica, epoch);
     }
 
-    /// The entry at an offset that was ever seen committed.
+    /// The entry that any replica has ever committed at an offset.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {
         self.committed.log.get(offset)
@@ -147,7 +146,7 @@ impl InvariantChecker {
         self.high_watermark.first_discard
     }
 
-    /// What was broken so far, in order.
+    /// The violations so far, in order.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
@@ -172,7 +171,7 @@ mod tests {
     }
 
     struct Run {
-        watch: InvariantChecker,
+        checker: InvariantChecker,
         statuses: Vec<Status>,
         logs: Vec<Log>,
     }
@@ -180,14 +179,14 @@ mod tests {
     impl Run {
         fn new() -> Self {
             let empty = status(RoleKind::Follower, 0, None);
-            Self { watch: InvariantChecker::new(3), statuses: vec![empty; 3], logs: vec![Log::default(); 3] }
+            Self { checker: InvariantChecker::new(3), statuses: vec![empty; 3], logs: vec![Log::default(); 3] }
         }
 
-        /// What is broken when a replica becomes that, with that log.
-        fn look(&mut self, id: u8, now: Status, log: &Log) -> Vec<Property> {
+        /// Gives a replica a new status and log, and returns the newly violated properties.
+        fn check(&mut self, id: u8, now: Status, log: &Log) -> Vec<Property> {
             let now = Status { end_offset: log.end_offset(), ..now };
             self.logs[usize::from(id)] = log.clone();
-            let seen = self.watch.violations().len();
+            let seen = self.checker.violations().len();
             let logs = &self.logs;
             let touched = ChangedReplica {
                 replica: ReplicaId(id),
@@ -200,68 +199,68 @@ mod tests {
                 logs: &|id| logs.get(id.index()),
                 step: 1,
             };
-            self.watch.look(&touched);
+            self.checker.check(&touched);
             self.statuses[usize::from(id)] = now;
-            self.watch.violations()[seen..].iter().map(|violation| violation.property).collect()
+            self.checker.violations()[seen..].iter().map(|violation| violation.property).collect()
         }
     }
 
     #[test]
-    fn a_leader_that_cuts_or_overwrites_its_log_is_seen() {
+    fn a_leader_that_truncates_or_overwrites_its_log_is_detected() {
         let leads = |epoch| status(RoleKind::Leader, epoch, None);
         let mut run = Run::new();
-        assert!(run.look(0, leads(2), &log(&[(1, 1), (2, 2)])).is_empty());
-        assert!(run.look(0, leads(2), &log(&[(1, 1), (2, 2), (2, 3)])).is_empty());
-        assert_eq!(run.look(0, leads(2), &log(&[(1, 1), (2, 2)])), [Property::LeaderAppendOnly]);
-        assert_eq!(run.look(0, leads(2), &log(&[(1, 1), (2, 9)])), [Property::LeaderAppendOnly]);
-        // A follower may, and then lead again.
-        assert!(run.look(0, status(RoleKind::Follower, 3, None), &log(&[(1, 1)])).is_empty());
-        assert!(run.look(0, leads(4), &log(&[(1, 1), (4, 4)])).is_empty());
+        assert!(run.check(0, leads(2), &log(&[(1, 1), (2, 2)])).is_empty());
+        assert!(run.check(0, leads(2), &log(&[(1, 1), (2, 2), (2, 3)])).is_empty());
+        assert_eq!(run.check(0, leads(2), &log(&[(1, 1), (2, 2)])), [Property::LeaderAppendOnly]);
+        assert_eq!(run.check(0, leads(2), &log(&[(1, 1), (2, 9)])), [Property::LeaderAppendOnly]);
+        // A follower may truncate its log, and then lead again.
+        assert!(run.check(0, status(RoleKind::Follower, 3, None), &log(&[(1, 1)])).is_empty());
+        assert!(run.check(0, leads(4), &log(&[(1, 1), (4, 4)])).is_empty());
     }
 
     #[test]
-    fn logs_that_agree_at_one_offset_and_differ_before_it_are_seen() {
+    fn logs_that_agree_at_one_offset_and_differ_before_it_are_detected() {
         let follows = status(RoleKind::Follower, 3, None);
         let mut run = Run::new();
-        assert!(run.look(0, follows, &log(&[(1, 1), (2, 2), (3, 3)])).is_empty());
-        assert!(run.look(1, follows, &log(&[(1, 1), (1, 7)])).is_empty(), "different epochs may differ");
-        assert_eq!(run.look(1, follows, &log(&[(1, 1), (1, 7), (3, 3)])), [Property::LogMatching]);
-        assert_eq!(run.look(2, follows, &log(&[(1, 5)])), [Property::LogMatching], "another value");
-        let found = *run.watch.violations().last().expect("it was found");
+        assert!(run.check(0, follows, &log(&[(1, 1), (2, 2), (3, 3)])).is_empty());
+        assert!(run.check(1, follows, &log(&[(1, 1), (1, 7)])).is_empty(), "different epochs may differ");
+        assert_eq!(run.check(1, follows, &log(&[(1, 1), (1, 7), (3, 3)])), [Property::LogMatching]);
+        assert_eq!(run.check(2, follows, &log(&[(1, 5)])), [Property::LogMatching], "another value");
+        let found = *run.checker.violations().last().expect("it was found");
         assert_eq!((found.replica, found.other, found.offset), (ReplicaId(2), Some(ReplicaId(0)), Some(0)));
     }
 
     #[test]
-    fn two_replicas_that_commit_different_entries_are_seen() {
+    fn two_replicas_that_commit_different_entries_are_detected() {
         let (one, other) = (log(&[(1, 1), (1, 2)]), log(&[(1, 1), (2, 3)]));
         let mut run = Run::new();
-        assert!(run.look(1, status(RoleKind::Follower, 1, Some(1)), &one).is_empty());
-        assert!(run.look(0, status(RoleKind::Follower, 1, Some(2)), &one).is_empty());
-        let seen = run.look(2, status(RoleKind::Follower, 2, Some(2)), &other);
+        assert!(run.check(1, status(RoleKind::Follower, 1, Some(1)), &one).is_empty());
+        assert!(run.check(0, status(RoleKind::Follower, 1, Some(2)), &one).is_empty());
+        let seen = run.check(2, status(RoleKind::Follower, 2, Some(2)), &other);
         assert_eq!(seen, [Property::StateMachineSafety]);
     }
 
     #[test]
-    fn a_leader_without_a_committed_entry_is_seen() {
+    fn a_leader_without_a_committed_entry_is_detected() {
         let (full, short) = (log(&[(1, 1), (1, 2)]), log(&[(1, 1)]));
         let mut run = Run::new();
-        run.look(1, status(RoleKind::Follower, 1, Some(2)), &full);
-        assert_eq!(run.look(0, status(RoleKind::Leader, 2, None), &short), [Property::LeaderCompleteness]);
+        run.check(1, status(RoleKind::Follower, 1, Some(2)), &full);
+        assert_eq!(run.check(0, status(RoleKind::Leader, 2, None), &short), [Property::LeaderCompleteness]);
     }
 
     #[test]
-    fn a_high_watermark_without_a_majority_and_one_that_falls_are_seen() {
+    fn a_high_watermark_without_a_majority_and_one_that_falls_are_detected() {
         let full = log(&[(1, 1), (1, 2)]);
         let mut run = Run::new();
-        let seen = run.look(0, status(RoleKind::Leader, 1, Some(2)), &full);
+        let seen = run.check(0, status(RoleKind::Leader, 1, Some(2)), &full);
         assert_eq!(seen, [Property::HighWatermarkOnMajority]);
-        run.look(1, status(RoleKind::Follower, 1, None), &full);
-        assert!(run.look(1, status(RoleKind::Leader, 2, Some(2)), &full).is_empty());
-        let seen = run.look(1, status(RoleKind::Leader, 2, Some(1)), &full);
+        run.check(1, status(RoleKind::Follower, 1, None), &full);
+        assert!(run.check(1, status(RoleKind::Leader, 2, Some(2)), &full).is_empty());
+        let seen = run.check(1, status(RoleKind::Leader, 2, Some(1)), &full);
         assert_eq!(seen, [Property::MonotonicCommit, Property::LeaderHighWatermark]);
-        // A voter that was counted and loses its log.
+        // A voter that was part of the majority loses its log.
         let empty = Log::default();
-        assert_eq!(run.look(0, status(RoleKind::Follower, 2, None), &empty), [Property::HighWatermarkOnMajority]);
+        assert_eq!(run.check(0, status(RoleKind::Follower, 2, None), &empty), [Property::HighWatermarkOnMajority]);
     }
 
     #[test]
@@ -269,10 +268,10 @@ mod tests {
         let full = log(&[(1, 1), (1, 2)]);
         let mut run = Run::new();
         for id in 0..3 {
-            run.look(id, status(RoleKind::Follower, 1, None), &full);
+            run.check(id, status(RoleKind::Follower, 1, None), &full);
         }
-        assert!(run.look(0, status(RoleKind::Leader, 1, Some(2)), &full).is_empty());
-        run.look(1, status(RoleKind::Follower, 1, Some(1)), &full);
-        assert!(run.look(1, status(RoleKind::Leader, 2, Some(1)), &full).is_empty());
+        assert!(run.check(0, status(RoleKind::Leader, 1, Some(2)), &full).is_empty());
+        run.check(1, status(RoleKind::Follower, 1, Some(1)), &full);
+        assert!(run.check(1, status(RoleKind::Leader, 2, Some(1)), &full).is_empty());
     }
 }

@@ -1,7 +1,8 @@
-//! What never falls: a replica's epoch over all its lives, and the high watermark a running replica knows (KIP-595).
+//! Monotonicity: a replica's epoch never decreases, even across restarts, and neither does the high watermark of a
+//! running replica (KIP-595).
 //!
-//! Becoming leader or resigning drops the high watermark on purpose; it may come back lower than it was, so the check
-//! starts anew there.
+//! A replica deliberately clears its high watermark when it becomes leader or resigns. The next value may be lower, so
+//! the check restarts there.
 
 use super::property::{Property, Violation};
 use crate::raft::{ReplicaId, Status};
@@ -23,7 +24,7 @@ impl Monotonic {
         Self { seen: vec![Seen::default(); usize::from(replicas)] }
     }
 
-    pub(super) fn look(&mut self, step: u64, replica: ReplicaId, now: Status, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, step: u64, replica: ReplicaId, now: Status, found: &mut Vec<Violation>) {
         let seen = &mut self.seen[replica.index()];
         let broken =
             |property| Violation { property, step, replica, other: None, epoch: now.epoch, offset: now.committed };
@@ -54,7 +55,7 @@ mod tests {
     use crate::raft::RoleKind;
 
     #[test]
-    fn a_falling_epoch_and_a_falling_high_watermark_are_seen() {
+    fn a_falling_epoch_and_a_falling_high_watermark_are_detected() {
         let status = |epoch, committed| Status {
             role: RoleKind::Follower,
             epoch,
@@ -63,13 +64,13 @@ mod tests {
             committed,
             end_offset: 9,
         };
-        let mut watch = Monotonic::new(1);
+        let mut checker = Monotonic::new(1);
         let mut found = Vec::new();
         for (epoch, committed) in [(1, None), (2, Some(5)), (2, None), (2, Some(3))] {
-            watch.look(0, ReplicaId(0), status(epoch, committed), &mut found);
+            checker.check(0, ReplicaId(0), status(epoch, committed), &mut found);
         }
         assert!(found.is_empty(), "{found:?}");
-        watch.look(7, ReplicaId(0), status(1, Some(2)), &mut found);
+        checker.check(7, ReplicaId(0), status(1, Some(2)), &mut found);
         let properties: Vec<_> = found.iter().map(|v| v.property).collect();
         assert_eq!(properties, [Property::MonotonicEpoch, Property::MonotonicCommit]);
     }

@@ -1,36 +1,36 @@
-//! The properties, how a broken one is noted, and what a check is given.
+//! The safety properties, their violations, and the input of a check.
 
 use crate::raft::{Log, ReplicaId, Status, Voters};
 
-/// A property.
+/// A safety property that the simulation checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
     /// At most one leader in an epoch.
     ElectionSafety,
     /// A leader never deletes or overwrites entries of its own log.
     LeaderAppendOnly,
-    /// Logs that have the same epoch at one offset are the same up to there.
+    /// Two logs with the same epoch at an offset are identical up to that offset.
     LogMatching,
     /// A leader's log has every entry that was committed in an earlier term.
     LeaderCompleteness,
     /// No two replicas commit different entries at one offset.
     StateMachineSafety,
-    /// A replica's epoch never falls.
+    /// A replica's epoch never decreases.
     MonotonicEpoch,
-    /// A running replica's high watermark never falls while it is known.
+    /// A running replica's high watermark never decreases while it is known.
     MonotonicCommit,
-    /// A majority of the voters has come as far as the leader's high watermark.
+    /// The logs of a majority of the voters reach the leader's high watermark.
     HighWatermarkOnMajority,
-    /// No leader moves its high watermark to below what one before had.
+    /// No leader moves its high watermark below that of an earlier leader.
     LeaderHighWatermark,
-    /// A read shows at least what anybody was told before it was asked.
+    /// A read reflects every operation that completed before it was submitted.
     LinearizableReads,
     /// A command of a session changes the state machine at most once.
     ExactlyOnce,
 }
 
 impl Property {
-    /// All of them, those of the paper's figure 3 first.
+    /// All properties, starting with those of the paper's figure 3.
     pub const ALL: [Self; 11] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -46,17 +46,17 @@ impl Property {
     ];
 }
 
-/// A property that was broken.
+/// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub property: Property,
-    /// After how many steps.
+    /// The position after the step that caused it.
     pub step: u64,
     pub replica: ReplicaId,
-    /// With whom, where two are concerned.
+    /// The second replica, if the violation involves two.
     pub other: Option<ReplicaId>,
     pub epoch: u32,
-    /// At which offset, where an entry is concerned.
+    /// The offset, if the violation involves an entry.
     pub offset: Option<u64>,
 }
 
@@ -64,25 +64,25 @@ pub struct Violation {
 #[derive(Clone, Copy)]
 pub struct ChangedReplica<'a> {
     pub replica: ReplicaId,
-    /// What it was.
+    /// The status before the event.
     pub before: Status,
-    /// What it is.
+    /// The status after the event.
     pub status: Status,
     pub log: &'a Log,
-    /// The same log before a snapshot of this event took the place of its first entries.
+    /// The log before any compaction by this event.
     pub committed_log: &'a Log,
-    /// The voters it knows.
+    /// The replica's current configuration.
     pub voters: Voters,
-    /// What the others are, by index; its own place is not up to date.
+    /// The status of every replica, by index. This replica's own entry is stale.
     pub statuses: &'a [Status],
-    /// The logs, also those on the disks of replicas that do not run.
+    /// Looks up a replica's log, on its disk if it is down.
     pub logs: &'a dyn Fn(ReplicaId) -> Option<&'a Log>,
-    /// After how many steps.
+    /// The position after the current step.
     pub step: u64,
 }
 
 impl ChangedReplica<'_> {
-    /// A note that the replica broke a property.
+    /// A violation of `property` by this replica.
     #[must_use]
     pub fn breaks(&self, property: Property, offset: Option<u64>) -> Violation {
         let Self { replica, status, step, .. } = *self;

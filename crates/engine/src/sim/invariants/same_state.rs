@@ -1,32 +1,32 @@
-//! Same State: replicas that have applied the log up to the same place hold the same (Raft §5.4.3), sessions included.
+//! Replicas that have applied the log up to the same offset have the same state, including sessions (Raft §5.4.3).
 //!
-//! Where the log alone decides, equal logs are enough, and *State Machine Safety* looks at those. This looks at state machines
-//! with sessions, and at those that began with a snapshot.
+//! The State Machine Safety check compares logs, which is enough if the state depends only on the log. This check
+//! covers state machines that have sessions or were loaded from a snapshot.
 
 use crate::raft::{Encoder, Listener, ReplicaId};
 
-/// How many places are remembered.
+/// The number of offsets whose digests are kept.
 const KEPT: usize = 256;
 
-/// What state machines held at the latest places, rising: the place, a digest, and whose it was.
+/// The state digests at the highest applied offsets, in order: offset, digest and the replica that got there first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SameState {
     seen: Vec<(u64, u64, ReplicaId)>,
 }
 
 impl SameState {
-    /// Looks at a state machine. Gives the replica that held something else at the same place.
-    pub(super) fn look(&mut self, replica: ReplicaId, listener: &Listener) -> Option<ReplicaId> {
+    /// Checks a state machine. Returns a replica that had a different state at the same offset, if any.
+    pub(super) fn check(&mut self, replica: ReplicaId, listener: &Listener) -> Option<ReplicaId> {
         let mut out = Encoder::default();
         listener.encode_state(&mut out);
         let (offset, digest) = (listener.next_offset(), out.digest(0));
         match self.seen.binary_search_by_key(&offset, |&(offset, ..)| offset) {
-            Ok(place) => {
-                let (_, known, other) = self.seen[place];
+            Ok(index) => {
+                let (_, known, other) = self.seen[index];
                 (known != digest).then_some(other)
             }
-            Err(place) => {
-                self.seen.insert(place, (offset, digest, replica));
+            Err(index) => {
+                self.seen.insert(index, (offset, digest, replica));
                 if self.seen.len() > KEPT {
                     self.seen.remove(0);
                 }

@@ -1,12 +1,12 @@
 //! State Machine Safety: no two replicas commit different entries at one offset (Raft §5.4.3, figure 3; Kafka's
 //! ConsistentCommittedData).
 //!
-//! Entries are compared as a replica's commit passes them; a log that was cut is compared again from there.
+//! An entry is compared when a replica commits it. A truncated log is compared again from its new end.
 
 use super::committed::{Committed, is_same};
 use super::property::{ChangedReplica, Property, Violation};
 
-/// Up to where each replica has been compared.
+/// The offset up to which each replica's log has been compared, exclusive.
 #[derive(Clone, Debug)]
 pub(super) struct StateMachineSafety {
     compared: Vec<u64>,
@@ -17,11 +17,11 @@ impl StateMachineSafety {
         Self { compared: vec![0; usize::from(replicas)] }
     }
 
-    pub(super) fn look(&mut self, it: &ChangedReplica<'_>, known: &mut Committed, found: &mut Vec<Violation>) {
-        let ChangedReplica { replica, status, committed_log: log, .. } = *it;
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, known: &mut Committed, found: &mut Vec<Violation>) {
+        let ChangedReplica { replica, status, committed_log: log, .. } = *changed;
         let compared = self.compared[replica.index()].min(status.end_offset);
         let committed = status.committed.unwrap_or(0);
-        // A snapshot stands for what is before the log's start.
+        // The entries before the log's start were replaced by a snapshot.
         for offset in compared.max(log.start().end_offset)..committed {
             let entry = log.get(offset);
             let is_new = offset == known.log.end_offset();
@@ -31,7 +31,7 @@ impl StateMachineSafety {
                 }
                 _ if !is_new && is_same(entry, known.log.get(offset)) => {}
                 _ => {
-                    found.push(it.breaks(Property::StateMachineSafety, Some(offset)));
+                    found.push(changed.breaks(Property::StateMachineSafety, Some(offset)));
                     break;
                 }
             }

@@ -1,4 +1,4 @@
-//! What people do to a cluster: whether it can be done here, and doing it.
+//! Validates and executes user actions.
 
 use super::{Member, Sim};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
@@ -13,23 +13,23 @@ use crate::sim::trace::TraceEventKind;
 use crate::sim::work::LossCause;
 
 impl Sim {
-    /// The cluster as it would be if a replica had just heard this message and had done what comes of it. No message is lost on
-    /// its way there, so whatever the replica answers flies.
+    /// A copy of the cluster in which `to` has just received and handled `message`. The copy's network is fault-free,
+    /// so every response is in flight.
     #[must_use]
     pub fn hearing(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
         let mut then = self.clone();
         then.stop_timing();
-        then.carry_out(Command::Heal);
-        then.carry_out(Command::SetLink { link: None, conditions: LinkConditions::default() });
+        then.execute(Command::Heal);
+        then.execute(Command::SetLink { link: None, conditions: LinkConditions::default() });
         then.receive(from, to, message);
         while then.run_task(to, None) {}
         then
     }
 
-    /// Carries out a command at its time.
+    /// Executes a command at its time.
     ///
     /// # Errors
-    /// [`CommandError`] if it cannot be carried out here; then nothing has changed.
+    /// [`CommandError`] if it is not possible now; then nothing has changed.
     pub fn apply(&mut self, placed: Placed) -> Result<(), CommandError> {
         self.perform(placed.into())
     }
@@ -48,7 +48,7 @@ impl Sim {
         }
         // The node whose due tasks belong to this step.
         let touched = match action {
-            Action::Command(command) => self.carry_out(command),
+            Action::Command(command) => self.execute(command),
             Action::SetSyncInterval { replica, interval_us } => {
                 self.set_sync_interval(replica, interval_us);
                 self.reschedule_work(replica);
@@ -114,7 +114,7 @@ impl Sim {
         }
     }
 
-    /// The driver finds the fault when the task has run. A busy node cannot run a task out of turn.
+    /// Injects a fault that the driver finds after the task has run. A busy node cannot run a task out of order.
     fn fail_task(&mut self, id: ReplicaId, number: u64) {
         if let Some(work) = self.busy(id) {
             return self.note(id, ExtendedNote::NodeBusy { work: work.kind });
@@ -130,7 +130,7 @@ impl Sim {
 
     fn check_command(&self, at_us: u64, command: &Command) -> Result<(), CommandError> {
         let exists = |id: ReplicaId| self.node_exists(id);
-        // A link's end may be a client's.
+        // An endpoint of a link may be a client.
         let is_end = |id: ReplicaId| match client_number(id) {
             Some(client) => self.client_exists(client),
             None => exists(id),
@@ -142,7 +142,7 @@ impl Sim {
             is_end(from)?;
             is_end(to)
         };
-        let works = |replica: ReplicaId| {
+        let running_client = |replica: ReplicaId| {
             exists(replica)?;
             let client = self.raft_client(replica).ok_or(CommandError::IsDown(replica))?;
             if self.is_paused(replica) { Err(CommandError::IsPaused(replica)) } else { Ok(client) }
@@ -158,32 +158,32 @@ impl Sim {
             | Command::TakeSnapshot { replica }
             | Command::Upgrade { replica }
             | Command::Shutdown { replica, .. }
-            | Command::Pause { replica } => works(replica).map(|_| ()),
+            | Command::Pause { replica } => running_client(replica).map(|_| ()),
             Command::ChangeMembers { replica, who, .. } => {
                 who.iter().try_for_each(exists)?;
-                works(replica).map(|_| ())
+                running_client(replica).map(|_| ())
             }
             Command::Transfer { replica, to } => {
                 to.map_or(Ok(()), exists)?;
-                works(replica).map(|_| ())
+                running_client(replica).map(|_| ())
             }
-            Command::Ask { replica, .. } => works(replica).map(|_| ()),
+            Command::Ask { replica, .. } => running_client(replica).map(|_| ()),
             Command::Resume { replica } => {
                 exists(replica)?;
                 if self.is_paused(replica) { Ok(()) } else { Err(CommandError::IsNotPaused(replica)) }
             }
             Command::SetClock { replica, .. } => exists(replica),
             Command::SetTimeout { replica, .. } => {
-                works(replica)?.replica().campaigns_on().map(|_| ()).ok_or(CommandError::NoElectionTimer(replica))
+                running_client(replica)?.replica().campaigns_on().map(|_| ()).ok_or(CommandError::NoElectionTimer(replica))
             }
             Command::Edit { replica, edit } => {
-                works(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
+                running_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
             }
             Command::NumberEntries => {
                 (self.steps == 0 && self.open.is_none() && at_us == 0).then_some(()).ok_or(CommandError::InvalidEdit)
             }
             Command::SpaceTimers { .. } => {
-                if self.campaigning().len() < 2 {
+                if self.election_timers().len() < 2 {
                     Err(CommandError::NothingToSpace)
                 } else {
                     Ok(())
@@ -216,7 +216,7 @@ impl Sim {
             Command::RunNow { event: EventName::Client { client, alarm, number } }
             | Command::PushBack { event: EventName::Client { client, alarm, number }, .. } => {
                 self.client_exists(client)?;
-                let is_set = self.clients[usize::from(client)].has_alarm(alarm, number);
+                let is_set = self.clients[usize::from(client)].has_timer(alarm, number);
                 if is_set { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
             Command::Restart { replica, .. } => {
@@ -228,19 +228,19 @@ impl Sim {
             }
             Command::RunNow { event: EventName::Timer { replica, timer, number } }
             | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
-                let client = works(replica)?;
+                let client = running_client(replica)?;
                 if timer.peer.is_some_and(|peer| peer.0 >= self.replicas()) {
                     return Err(CommandError::NoSuchEvent);
                 }
                 let mut waking = client.waking();
-                let found = waking.any(|(awake, line)| awake == timer && line.number == number);
+                let found = waking.any(|(awake, timer_state)| awake == timer && timer_state.number == number);
                 if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
-                works(replica).map(|_| ())
+                running_client(replica).map(|_| ())
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
-                let client = works(replica)?;
+                let client = running_client(replica)?;
                 client.executor().find(number.into()).map(|_| ()).ok_or(CommandError::NoSuchEvent)
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
@@ -259,8 +259,8 @@ impl Sim {
                 is_link(other.0, other.1)?;
                 self.in_flight(one.0, one.1, one.2, one.3)?;
                 self.in_flight(other.0, other.1, other.2, other.3)?;
-                let flies = |name| self.network.arrives_us(name).is_some();
-                if one != other && flies(one) && flies(other) { Ok(()) } else { Err(CommandError::CannotSwap) }
+                let has_arrival_time = |name| self.network.arrives_us(name).is_some();
+                if one != other && has_arrival_time(one) && has_arrival_time(other) { Ok(()) } else { Err(CommandError::CannotSwap) }
             }
             Command::Duplicate { from, to, number, .. } => {
                 is_link(from, to)?;
@@ -297,8 +297,8 @@ impl Sim {
         if usize::from(client) < self.clients.len() { Ok(()) } else { Err(CommandError::NoSuchClient) }
     }
 
-    /// The timers on which running voters would next seek votes, with their global due times, the first first.
-    pub(super) fn campaigning(&self) -> Vec<(u64, ReplicaId, Timer)> {
+    /// The election timers of the running voters, with their global deadlines, earliest first.
+    pub(super) fn election_timers(&self) -> Vec<(u64, ReplicaId, Timer)> {
         let timer = |id: ReplicaId| {
             let client = self.raft_client(id).filter(|_| !self.is_paused(id))?;
             let timer = client.replica().campaigns_on()?;
@@ -321,20 +321,20 @@ impl Sim {
         if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
     }
 
-    /// Carries out a command that was checked; gives the replica whose due tasks belong to it, if any do.
-    pub(super) fn carry_out(&mut self, command: Command) -> Option<ReplicaId> {
+    /// Executes a validated command. Returns the replica whose due tasks belong to the same step, if any.
+    pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
         let touched = match command {
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
-                self.hurry_work(replica, number.into());
+                self.finish_work_now(replica, number.into());
                 replica
             }
             Command::RunNow { event: EventName::Task { replica, number } } => {
-                // A timer's task is the timer itself: its deadline is now.
+                // Running a timer's task fires the timer, so its deadline moves to the present.
                 let kind = self.raft_client(replica).and_then(|client| {
                     client.queue().into_iter().find(|&(_, n, _)| n == u64::from(number)).map(|(.., kind)| kind)
                 });
                 if let Some(TaskKind::Timer(timer)) = kind {
-                    self.hurry(replica, timer);
+                    self.fire_timer_now(replica, timer);
                     return Some(replica);
                 }
                 if let Some(work) = self.busy(replica) {
@@ -399,11 +399,11 @@ impl Sim {
                 replica
             }
             Command::RunNow { event: EventName::Timer { replica, timer, .. } } => {
-                self.hurry(replica, timer);
+                self.fire_timer_now(replica, timer);
                 replica
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-                // A look at the state comes before a message of the same instant, whatever was due then.
+                // A state poll precedes a message of the same instant, so run the due tasks first.
                 while self.open.is_none() && self.run_task(to, None) {}
                 if let Some((key, flight)) = self.network.take(from, to, number, is_copy) {
                     self.deliver(key, flight, false);
@@ -411,7 +411,7 @@ impl Sim {
                 to
             }
             Command::RunNow { event: EventName::Client { client, alarm, .. } } => {
-                self.ring(client, alarm);
+                self.fire_client_timer(client, alarm);
                 return None;
             }
             Command::PushBack { event, by_us } => {
@@ -428,7 +428,7 @@ impl Sim {
                 return None;
             }
             Command::SpaceTimers { apart_us } => {
-                let all = self.campaigning();
+                let all = self.election_timers();
                 let first_us = all.first().map_or(0, |&(at_us, ..)| at_us);
                 for (place, (_, id, timer)) in (0..).zip(all) {
                     let at_us = self.clock(id).local_us(first_us + place * u64::from(apart_us));
@@ -484,13 +484,13 @@ impl Sim {
             }
             Command::ClientRequest { client, key, value } => {
                 let now_us = self.now_us();
-                self.with_cluster_client(client, |state, acts| state.write(key, value, now_us, acts));
+                self.with_cluster_client(client, |state, effects| state.write(key, value, now_us, effects));
                 return None;
             }
             Command::ClientRead { client, key } => {
                 let now_us = self.now_us();
-                self.with_cluster_client(client, |state, acts| {
-                    state.request(ClientOperation::Read, key, 0, now_us, acts)
+                self.with_cluster_client(client, |state, effects| {
+                    state.request(ClientOperation::Read, key, 0, now_us, effects)
                 });
                 return None;
             }
@@ -535,7 +535,7 @@ impl Sim {
         Some(touched)
     }
 
-    fn hurry(&mut self, replica: ReplicaId, timer: Timer) {
+    fn fire_timer_now(&mut self, replica: ReplicaId, timer: Timer) {
         if let Some(work) = self.busy(replica) {
             let now_us = self.clock(replica).local_us(self.now_us());
             self.move_timers(replica, |timers| timers.set_deadline(timer, now_us.min(timers.deadline_us(timer))));

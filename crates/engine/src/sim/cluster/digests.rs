@@ -6,16 +6,16 @@ use crate::raft::{Encoder, Replica, ReplicaId};
 /// The three digests of a run at a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digests {
-    /// Recomputed from everything that decides the future.
+    /// Computed from all state that affects later steps.
     pub state: u64,
-    /// Rolling over what replicas became and sent.
+    /// A rolling hash of the replicas' status changes and of all messages sent.
     pub protocol: u64,
-    /// Rolling over all of it, executor tasks included.
+    /// A rolling hash of the protocol digest, the deliveries and the executor tasks.
     pub run: u64,
 }
 
 impl Sim {
-    /// What a replica became, for the protocol digest.
+    /// Adds a replica's new status to the protocol digest.
     pub(super) fn encode_status(&mut self, id: ReplicaId) {
         let Member::Up(driver) = &self.members[id.index()] else {
             return;
@@ -32,8 +32,8 @@ impl Sim {
         out.option(status.committed);
     }
 
-    /// Rolls the digests over what this step collected.
-    pub(super) fn roll(&mut self) {
+    /// Folds the data that this step collected into the rolling digests.
+    pub(super) fn roll_digests(&mut self) {
         self.protocol_digest = self.scratch.encoder.digest(self.protocol_digest);
         self.scratch.run_encoder.u64(self.protocol_digest);
         self.run_digest = self.scratch.run_encoder.digest(self.run_digest);
@@ -41,19 +41,19 @@ impl Sim {
         self.scratch.run_encoder.clear();
     }
 
-    /// A byte of the run's digest: what a link keeps of it after each command.
+    /// The top byte of the run digest. A shared link stores it after each command.
     #[must_use]
     pub const fn check_byte(&self) -> u8 {
         self.run_digest.to_be_bytes()[0]
     }
 
-    /// The upper half of the state digest: what a link keeps of the moment.
+    /// The upper half of the state digest. A shared link stores it for its position.
     #[must_use]
     pub fn short_digest(&self) -> u32 {
         (self.state_digest() >> 32) as u32
     }
 
-    /// The state digest: recomputed from everything that decides the future.
+    /// A hash of all state that affects later steps.
     #[must_use]
     pub fn state_digest(&self) -> u64 {
         let mut out = Encoder::new(self.scratch.encoder.is_preview);
@@ -61,7 +61,7 @@ impl Sim {
         out.digest(0)
     }
 
-    /// Writes everything that decides the future.
+    /// Encodes all state that affects later steps.
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.time.now_us());
         out.u64(self.steps);
@@ -96,7 +96,7 @@ impl Sim {
         for client in &self.clients {
             client.encode(out);
         }
-        self.desk.encode(out);
+        self.pending_requests.encode(out);
         out.later(1, self.syncs.len() as u64, 0);
         for sync in &self.syncs {
             sync.encode(out);
@@ -112,7 +112,6 @@ impl Sim {
         }
     }
 
-    /// All three digests.
     #[must_use]
     pub fn digests(&self) -> Digests {
         Digests { state: self.state_digest(), protocol: self.protocol_digest, run: self.run_digest }

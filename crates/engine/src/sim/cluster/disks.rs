@@ -1,7 +1,7 @@
 //! What a disk holds after a crash, and periodic syncs.
 //!
-//! A periodic sync is not an event. It is made at the start of the first step after its time, when the disk still has the
-//! content that it had then.
+//! A periodic sync is not an event. It is performed at the start of the first step after its due time, when the disk's
+//! content is still the same as at that time.
 
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
@@ -85,7 +85,7 @@ impl Sim {
                 self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
         } else if let Some(lost) = synced.and_then(|disk| self.revert_disk(id, &disk)) {
-            self.watch.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
+            self.checker.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
             self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
         }
     }
@@ -96,8 +96,8 @@ impl Sim {
         self.start_member(id);
     }
 
-    /// Gives the disk of a node that is down an earlier content. Returns the offsets of the entries that it loses, or
-    /// `None` if nothing changes.
+    /// Reverts the disk of a stopped node to an earlier content. Returns the offsets of the lost entries, or `None` if
+    /// nothing changes.
     pub(super) fn revert_disk(&mut self, id: ReplicaId, earlier: &AnyDisk) -> Option<Range<u64>> {
         let Member::Down { disk, status, .. } = &mut self.members[id.index()] else { return None };
         let reverted = disk.reverted_to(earlier);
@@ -110,8 +110,8 @@ impl Sim {
         status.leader = before.leader.filter(|_| kept.epoch == before.epoch);
         status.committed = before.committed.map(|end| end.min(kept.end_offset));
         *disk = reverted;
-        // The loss is intended. What it leads to is the violation.
-        self.watch.lower_epoch(id, kept.epoch);
+        // The loss is deliberate, so only its consequences count as violations.
+        self.checker.lower_epoch(id, kept.epoch);
         Some(lost)
     }
 }

@@ -1,8 +1,8 @@
 //! Work that takes time.
 //!
 //! A task changes its replica at one instant. What it wrote, applied or put into a snapshot then becomes work, in that
-//! order, and the end of each piece of work is an event. A run has [workloads](Workload) only once it has had a duration
-//! or a stall, so that other runs pay nothing for them.
+//! order, and the end of each piece of work is an event. A run has [workloads](Workload) only once it has had a
+//! duration or a stall, so that other runs pay nothing for them.
 //!
 //! A replica learns only how much of its log is synced. `withholding` delays the messages that depend on the work, and
 //! each of those is then a step of its own.
@@ -40,7 +40,7 @@ impl Sim {
         self.ids().for_each(|id| self.update_due(id));
     }
 
-    /// Counts what a node has written outside a task, as it starts or is edited, as synced.
+    /// Treats the writes that need no sync of their own, such as those of a start or an edit, as synced.
     pub(super) fn assume_synced(&mut self, id: ReplicaId) {
         let Some(replica) = self.replica(id) else { return };
         if let Some(load) = self.workloads.get(id.index()).filter(|load| load.is_synced()) {
@@ -73,7 +73,7 @@ impl Sim {
     }
 
     /// Ends the work of a task now.
-    pub(super) fn hurry_work(&mut self, id: ReplicaId, task: u64) {
+    pub(super) fn finish_work_now(&mut self, id: ReplicaId, task: u64) {
         let now_us = self.now_us();
         self.workloads[id.index()].move_ends(|_, work| if work.task == task { now_us } else { work.end_us });
         self.advance_work(id);
@@ -95,7 +95,7 @@ impl Sim {
         self.raft_client(id).filter(|_| self.busy(id).is_none()).map_or(NEVER, |client| client.next_due_us())
     }
 
-    /// [`next_work_event`](Self::next_work_event), if no task of the node comes before it.
+    /// [`next_work_event`](Self::next_work_event), unless one of the node's tasks is due before it.
     pub(super) fn leading_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.next_work_event(id).filter(|&(at_us, _)| at_us <= self.next_task_us(id))
     }
@@ -114,7 +114,7 @@ impl Sim {
 
     /// Turns what a task did into work. This precedes its effects, because its messages may have to wait.
     #[cold]
-    pub(super) fn begin_work(&mut self, id: ReplicaId, ran: CompletedTask) {
+    pub(super) fn begin_work(&mut self, id: ReplicaId, completed: CompletedTask) {
         let Member::Up(driver) = &self.members[id.index()] else { return };
         let (replica, load) = (driver.client().replica(), &mut self.workloads[id.index()]);
         load.has_backlog &= driver.client().inbox_len() > 0;
@@ -130,7 +130,7 @@ impl Sim {
         }
         load.has_just_written = is_barrier || has_new_log && after.syncs_log;
         if load.has_just_written {
-            (load.write, load.writer) = (load.write + 1, (ran.number, ran.kind));
+            (load.write, load.writer) = (load.write + 1, (completed.number, completed.kind));
         }
         if is_barrier {
             load.barrier = load.write;
@@ -138,7 +138,7 @@ impl Sim {
         // The entries in a snapshot that was loaded are not applied one by one.
         let loaded = if has_installed { after.snapshot_end } else { before.snapshot_end };
         let applied = after.applied.saturating_sub(before.applied.max(loaded));
-        let work = |kind, entries| unstarted(kind, (ran.number, ran.kind), entries);
+        let work = |kind, entries| unstarted(kind, (completed.number, completed.kind), entries);
         load.remaining.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
         load.remaining.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
         if has_new_log || has_new_snapshot {
@@ -173,7 +173,7 @@ impl Sim {
         true
     }
 
-    /// Work that begins now; `None` if it takes no time.
+    /// Starts work now and computes its end. Returns `None` if it takes no time.
     fn start_work(&mut self, id: ReplicaId, work: Work) -> Option<Work> {
         let (now_us, load) = (self.now_us(), &self.workloads[id.index()]);
         let work = Work { start_us: now_us, ..work };

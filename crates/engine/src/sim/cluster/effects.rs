@@ -7,29 +7,29 @@ use crate::sim::invariants::ChangedReplica;
 use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
-    /// What follows a task: the safety properties are checked, and effects are carried out, which sends messages. `is_quiet`
-    /// says that the task polled the state and there was nothing to do.
+    /// Checks the safety properties after a task and executes its effects. `is_quiet` means that the task was a state
+    /// poll that found nothing to do.
     #[inline(always)]
-    pub(super) fn carry_out_task(&mut self, id: ReplicaId, ran: CompletedTask, is_quiet: bool) {
+    pub(super) fn after_task(&mut self, id: ReplicaId, completed: CompletedTask, is_quiet: bool) {
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         self.dues_us[id.index()] = driver.client().next_due_us();
         if is_quiet {
             self.trace(
                 id,
-                TraceEventKind::Task { number: ran.number, kind: ran.kind, queued_for_us: ran.queued_for_us },
+                TraceEventKind::Task { number: completed.number, kind: completed.kind, queued_for_us: completed.queued_for_us },
             );
-            self.scratch.run_encoder.task(ran.number, 0);
+            self.scratch.run_encoder.task(completed.number, 0);
         } else {
-            self.carry_out_work(id, ran);
+            self.after_active_task(id, completed);
         }
     }
 
-    /// The part of [`carry_out_task`](Self::carry_out_task) for a task that may have changed something.
-    fn carry_out_work(&mut self, id: ReplicaId, ran: CompletedTask) {
+    /// The part of [`after_task`](Self::after_task) for a task that may have changed something.
+    fn after_active_task(&mut self, id: ReplicaId, completed: CompletedTask) {
         if self.is_timed() {
-            self.begin_work(id, ran);
+            self.begin_work(id, completed);
         }
-        let CompletedTask { number, kind, queued_for_us, result } = ran;
+        let CompletedTask { number, kind, queued_for_us, result } = completed;
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         let after = driver.client().replica().status();
         let ended = match driver.state() {
@@ -53,18 +53,18 @@ impl Sim {
         let before = self.statuses[id.index()];
         let has_changed = before != after;
         if has_changed || self.scratch.effects.persisted {
-            self.watch_member(id, before, after);
+            self.check_member(id, before, after);
             self.statuses[id.index()] = after;
             self.encode_status(id);
         }
         // Only these tasks feed a state machine.
         if matches!(kind, TaskKind::PollListeners | TaskKind::Poll) {
-            self.look_at_machine(id, after);
+            self.check_state_machine(id, after);
         }
         if !self.scratch.effects.is_empty() || self.scratch.failure.is_some() {
-            self.carry_out_effects(id);
+            self.execute_effects(id);
         }
-        if (has_changed || kind == TaskKind::Request) && !self.desk.is_empty() {
+        if (has_changed || kind == TaskKind::Request) && !self.pending_requests.is_empty() {
             if kind == TaskKind::Request {
                 let result = match result {
                     Ok(offset) => Ok(offset),
@@ -80,9 +80,9 @@ impl Sim {
         }
     }
 
-    /// Shows a member that a task has changed to whoever watches.
-    pub(super) fn watch_member(&mut self, id: ReplicaId, before: Status, status: Status) {
-        let Self { settings, members, watch, statuses, steps, scratch, .. } = self;
+    /// Checks the safety properties for a node whose status has changed.
+    pub(super) fn check_member(&mut self, id: ReplicaId, before: Status, status: Status) {
+        let Self { settings, members, checker, statuses, steps, scratch, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
         let replica = driver.client().replica();
         let logs = |id: ReplicaId| match members.get(id.index()) {
@@ -90,7 +90,7 @@ impl Sim {
             Some(Member::Down { disk, .. }) => Some(disk.log()),
             Some(Member::Moving) | None => None,
         };
-        watch.look(&ChangedReplica {
+        checker.check(&ChangedReplica {
             replica: id,
             before,
             status,
@@ -103,18 +103,18 @@ impl Sim {
         });
     }
 
-    /// Has a state machine watched that more than the log decides.
-    fn look_at_machine(&mut self, id: ReplicaId, status: Status) {
-        let Self { members, watch, steps, .. } = self;
+    /// Checks a node's state machine, unless comparing logs already covers it.
+    fn check_state_machine(&mut self, id: ReplicaId, status: Status) {
+        let Self { members, checker, steps, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
         let listener = driver.client().replica().listener();
         if listener.has_more_than_the_log() {
-            watch.look_at_machine(id, status, listener, *steps + 1);
+            checker.check_state_machine(id, status, listener, *steps + 1);
         }
     }
 
-    /// Persist, send, notify: timers and listeners were seen to by the client.
-    pub(super) fn carry_out_effects(&mut self, id: ReplicaId) {
+    /// Traces and executes a task's effects. The `RaftClient` has already handled timers and listeners.
+    pub(super) fn execute_effects(&mut self, id: ReplicaId) {
         if std::mem::take(&mut self.scratch.effects.persisted) {
             self.trace(id, TraceEventKind::Persisted);
         }

@@ -11,7 +11,7 @@ use crate::sim::command::EventName;
 use crate::sim::network::DeliveryKey;
 
 impl Sim {
-    /// When the next event is due and where; timers come before deliveries of the same instant and replica.
+    /// The next event's time and node, and whether it is a delivery.
     #[inline(always)]
     pub(super) fn next_key(&self) -> Option<(u64, ReplicaId, bool)> {
         let mut best = (NEVER, ReplicaId(0), false);
@@ -21,7 +21,7 @@ impl Sim {
             }
         }
         for (client, state) in (0..).zip(&self.clients) {
-            let (at_us, _) = state.first_alarm();
+            let (at_us, _) = state.first_timer();
             if at_us < best.0 {
                 best = (at_us, client_id(client), false);
             }
@@ -29,7 +29,7 @@ impl Sim {
         if let Some(key) = self.network.first() {
             let comes_first = match (key.at_us, key.to).cmp(&(best.0, best.1)) {
                 std::cmp::Ordering::Less => true,
-                // Of one time and replica: timers, deliveries, tasks.
+                // At the same time and replica, the order is timers, deliveries, tasks.
                 std::cmp::Ordering::Equal => {
                     matches!(self.raft_client(best.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
                         && self.leading_work_event(best.1).is_none()
@@ -43,19 +43,19 @@ impl Sim {
         (best.0 != NEVER).then_some(best)
     }
 
-    /// When the next event is due, in global microseconds; [`NEVER`] if nothing is left to do.
+    /// When the next event is due, in global microseconds; [`NEVER`] if nothing is pending.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
         let delivery_us = self.network.first().map_or(NEVER, |key| key.at_us);
-        let alarms_us = self.clients.iter().map(|client| client.first_alarm().0);
-        // What waited for a paused replica may have been due before.
-        self.dues_us.iter().copied().chain(alarms_us).fold(delivery_us, u64::min).max(self.now_us())
+        let timers_us = self.clients.iter().map(|client| client.first_timer().0);
+        // Events that waited for a paused replica may be overdue.
+        self.dues_us.iter().copied().chain(timers_us).fold(delivery_us, u64::min).max(self.now_us())
     }
 
     pub(super) fn executor_event(&self, replica: ReplicaId) -> Option<NextEvent> {
         if let Some(client) = client_number(replica) {
             let state = self.clients.get(usize::from(client))?;
-            let (at_us, first) = state.first_alarm();
+            let (at_us, first) = state.first_timer();
             let (.., number) = state.alarms().find(|&(_, alarm, _)| alarm == first)?;
             return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: first, number } });
         }
@@ -66,13 +66,13 @@ impl Sim {
         }
         let (at_us, upcoming) = self.raft_client(replica)?.upcoming()?;
         let name = match upcoming {
-            NextWork::Timer(timer, line) => timer_name(replica, timer, line),
+            NextWork::Timer(timer, timer_state) => timer_name(replica, timer, timer_state),
             NextWork::Task(number, _) => task_name(replica, number),
         };
         Some(NextEvent { at_us, replica, name })
     }
 
-    /// What the next step will be, if it is not a command.
+    /// The event that the next step runs, unless an action comes first.
     #[must_use]
     pub fn next_event(&self) -> Option<NextEvent> {
         let (at_us, replica, is_delivery) = self.next_key()?;
@@ -83,7 +83,7 @@ impl Sim {
         self.executor_event(replica).map(|event| NextEvent { at_us: event.at_us.max(self.now_us()), ..event })
     }
 
-    /// Everything that can happen next, in the order in which it would.
+    /// All pending events, in the order in which they would run.
     #[must_use]
     pub fn pending(&self) -> Vec<NextEvent> {
         let mut all = Vec::new();
@@ -100,12 +100,12 @@ impl Sim {
             }
             let free_us = self.busy(id).map_or(0, |work| work.end_us);
             if let Some(client) = self.raft_client(id) {
-                all.extend(client.waking().map(|(timer, line)| NextEvent {
-                    at_us: client.clock().global_us(line.at_us).max(free_us),
+                all.extend(client.waking().map(|(timer, timer_state)| NextEvent {
+                    at_us: client.clock().global_us(timer_state.at_us).max(free_us),
                     replica: id,
-                    name: timer_name(id, timer, line),
+                    name: timer_name(id, timer, timer_state),
                 }));
-                // Tasks that stand for themselves and not for a timer.
+                // Only standalone tasks are listed, because a timer's task already appears as that timer.
                 let has_timer = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
                 let is_alone = |kind: TaskKind| match kind {
                     TaskKind::Timer(_) => false,
@@ -147,8 +147,8 @@ const fn delivery_name(key: DeliveryKey) -> EventName {
     EventName::Delivery { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }
 }
 
-const fn timer_name(replica: ReplicaId, timer: Timer, line: TimerState) -> EventName {
-    EventName::Timer { replica, timer, number: line.number }
+const fn timer_name(replica: ReplicaId, timer: Timer, timer_state: TimerState) -> EventName {
+    EventName::Timer { replica, timer, number: timer_state.number }
 }
 
 /// A million steps run some ten million tasks; numbers fit 32 bits.

@@ -16,7 +16,6 @@ use crate::sim::settings::SimSettings;
 use crate::sim::trace::TraceEvent;
 
 impl Sim {
-    /// What it was made from.
     #[must_use]
     pub fn settings(&self) -> &SimSettings {
         &self.settings
@@ -28,13 +27,13 @@ impl Sim {
         &self.extensions
     }
 
-    /// How many replicas it has.
+    /// The number of replicas, excluding reserve nodes that have not been started.
     #[must_use]
     pub fn replicas(&self) -> u8 {
         self.settings.replicas
     }
 
-    /// Who votes: by the leader, or by the running replica whose log is the latest.
+    /// The configuration according to the leader, or else to the running replica with the most up-to-date log.
     #[must_use]
     pub fn voters(&self) -> Voters {
         let known = self.best_informed().map(|replica| replica.votes().voters);
@@ -75,7 +74,7 @@ impl Sim {
         (0..self.settings.replicas).map(ReplicaId)
     }
 
-    /// What the clock shows, in global microseconds.
+    /// The simulated time, in global microseconds.
     #[must_use]
     pub const fn now_us(&self) -> u64 {
         self.time.now_us()
@@ -87,7 +86,7 @@ impl Sim {
         self.steps
     }
 
-    /// The event with which a replica would campaign: its timeout ends. `None` if it does not wait for one.
+    /// The timer event on which a replica would start an election; `None` if it has no election timer.
     #[must_use]
     pub fn campaign(&self, replica: ReplicaId) -> Option<EventName> {
         let timer = self.replica(replica)?.campaigns_on()?;
@@ -95,7 +94,7 @@ impl Sim {
         Some(EventName::Timer { replica, timer, number: timers.get(timer).number })
     }
 
-    /// How many messages were sent so far, by the part of the traffic that they belong to.
+    /// The number of messages sent so far, by traffic category.
     #[must_use]
     pub const fn sent(&self) -> &[u32; TRAFFIC_PARTS] {
         &self.sent
@@ -126,34 +125,34 @@ impl Sim {
         StepTrace::new(&self.scratch.trace, &self.scratch.extended)
     }
 
-    /// What was broken so far.
+    /// The safety violations so far, in order.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
-        self.watch.violations()
+        self.checker.violations()
     }
 
     /// The first step in which a node discarded a committed entry and left it on too few voters.
     #[doc(hidden)]
     #[must_use]
     pub const fn first_discard_of_committed(&self) -> Option<u64> {
-        self.watch.first_discard()
+        self.checker.first_discard()
     }
 
-    /// The entry at an offset that was ever seen committed, whoever knows it now.
+    /// The entry that any replica has ever committed at an offset, even if no replica has it now.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {
-        self.watch.ever_committed(offset)
+        self.checker.ever_committed(offset)
     }
 
-    /// All entries that were ever seen committed.
+    /// All entries that any replica has ever committed.
     #[must_use]
     pub const fn committed_log(&self) -> &Log {
-        self.watch.committed_log()
+        self.checker.committed_log()
     }
 
-    /// Checks the safety properties no more, for whoever measures what that costs.
+    /// Disables the safety checks, so that benchmarks can measure their cost.
     pub const fn stop_checking(&mut self) {
-        self.watch.stop();
+        self.checker.stop();
     }
 
     /// The replica, if it is running.
@@ -162,7 +161,7 @@ impl Sim {
         self.raft_client(id).map(RaftClient::replica)
     }
 
-    /// The client of a running replica.
+    /// The `RaftClient` of a running replica.
     #[must_use]
     pub fn raft_client(&self, id: ReplicaId) -> Option<&Client> {
         match self.members.get(id.index()) {
@@ -171,7 +170,7 @@ impl Sim {
         }
     }
 
-    /// Why it cannot go on, if it stopped by itself.
+    /// The fatal error that stopped a replica, if any.
     #[must_use]
     pub fn fault(&self, id: ReplicaId) -> Option<Failure> {
         match self.members.get(id.index()) {
@@ -180,7 +179,7 @@ impl Sim {
         }
     }
 
-    /// What checkers know of a replica; of a stopped one, what it was.
+    /// A replica's status. For a stopped replica, this is its last status.
     #[must_use]
     pub fn status(&self, id: ReplicaId) -> Option<Status> {
         match self.members.get(id.index())? {
@@ -190,7 +189,7 @@ impl Sim {
         }
     }
 
-    /// Who leads, and in which epoch: of the running leaders the one of the highest.
+    /// The running leader with the highest epoch, and that epoch.
     #[must_use]
     pub fn leader(&self) -> Option<(ReplicaId, u32)> {
         self.ids()
@@ -200,7 +199,7 @@ impl Sim {
             .max_by_key(|&(_, epoch)| epoch)
     }
 
-    /// What is drawn of a running replica.
+    /// A running replica's voters and votes, for display.
     #[must_use]
     pub fn votes(&self, id: ReplicaId) -> Option<Votes> {
         self.replica(id).map(Replica::votes)
@@ -212,7 +211,7 @@ impl Sim {
         self.replica(id).map(Replica::log)
     }
 
-    /// The log on the disk of a replica that does not run.
+    /// The log on the disk of a replica that is down.
     #[must_use]
     pub fn disk_log(&self, id: ReplicaId) -> Option<&Log> {
         match self.members.get(id.index()) {
@@ -232,7 +231,7 @@ impl Sim {
         }
     }
 
-    /// The timers of a running replica and the clock they are read by.
+    /// A running replica's timers, and the local clock of their deadlines.
     #[must_use]
     pub fn timers(&self, id: ReplicaId) -> Option<(&TimerTable, LocalClock)> {
         self.raft_client(id).map(|client| (client.replica().timers(), client.clock()))
@@ -273,42 +272,40 @@ impl Sim {
         }
     }
 
-    /// Everything in flight, in no particular order.
+    /// All in-flight messages, in no particular order.
     pub fn flights(&self) -> impl Iterator<Item = (DeliveryKey, &Flight)> {
         self.network.flights()
     }
 
-    /// Whether a link itself is cut.
+    /// Whether the link is cut individually, regardless of any partition.
     #[must_use]
     pub fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.network.is_cut(from, to)
     }
 
-    /// Whether what is sent there is lost: the link is cut, or the two are in different groups.
+    /// Whether messages on a link are dropped because it is cut or crosses a partition.
     #[must_use]
     pub fn is_blocked(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.network.is_blocked(from, to)
     }
 
-    /// Who is in which group of a partition.
+    /// The partition group of each replica and client.
     #[must_use]
     pub const fn groups(&self) -> &Groups {
         self.network.groups()
     }
 
-    /// Whether nothing is cut or parted.
+    /// Whether the network is fully connected: there is no partition and no cut link.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.network.is_whole()
     }
 
-    /// Whether a replica is paused.
     #[must_use]
     pub fn is_paused(&self, id: ReplicaId) -> bool {
         self.network.paused().contains(id)
     }
 
-    /// A replica's clock.
     #[must_use]
     pub fn clock(&self, id: ReplicaId) -> LocalClock {
         self.clocks.get(id.index()).copied().unwrap_or_default()
@@ -320,23 +317,23 @@ impl Sim {
         &self.clients
     }
 
-    pub(in crate::sim) const fn desk(&self) -> &PendingRequests {
-        &self.desk
+    pub(in crate::sim) const fn pending_requests(&self) -> &PendingRequests {
+        &self.pending_requests
     }
 
-    /// Whether there is a link, at this moment.
+    /// Whether the link currently exists.
     #[must_use]
     pub fn has_link(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.network.has_link(from, to)
     }
 
-    /// How a link treats messages.
+    /// A link's current latency and fault rates.
     #[must_use]
     pub fn link(&self, from: ReplicaId, to: ReplicaId) -> crate::sim::settings::LinkConditions {
         self.network.conditions(from, to)
     }
 
-    /// The random numbers of a link, as far as they have been used.
+    /// A link's random stream, at its current position.
     #[must_use]
     pub fn link_random(&self, from: ReplicaId, to: ReplicaId) -> &crate::sim::random::Stream {
         self.network.random(from, to)

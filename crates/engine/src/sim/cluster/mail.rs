@@ -1,9 +1,9 @@
-//! What arrives and what is sent: between replicas, and between them and clients of the cluster.
+//! Sends and delivers messages, both between replicas and between replicas and clients.
 
 use super::{NextEvent, Sim};
 use crate::raft::{Answer, AnyMessage, Ask as RaftAsk, Replica, ReplicaId, RequestError, UserRequest};
 use crate::sim::clients::{
-    Act, Ask, Call, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
+    ClientEffect, Ask, Call, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
     client_id, client_number,
 };
 use crate::sim::network::{DeliveryKey, Flight};
@@ -28,7 +28,7 @@ impl Sim {
             NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
-                    self.with_cluster_client(client, |state, acts| state.hear(key.from, reply, replicas, now_us, acts));
+                    self.with_cluster_client(client, |state, effects| state.on_reply(key.from, reply, replicas, now_us, effects));
                 }
             }
         }
@@ -38,33 +38,33 @@ impl Sim {
         self.with_raft_client(to, |client, env| client.receive(from, message, env));
     }
 
-    /// Lets a client do something and carries out what comes of it.
-    pub(super) fn with_cluster_client(&mut self, client: u8, act: impl FnOnce(&mut ClientState, &mut Vec<Act>)) {
-        let mut acts = Vec::new();
-        act(&mut self.clients[usize::from(client)], &mut acts);
-        for act in acts {
-            match act {
-                Act::Note(note) => self.trace(client_id(client), TraceEventKind::Call(note)),
-                Act::Send(to, ask) => self.send(client_id(client), to, NetworkMessage::Ask(ask)),
+    /// Runs a closure on a client, then sends its requests and traces its notes.
+    pub(super) fn with_cluster_client(&mut self, client: u8, update: impl FnOnce(&mut ClientState, &mut Vec<ClientEffect>)) {
+        let mut effects = Vec::new();
+        update(&mut self.clients[usize::from(client)], &mut effects);
+        for effect in effects {
+            match effect {
+                ClientEffect::Note(note) => self.trace(client_id(client), TraceEventKind::Call(note)),
+                ClientEffect::Send(to, ask) => self.send(client_id(client), to, NetworkMessage::Ask(ask)),
             }
         }
     }
 
-    /// The first alarm of a client goes off.
-    pub(super) fn wake_client(&mut self, client: u8) {
-        let (_, alarm) = self.clients[usize::from(client)].first_alarm();
+    /// Fires a client's earliest timer.
+    pub(super) fn fire_first_client_timer(&mut self, client: u8) {
+        let (_, timer) = self.clients[usize::from(client)].first_timer();
         if let Some(NextEvent { name, .. }) = self.executor_event(client_id(client)) {
             self.trace(client_id(client), TraceEventKind::Fired { event: name });
         }
-        self.ring(client, alarm);
+        self.fire_client_timer(client, timer);
     }
 
-    pub(super) fn ring(&mut self, client: u8, alarm: ClientTimer) {
+    pub(super) fn fire_client_timer(&mut self, client: u8, timer: ClientTimer) {
         let (now_us, replicas) = (self.now_us(), self.replicas());
-        self.with_cluster_client(client, |state, acts| state.wake(alarm, client, replicas, now_us, acts));
+        self.with_cluster_client(client, |state, effects| state.on_timer(timer, client, replicas, now_us, effects));
     }
 
-    /// A request comes to a node, which submits it to its Raft client as an append in the epoch it is in.
+    /// Submits a client request to a node's `RaftClient`. A `Set` becomes an append in the node's current epoch.
     pub(super) fn take_request(&mut self, from: ReplicaId, to: ReplicaId, ask: Ask) {
         let (Some(client), Some(epoch)) =
             (client_number(from), self.raft_client(to).map(|it| it.replica().status().epoch))
@@ -77,7 +77,7 @@ impl Sim {
         let asked = match want {
             ClientOperation::Set => {
                 if let Some(task) = self.submit(to, UserRequest::Append { epoch, key, value, count: 1 }) {
-                    self.desk.take_in(to, call, task);
+                    self.pending_requests.add_append(to, call, task);
                 }
                 return;
             }
@@ -86,28 +86,28 @@ impl Sim {
             ClientOperation::Register => RaftAsk::Register,
         };
         if let Some(ticket) = self.ask(to, asked) {
-            self.desk.promise(to, call, ticket);
+            self.pending_requests.add_ticket(to, call, ticket);
         }
     }
 
-    /// Somebody asks a node, and is known by a ticket from then on. `None` if the node's queue is full.
+    /// Submits a request that the replica answers itself. Returns its ticket, or `None` if the node's queue is full.
     pub(super) fn ask(&mut self, replica: ReplicaId, ask: RaftAsk) -> Option<u32> {
-        let ticket = self.desk.next_ticket();
+        let ticket = self.pending_requests.next_ticket();
         self.submit(replica, UserRequest::Ask { ticket, ask })?;
         if matches!(ask, RaftAsk::Read { .. }) {
-            self.watch.read_asked(ticket, replica);
+            self.checker.on_read_submitted(ticket, replica);
         }
         Some(ticket)
     }
 
-    /// A node answers whoever has that ticket.
+    /// Checks a replica's response, and sends it to the client that holds the ticket, if any.
     pub(super) fn take_answer(&mut self, replica: ReplicaId, ticket: u32, answer: Answer) {
         let epoch = self.statuses[replica.index()].epoch;
         if let Answer::Done { offset, .. } = answer {
-            self.watch.answered(ticket, offset, epoch, self.steps + 1);
+            self.checker.on_response(ticket, offset, epoch, self.steps + 1);
         }
-        let Some(call) = self.desk.redeem(ticket) else { return };
-        let says = match answer {
+        let Some(call) = self.pending_requests.take_by_ticket(ticket) else { return };
+        let status = match answer {
             Answer::Done { offset, value } => ReplyStatus::Answered { offset, value },
             Answer::NotLeader { leader } => ReplyStatus::Declined { leader },
             Answer::Transferring { to } => ReplyStatus::HandsOver { to },
@@ -115,68 +115,68 @@ impl Sim {
             Answer::Expired => ReplyStatus::Expired,
         };
         let Call { client, number, attempt } = call;
-        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says }));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
-    /// An append of a client was carried out or refused.
+    /// Handles the result of a client's append task.
     pub(super) fn note_request(&mut self, replica: ReplicaId, task: u64, result: Result<Option<u64>, RequestError>) {
         let Some(status) = self.status(replica) else { return };
-        let carried_out = self.desk.carried_out(replica, task, status.epoch, result, status.leader);
-        let Some((call, taken)) = carried_out else { return };
-        match taken {
-            Ok(taken) => {
+        let completed = self.pending_requests.complete_append(replica, task, status.epoch, result, status.leader);
+        let Some((call, appended)) = completed else { return };
+        match appended {
+            Ok(position) => {
                 let Call { client, number, .. } = call;
-                self.clients[usize::from(client)].note_taken(number, taken);
-                self.trace(replica, TraceEventKind::Call(ClientNote::Taken { client, number, offset: taken.offset }));
+                self.clients[usize::from(client)].record_append(number, position);
+                self.trace(replica, TraceEventKind::Call(ClientNote::Taken { client, number, offset: position.offset }));
             }
-            Err(says) => self.reply(replica, call, says),
+            Err(rejection) => self.reply(replica, call, rejection),
         }
     }
 
-    pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, says: ReplyStatus) {
+    pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, status: ReplyStatus) {
         let Call { client, number, attempt } = call;
-        let note = match says {
+        let note = match status {
             ReplyStatus::Committed { offset } => ClientNote::Committed { client, number, offset },
             ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
             ReplyStatus::Full => ClientNote::Full { client, number },
-            // The Raft client says itself what it answers to the rest.
+            // Only `NoLonger` remains: the replica's own responses go through `take_answer`.
             _ => ClientNote::NoLonger { client, number },
         };
         self.trace(replica, TraceEventKind::Call(note));
-        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says }));
+        self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
-    /// Answers what a node can answer now.
+    /// Responds to the appends that a node has committed or can no longer commit.
     pub(super) fn answer_requests(&mut self, replica: ReplicaId) {
         let status = self.statuses[replica.index()];
-        for (call, says) in self.desk.answers(replica, &status) {
-            self.reply(replica, call, says);
+        for (call, reply_status) in self.pending_requests.answers(replica, &status) {
+            self.reply(replica, call, reply_status);
         }
     }
 
     #[inline]
-    pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
-        if self.is_timed() { self.send_after_work(from, to, mail) } else { self.transmit(from, to, mail) }
+    pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
+        if self.is_timed() { self.send_after_work(from, to, message) } else { self.transmit(from, to, message) }
     }
 
-    pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
+    pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
         let now_us = self.time.now_us();
-        let summary = mail.summary();
+        let summary = message.summary();
         self.sent[summary.traffic() as usize] += 1;
         let out = &mut self.scratch.encoder;
         out.bytes([1, from.0, to.0]);
         out.u64(now_us);
-        mail.encode(out);
-        let sent = self.network.send(from, to, mail, now_us);
-        self.trace(from, TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.fate, summary });
+        message.encode(out);
+        let sent = self.network.send(from, to, message, now_us);
+        self.trace(from, TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.outcome, summary });
     }
 
-    /// Asks a running client for something; gives the number of the task.
+    /// Submits a request to a running `RaftClient`, and returns the number of its task.
     pub(super) fn submit(&mut self, replica: ReplicaId, request: UserRequest) -> Option<u64> {
         if self.is_timed() && !self.admits(replica, None) {
             return None;
         }
-        // The executor of a running client of a simulation is open and has room.
+        // In a simulation, a running client's executor is never closed or full.
         self.with_raft_client(replica, |client, _| client.submit(request).ok().map(|task| task.number)).flatten()
     }
 }

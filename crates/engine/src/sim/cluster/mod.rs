@@ -44,12 +44,12 @@ type Executor = MockEventExecutor<Task>;
 type Client = RaftClient<Executor>;
 type Driver = RaftClientDriver<Executor>;
 
-/// Something that can happen next.
+/// A pending event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NextEvent {
     /// When it is due, in global microseconds.
     pub at_us: u64,
-    /// On which replica.
+    /// The replica or client at which it occurs.
     pub replica: ReplicaId,
     pub name: EventName,
 }
@@ -63,7 +63,7 @@ enum Member {
         failure: Option<Failure>,
         ended: Option<ShutdownOutcome>,
         status: Status,
-        /// How often its timers were armed and how many tasks it had: names of later ones go on from there.
+        /// The timer and task counters, which continue after a restart so that event names stay unique.
         timers: TimerTable,
         tasks: u64,
         executor: Option<Arc<stopped::StoppedExecutor>>,
@@ -80,7 +80,7 @@ struct Backup {
     disk: Arc<AnyDisk>,
 }
 
-/// Buffers that are reused and decide nothing; a clone starts with empty ones.
+/// Reusable buffers. A clone keeps only the two encoders.
 #[derive(Debug, Default)]
 struct Scratch {
     effects: Effects,
@@ -92,7 +92,7 @@ struct Scratch {
 }
 
 impl Clone for Scratch {
-    /// What an open step has collected for the digests is part of the run.
+    /// The digest input that an open step has collected is part of the run's state.
     fn clone(&self) -> Self {
         Self { encoder: self.encoder.clone(), run_encoder: self.run_encoder.clone(), ..Self::default() }
     }
@@ -105,24 +105,24 @@ pub struct Sim {
     extensions: Extensions,
     time: MockTime,
     members: Vec<Member>,
-    /// What each replica was when it was last looked at, after its last task.
+    /// Each replica's status after its last task.
     statuses: Vec<Status>,
     /// When each executor's first task is due, in global microseconds.
     dues_us: Vec<u64>,
     random: Vec<ReplicaRandom>,
     network: Network,
-    /// Each replica's clock, for all its lives.
+    /// Each replica's local clock, which survives restarts.
     clocks: Vec<LocalClock>,
     clients: Vec<ClientState>,
-    desk: PendingRequests,
+    pending_requests: PendingRequests,
     steps: u64,
-    /// How many messages were sent, by the part of the traffic that they belong to.
+    /// The number of messages sent, by traffic category.
     sent: [u32; TRAFFIC_PARTS],
     /// The replica whose step is open, and how many of its tasks have run.
     open: Option<(ReplicaId, u32)>,
     protocol_digest: u64,
     run_digest: u64,
-    watch: InvariantChecker,
+    checker: InvariantChecker,
     disk_losses: Vec<DiskLoss>,
     /// One for each node that has a sync interval, in the order of the nodes.
     syncs: Vec<periodic_sync::PeriodicSync>,
@@ -134,10 +134,10 @@ pub struct Sim {
 }
 
 impl Sim {
-    /// A cluster that has just been switched on: every replica has started and looked at its state once.
+    /// A new cluster in which every replica has started and polled its state once.
     ///
     /// # Panics
-    /// If the number of replicas is not 1 to 25; settings are validated where they come in.
+    /// If the number of replicas is not 1 to 25. Callers validate external settings first.
     #[must_use]
     pub fn new(settings: SimSettings) -> Self {
         Self::with_extensions(settings, Extensions::default())
@@ -152,8 +152,8 @@ impl Sim {
         Self::start(settings, extensions, false)
     }
 
-    /// A cluster that follows the current rules, but numbers its timers and tasks and computes its digests as the preview
-    /// release did. `None` if that release lacked one of the settings.
+    /// A cluster that follows the current rules, but numbers its timers and tasks and computes its digests as the
+    /// preview release did. `None` if that release lacked one of the settings.
     #[doc(hidden)]
     #[must_use]
     pub fn with_preview_names(settings: SimSettings) -> Option<Self> {
@@ -198,13 +198,13 @@ impl Sim {
             network: Network::new(replicas, settings.seed, settings.links),
             clocks: vec![LocalClock::default(); usize::from(replicas)],
             clients: Vec::new(),
-            desk: PendingRequests::default(),
+            pending_requests: PendingRequests::default(),
             steps: 0,
             sent: [0; TRAFFIC_PARTS],
             open: None,
             protocol_digest: 0,
             run_digest: 0,
-            watch: InvariantChecker::new(replicas),
+            checker: InvariantChecker::new(replicas),
             disk_losses: Vec::new(),
             syncs: Vec::new(),
             workloads: Vec::new(),
@@ -222,7 +222,7 @@ impl Sim {
             sim.start_member(ReplicaId(id));
             while sim.run_task(ReplicaId(id), None) {}
         }
-        sim.roll();
+        sim.roll_digests();
         sim
     }
 }

@@ -22,7 +22,7 @@ impl Sim {
         self.workloads.get(id.index()).map(|load| load.stalled_until_us).filter(|&until_us| until_us > now_us)
     }
 
-    /// The offset of the first entry that a power failure would take from a running node at `now_us`.
+    /// The offset of the first entry that a running node would lose in a power failure at `now_us`.
     #[must_use]
     pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
         let replica = self.replica(id)?;

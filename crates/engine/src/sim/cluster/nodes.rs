@@ -31,7 +31,7 @@ impl Sim {
                 self.members[id.index()] = Member::Up(driver);
                 self.assume_synced(id);
                 self.update_due(id);
-                self.carry_out_effects(id);
+                self.execute_effects(id);
             }
             other => self.members[id.index()] = other,
         }
@@ -49,14 +49,14 @@ impl Sim {
                 };
                 let executor = Some(StoppedExecutor::of(&driver).into());
                 let disk = driver.stop(keep_unflushed);
-                // Under a variant that persists less, the loss is intended. What it leads to is the violation.
+                // Under a variant that persists less, the loss is deliberate, so only its consequences are violations.
                 if self.settings.protocol.variants().next().is_some() {
                     status = disk.status_after_crash(status);
-                    self.watch.lower_epoch(id, status.epoch);
+                    self.checker.lower_epoch(id, status.epoch);
                 }
                 self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
-                self.watch.stopped(id);
-                self.desk.forget(id);
+                self.checker.stopped(id);
+                self.pending_requests.forget(id);
                 if let Some(load) = self.workloads.get_mut(id.index()) {
                     load.abandon();
                 }
@@ -64,25 +64,25 @@ impl Sim {
             other => self.members[id.index()] = other,
         }
         if self.is_paused(id) {
-            // Nobody is there any more for whom messages could wait.
+            // A stopped node is no longer paused, so its queued messages are delivered and discarded.
             self.network.set_paused(id, false);
         }
         self.update_due(id);
     }
 
-    /// A client has finished: what it wrote is on disk, flushed or not.
+    /// Completes a graceful shutdown, which preserves all writes, flushed or not.
     pub(super) fn end_member(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
         self.trace(id, TraceEventKind::Ended(ended));
         self.stop_member(id, true, None);
     }
 
-    /// Shows a running Raft client the clock, does something with it, and notes when it is next due.
+    /// Updates a running `RaftClient`'s time, runs a closure on it, and refreshes its due time.
     pub(super) fn with_raft_client<T>(
         &mut self,
         id: ReplicaId,
-        act: impl FnOnce(&mut Client, &mut Environment<'_>) -> T,
+        f: impl FnOnce(&mut Client, &mut Environment<'_>) -> T,
     ) -> Option<T> {
-        let mut done = None;
+        let mut result = None;
         if let Member::Up(driver) = &mut self.members[id.index()] {
             let mut env = Environment {
                 settings: &self.settings.protocol,
@@ -91,13 +91,13 @@ impl Sim {
             };
             let client = driver.client_mut();
             client.executor_mut().see(&self.time);
-            done = Some(act(client, &mut env));
+            result = Some(f(client, &mut env));
         }
         self.update_due(id);
-        done
+        result
     }
 
-    /// Notes when a member's executor is next due. Whatever changes an executor ends with this.
+    /// Refreshes the cached time of a node's next event. It must be called after every change to an executor.
     pub(super) fn update_due(&mut self, id: ReplicaId) {
         if client_number(id).is_some() {
             return;
@@ -112,12 +112,12 @@ impl Sim {
         };
     }
 
-    /// Does something with the driver of a running member; `None` if it is down.
+    /// Runs a closure on a node's driver; `None` if the node is down.
     #[inline(always)]
     pub(super) fn with_driver<T>(
         &mut self,
         id: ReplicaId,
-        act: impl FnOnce(&mut Driver, &MockTime, &mut Environment<'_>, &mut Option<Failure>) -> T,
+        f: impl FnOnce(&mut Driver, &MockTime, &mut Environment<'_>, &mut Option<Failure>) -> T,
     ) -> Option<T> {
         let Some(Member::Up(driver)) = self.members.get_mut(id.index()) else { return None };
         let mut env = Environment {
@@ -125,6 +125,6 @@ impl Sim {
             random: &mut self.random[id.index()],
             effects: &mut self.scratch.effects,
         };
-        Some(act(driver, &self.time, &mut env, &mut self.scratch.failure))
+        Some(f(driver, &self.time, &mut env, &mut self.scratch.failure))
     }
 }

@@ -11,10 +11,10 @@ impl Sim {
         self.with_raft_client(id, |client, env| client.edit(edit, env));
         self.assume_synced(id);
         let Some(status) = self.status(id) else { return };
-        self.watch_member(id, self.statuses[id.index()], status);
+        self.check_member(id, self.statuses[id.index()], status);
         self.statuses[id.index()] = status;
         self.encode_status(id);
-        self.carry_out_effects(id);
+        self.execute_effects(id);
         let mut tasks = self.raft_client(id).map(|client| client.queue()).into_iter().flatten();
         if let Some((_, number, _)) = tasks.find(|&(.., kind)| kind == TaskKind::PollListeners) {
             self.run_task(id, Some(number));

@@ -13,7 +13,7 @@ use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
 use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
-    /// Takes the next step, or what is left of an open one; false if nothing is left to do.
+    /// Runs the next step, or the rest of an open one. Returns false if nothing is pending.
     pub fn step(&mut self) -> bool {
         if self.is_timed() {
             return self.step_task_by_task();
@@ -25,7 +25,7 @@ impl Sim {
         true
     }
 
-    /// Where work takes time, any task can end its step.
+    /// Runs a step one task at a time, because any task can end its step when work takes time.
     #[cold]
     fn step_task_by_task(&mut self) -> bool {
         let has_stepped = self.step_task();
@@ -33,8 +33,8 @@ impl Sim {
         has_stepped
     }
 
-    /// Runs the next executor task and nothing more; false if nothing is left to do. The step stays open while tasks
-    /// wait that belong to it.
+    /// Runs only the next executor task. The step stays open while it has further tasks. Returns false if nothing is
+    /// pending.
     pub fn step_task(&mut self) -> bool {
         let starts_with_task = self.open.is_some()
             || !self.is_timed()
@@ -69,7 +69,7 @@ impl Sim {
                 self.deliver(key, flight, may_skip_queue);
             }
         } else if let Some(client) = client_number(replica) {
-            self.wake_client(client);
+            self.fire_first_client_timer(client);
         } else if let Some(NextEvent { name, .. }) = self.executor_event(replica) {
             self.trace(replica, TraceEventKind::Fired { event: name });
             if self.is_timed() && self.leading_work_event(replica).is_some() {
@@ -99,7 +99,7 @@ impl Sim {
     pub(super) fn close(&mut self) {
         self.open = None;
         self.steps += 1;
-        self.roll();
+        self.roll_digests();
     }
 
     #[inline(always)]
@@ -120,29 +120,29 @@ impl Sim {
         if self.is_paused(id) || self.is_timed() && self.busy(id).is_some() {
             return false;
         }
-        let ran = self.with_driver(id, |driver, time, env, faults| match number {
+        let completed = self.with_driver(id, |driver, time, env, faults| match number {
             None => {
                 driver.poll_state_if_due(time, env, faults).or_else(|| Some((driver.poll(time, env, faults)?, false)))
             }
             Some(number) => Some((driver.run_now(number, time, env, faults)?, false)),
         });
-        let Some((ran, is_quiet)) = ran.flatten() else { return false };
-        self.carry_out_task(id, ran, is_quiet);
+        let Some((completed, is_quiet)) = completed.flatten() else { return false };
+        self.after_task(id, completed, is_quiet);
         if self.is_timed() {
             self.update_due(id);
         }
         true
     }
 
-    /// Lets a member handle a message without the queue of its executor, and poll its state before and after. That is what
-    /// happens in nearly every step, and the queue would cost twice as much. The tasks get the numbers that they would have
-    /// had there, so a step that is taken task by task is the same.
+    /// Handles a message, with a state poll before and after, without using the executor's queue. Nearly every step is
+    /// of this kind, and the queue would double its cost. The tasks get the numbers that the queue would have given
+    /// them, so running the step task by task has the same result.
     ///
     /// # Errors
     /// The message, if it must be queued: the member is paused or busy.
     pub(super) fn handle_now(&mut self, from: ReplicaId, id: ReplicaId, message: AnyMessage) -> Result<(), AnyMessage> {
-        // After a cancelled poll, only the queued task makes up for it. Stored runs rely on that while a client is waiting.
-        let owes_poll = !self.desk.is_empty() && self.raft_client(id).is_some_and(Client::owes_poll);
+        // Only the queued task makes up for a cancelled poll. Stored runs rely on that while a request is pending.
+        let owes_poll = !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(Client::owes_poll);
         if owes_poll || self.is_paused(id) {
             return Err(message);
         }
@@ -150,23 +150,23 @@ impl Sim {
         let Some((polls_first, first)) = reserved else { return Err(message) };
         if polls_first {
             let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first, env, faults));
-            let Some((ran, is_quiet)) = polled else { return Err(message) };
+            let Some((completed, is_quiet)) = polled else { return Err(message) };
             if !is_quiet {
-                // What there was to do may have made new tasks, and they come before the message.
+                // The poll may have queued new tasks, which must run before the message.
                 self.with_driver(id, |driver, _, _, _| driver.queue_first(first + 1, from, message));
-                self.carry_out_task(id, ran, false);
+                self.after_task(id, completed, false);
                 return Ok(());
             }
-            self.carry_out_task(id, ran, true);
+            self.after_task(id, completed, true);
         }
         let number = first + u64::from(polls_first);
         let handled =
             self.with_driver(id, |driver, _, env, faults| driver.handle_now(number, from, message, env, faults));
-        let Some((ran, next)) = handled else { return Ok(()) };
-        self.carry_out_task(id, ran, false);
+        let Some((completed, next)) = handled else { return Ok(()) };
+        self.after_task(id, completed, false);
         let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(next, env, faults));
-        if let Some((ran, is_quiet)) = polled {
-            self.carry_out_task(id, ran, is_quiet);
+        if let Some((completed, is_quiet)) = polled {
+            self.after_task(id, completed, is_quiet);
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! What remains known of an executor after its node has stopped. It decides nothing and is in no digest.
+//! The record of a stopped node's executor. It does not affect the run and is not part of any digest.
 
 use crate::executor::MockEventExecutor;
 use crate::raft::{CompletedTask, Form, RaftClientDriver, Task, TaskKind};

@@ -1,14 +1,15 @@
-//! The messages that wait for a node's work: those that it has yet to handle, and those that it may not send yet.
+//! The messages that wait for a node's work: incoming ones that it cannot handle yet, and outgoing ones that it may not
+//! send yet.
 //!
-//! | Outgoing message | Leaves |
+//! | Outgoing message | Sent |
 //! |---|---|
 //! | Any, while an epoch, a vote or an installed snapshot is unsynced | After the sync |
 //! | The records that a KRaft leader serves as it appends them | At once, as in Kafka |
 //! | Any other, from a task that blocks the executor | When the task's work ends |
 //! | An acknowledgement of unsynced entries | After the sync |
 //!
-//! So that a follower stays in touch during a background sync, it acknowledges only its synced entries when it responds
-//! to a heartbeat, or when its Fetch request has waited as long as it would wait at the leader.
+//! To stay in contact with the leader during a background sync, a follower acknowledges only its synced entries. It
+//! does so when it responds to a heartbeat, or when its Fetch request has been withheld for the request's maximum wait.
 
 use super::Sim;
 use super::workload::Withheld;
@@ -19,7 +20,7 @@ use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
-    /// Whether a node has room for a message, or for a request if there is no sender. Records why it waits or is dropped.
+    /// Whether a node has room for a message, or for a request if `from` is `None`. Traces any queueing or drop.
     #[cold]
     pub(super) fn admits(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
@@ -33,11 +34,11 @@ impl Sim {
 
     /// Sends a message now, or withholds it.
     #[cold]
-    pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, mail: NetworkMessage) {
-        let Some(load) = self.workloads.get(from.index()) else { return self.transmit(from, to, mail) };
+    pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
+        let Some(load) = self.workloads.get(from.index()) else { return self.transmit(from, to, message) };
         let (awaits_task, synced) = (load.busy().is_some(), &load.synced);
-        let mut withheld = Withheld { to, mail, write: 0, awaits_task, fallback: None };
-        match &withheld.mail {
+        let mut withheld = Withheld { to, message, write: 0, awaits_task, fallback: None };
+        match &withheld.message {
             _ if load.barrier > synced.write => withheld.write = load.write,
             NetworkMessage::Peer(message) if message.serves_records() && load.has_just_written => {
                 withheld.awaits_task = false
@@ -64,7 +65,7 @@ impl Sim {
         self.update_due(from);
     }
 
-    /// Sends a message unless it still has to wait. If it does, it is returned.
+    /// Sends a message, or returns it if it still has to wait.
     fn send_if_free(&mut self, from: ReplicaId, mut withheld: Withheld) -> Option<Withheld> {
         let (now_us, load) = (self.now_us(), &self.workloads[from.index()]);
         let synced_write = load.synced.write;
@@ -72,13 +73,13 @@ impl Sim {
         if let Some((_, end_offset, partial)) = withheld.fallback.take_if(|&mut (at_us, ..)| at_us <= now_us)
             && withheld.write > synced_write
         {
-            (withheld.mail, withheld.write) = (partial, 0);
+            (withheld.message, withheld.write) = (partial, 0);
             self.note(from, ExtendedNote::AcknowledgedSynced { end_offset });
         }
         if withheld.awaits_task || withheld.write > synced_write {
             return Some(withheld);
         }
-        self.transmit(from, withheld.to, withheld.mail);
+        self.transmit(from, withheld.to, withheld.message);
         None
     }
 

@@ -35,12 +35,13 @@ impl Image {
 #[derive(Clone, Debug)]
 pub(super) struct Withheld {
     pub to: ReplicaId,
-    pub mail: NetworkMessage,
+    pub message: NetworkMessage,
     /// The write that must be synced first.
     pub write: u64,
-    /// Whether the task that made it is still running.
+    /// Whether it waits for the work of the task that sent it.
     pub awaits_task: bool,
-    /// When it is replaced by an acknowledgement of only the entries before an offset.
+    /// The time at which it is replaced by a partial acknowledgement, that acknowledgement's end offset, and the
+    /// message.
     pub fallback: Option<(u64, u64, NetworkMessage)>,
 }
 
@@ -50,7 +51,7 @@ pub(super) struct Workload {
     pub stalled_until_us: u64,
     /// When work last ended. The tasks that were due before then have been waiting for it.
     pub freed_us: u64,
-    /// Whether a message that arrived while the node was busy still waits for the one poll event.
+    /// Whether a message that arrived while the node was busy is still in the inbox of `Form::OnePoll`.
     pub has_backlog: bool,
     /// What the replica had written after its last task.
     pub seen: Writes,
@@ -60,9 +61,9 @@ pub(super) struct Workload {
     /// The task that made the last write, and whether it was the last task.
     pub writer: (u64, TaskKind),
     pub has_just_written: bool,
-    /// What a power failure would leave.
+    /// The content that would survive a power failure.
     pub synced: Image,
-    /// The sync in progress, and what it will leave.
+    /// The sync in progress, and the content that it makes durable.
     pub sync: Option<(Work, Image)>,
     /// The work on the executor other than a sync, and the work that will follow it.
     pub running: Option<Work>,
@@ -132,7 +133,7 @@ impl Workload {
         self.withheld.iter().filter_map(|it| Some(it.fallback.as_ref()?.0)).min()
     }
 
-    /// The time of its next event, and the task after which that is named.
+    /// The time of the next work event, and the number of the task that identifies it.
     pub fn next_event(&self) -> Option<(u64, u64)> {
         let fallback_us = self.fallback_us().unwrap_or(NEVER);
         let sync = self.sync_work().map(|work| (work.end_us.min(fallback_us), work.task));
@@ -169,9 +170,9 @@ impl Workload {
             }
         }
         out.u64(self.withheld.len() as u64);
-        for Withheld { to, mail, write, awaits_task, fallback } in &self.withheld {
+        for Withheld { to, message, write, awaits_task, fallback } in &self.withheld {
             out.u8(to.0);
-            mail.encode(out);
+            message.encode(out);
             out.u64(*write);
             out.bool(*awaits_task);
             out.option(fallback.as_ref().map(|&(at_us, ..)| at_us));

@@ -1,17 +1,20 @@
-//! Where a run has been, so that it can be there again.
+//! Records a run, so that any earlier position can be restored.
 //!
-//! A history keeps the commands of a run and clones of it at some positions; going anywhere is restoring the nearest
-//! clone before it and replaying. Clones are taken every [`SPACING`] steps; past [`CHECKPOINTS_MAX`] of them half are let
-//! go and the spacing doubles. Clones are shared, so that a copy of a history, which is how a branch begins, is cheap.
+//! A history stores the run's actions and checkpoints, which are clones of the simulation. A seek restores the nearest
+//! earlier checkpoint and replays from there. A checkpoint is taken every [`SPACING`] steps. When there are more than
+//! [`CHECKPOINTS_MAX`], every second one is dropped and the spacing doubles. Checkpoints are shared, so cloning a
+//! history to start a branch is cheap.
 //!
-//! Commands stand at their positions; *plans* wait for their time, and take their place among the commands when it comes.
+//! A recorded action has a position. A *plan* is an action that is scheduled for a time; it is recorded when it runs.
 //!
-//! A plan that the cluster refuses is skipped and takes no step. A record lists skipped and waiting plans together, so a replay
-//! tests each plan at its own time and skips it again.
-//!
-//! Holds always: a plan that waits comes after every command on record.
+//! A plan that the cluster rejects is skipped and takes no step. A saved run lists skipped and waiting plans together,
+//! so a replay tests each plan at its own time and skips it again.
 //!
 //! Timeline marks cover the whole run, but event traces are kept only near the current position.
+//!
+//! # Invariants
+//!
+//! Every waiting plan runs after all recorded actions.
 
 use super::cluster::Sim;
 mod cached;
@@ -24,40 +27,39 @@ use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Steps between two checkpoints at first: up to a million steps.
+/// The initial number of steps between checkpoints, which suffices for about a million steps.
 const SPACING: u64 = 512;
-/// Checkpoints kept.
 const CHECKPOINTS_MAX: usize = 2_000;
 
-/// A run with its past.
+/// A simulation with its recorded actions and checkpoints.
 #[derive(Clone, Debug)]
 pub struct History {
     now: Sim,
-    /// Rising by steps; the first is the start.
+    /// Ordered by step. The first is the initial state.
     checkpoints: Vec<Arc<Sim>>,
-    /// How far they are apart at least.
+    /// The minimum number of steps between checkpoints.
     spacing: u64,
-    /// The run one step before the end of the last seek, for whoever wants to see what that step changed.
+    /// The state one step before the target of the last seek, so that callers can see what that step changed.
     before: Option<Arc<Sim>>,
     commands: Cached<Vec<Placed<Action>>, Placed>,
-    /// How many of the commands have been carried out.
+    /// How many of `commands` have been executed.
     done: usize,
-    /// Rising by time.
+    /// Ordered by time.
     plans: Cached<VecDeque<Plan<Action>>, Plan>,
-    /// Plans that could not be carried out when their time came, and after which step that was.
+    /// The skipped plans, each with the position at which it was rejected and the reason.
     missed: Vec<(u64, Plan<Action>, CommandError)>,
-    /// The furthest position reached since the last command, and when that was, in global microseconds.
+    /// The furthest position reached since the last new action, and its time in global microseconds.
     end: u64,
     end_us: u64,
     marks: Vec<Mark>,
     /// The furthest position whose marks are kept.
     marked: u64,
-    /// Up to where entries are committed there.
+    /// The end of the committed entries at `marked`, exclusive.
     committed: u64,
 }
 
-/// Why the cluster would refuse a plan that is due, if it would.
-fn refusal(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
+/// Why the cluster would reject a due plan; `None` if it would accept it.
+fn rejection(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
     sim.check(plan.at_us.max(sim.now_us()), &plan.command).err()
 }
 
@@ -83,7 +85,7 @@ impl History {
         }
     }
 
-    /// The run as it is now.
+    /// The simulation at the current position.
     #[must_use]
     pub const fn now(&self) -> &Sim {
         &self.now
@@ -98,13 +100,13 @@ impl History {
     /// The scheduled actions, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan<Action>] {
-        // It is filled from lists and emptied from its front, so it never wraps.
+        // The deque is only built from a `Vec` or made contiguous after a push, so it never wraps.
         let (all, wrapped) = self.plans.as_slices();
-        debug_assert!(wrapped.is_empty(), "the plans lie in one piece");
+        debug_assert!(wrapped.is_empty(), "the plans are contiguous");
         all
     }
 
-    /// The scheduled actions that the cluster has refused so far, and why.
+    /// The scheduled actions that the cluster has rejected so far, with the reasons.
     pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let here = self.now.steps();
         self.missed.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
@@ -114,13 +116,13 @@ impl History {
     pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let is_free = self.done == self.commands.len();
         let due = self.plans.iter().take_while(move |plan| is_free && plan.at_us <= at_us);
-        due.map_while(|plan| Some((*plan, refusal(&self.now, plan)?)))
+        due.map_while(|plan| Some((*plan, rejection(&self.now, plan)?)))
     }
 
-    /// The skipped and the waiting plans, ordered by time, for a record.
+    /// The skipped and the waiting plans, ordered by time, for saving the run.
     ///
-    /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the command
-    /// and would succeed after it is therefore omitted.
+    /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the
+    /// command and would succeed after it is therefore omitted.
     #[must_use]
     pub fn all_scheduled(&self) -> Vec<Plan<Action>> {
         let mut missed = self.missed.clone();
@@ -129,7 +131,7 @@ impl History {
                 |&(step, plan, _): &(u64, Plan<Action>, CommandError)| step <= last.step && plan.at_us >= last.at_us;
             if missed.iter().any(is_tied) {
                 self.visit(last.step + 1, last.step + 1, |after, _| {
-                    missed.retain(|it| !is_tied(it) || refusal(after, &it.1).is_some());
+                    missed.retain(|it| !is_tied(it) || rejection(after, &it.1).is_some());
                 });
             }
         }
@@ -139,7 +141,7 @@ impl History {
         plans
     }
 
-    /// The run one step before the position that was last [sought](Self::seek).
+    /// The state one step before the target of the last [seek](Self::seek).
     #[must_use]
     pub fn before(&self) -> Option<&Sim> {
         self.before.as_deref()
@@ -164,7 +166,7 @@ impl History {
         self.commands.get(self.done).copied().filter(|placed| (placed.step, placed.tasks) == here)
     }
 
-    /// Whether a command comes within the next step, after some of its tasks.
+    /// Whether an action is recorded inside the next step, after tasks that have not run yet.
     fn has_command_within(&self) -> bool {
         let here = (self.now.steps(), self.now.tasks_into());
         self.commands.get(self.done).is_some_and(|placed| placed.step == here.0 && placed.tasks > here.1)
@@ -178,7 +180,7 @@ impl History {
         }
         let event_us = self.now.next_due_us();
         let mut due = self.plans.iter().take_while(|plan| plan.at_us <= event_us);
-        due.find(|plan| refusal(&self.now, plan).is_none()).copied()
+        due.find(|plan| rejection(&self.now, plan).is_none()).copied()
     }
 
     /// Whether no recorded command and no plan is still to come.
@@ -199,26 +201,26 @@ impl History {
         }
     }
 
-    /// Skips the refused plans that are due before the next step.
-    fn skip_refused_plans(&mut self) {
+    /// Skips the rejected plans that are due before the next step.
+    fn skip_rejected_plans(&mut self) {
         if self.plans.is_empty() || self.now.tasks_into() > 0 {
             return;
         }
         let end_us = self.next_due_us().saturating_add(1);
         match self.commands[self.done..].last() {
-            None => self.skip_refused(0, end_us),
-            // Recorded commands are still to come. An overdue plan that was not refused waits for the last of them.
-            Some(last) => self.skip_refused(self.now.now_us(), end_us.min(last.at_us)),
+            None => self.skip_rejected(0, end_us),
+            // Recorded actions remain. An overdue plan that was not rejected waits for the last of them.
+            Some(last) => self.skip_rejected(self.now.now_us(), end_us.min(last.at_us)),
         }
     }
 
     /// Skips the plans in `start_us..end_us`, up to the first one that the cluster would accept.
-    fn skip_refused(&mut self, start_us: u64, end_us: u64) {
+    fn skip_rejected(&mut self, start_us: u64, end_us: u64) {
         let first = self.plans.partition_point(|plan| plan.at_us < start_us);
         let (sim, known) = (&self.now, self.missed.len());
         let due = self.plans.range(first..).take_while(|plan| plan.at_us < end_us);
         self.missed.extend(due.map_while(|plan| {
-            Some((sim.steps(), Plan { at_us: plan.at_us.max(sim.now_us()), ..*plan }, refusal(sim, plan)?))
+            Some((sim.steps(), Plan { at_us: plan.at_us.max(sim.now_us()), ..*plan }, rejection(sim, plan)?))
         }));
         let skipped = self.missed.len() - known;
         self.plans.drain(first..first + skipped);
@@ -226,7 +228,7 @@ impl History {
 
     /// Moves the plan that is the next step, if any, to the recorded commands.
     fn record_due_plan(&mut self) {
-        self.skip_refused_plans();
+        self.skip_rejected_plans();
         if let Some(plan) = self.next_scheduled() {
             self.plans.pop_front();
             let placed = Placed::manual(self.now.steps(), plan.at_us.max(self.now.now_us()), plan.command);
@@ -234,11 +236,11 @@ impl History {
         }
     }
 
-    /// Takes one step, be it a command on record or the next event. Stops within a step where a command comes there.
-    /// False if nothing is left to do.
+    /// Runs one step: the action recorded here, a due plan or the next event. Stops early if an action is recorded
+    /// inside the step. Returns false if nothing is pending.
     ///
     /// # Errors
-    /// [`CommandError`] if a command on record cannot be carried out at its position; the run stays before it.
+    /// [`CommandError`] if a recorded action cannot be executed at its position. The run stops before that action.
     pub fn step(&mut self) -> Result<bool, CommandError> {
         let before = self.now.steps();
         while self.has_command_within() {
@@ -246,7 +248,7 @@ impl History {
                 return Ok(false);
             }
             if self.now.steps() > before {
-                // The step had fewer tasks than the command says.
+                // The step had fewer tasks than the action's position requires.
                 return Err(CommandError::NoSuchEvent);
             }
             if self.next_action().is_some() {
@@ -276,7 +278,7 @@ impl History {
         Ok(true)
     }
 
-    /// Runs one executor task of the next step, or the command on record that comes here. False if nothing is left.
+    /// Runs one executor task of the next step, or the action that is due here. Returns false if nothing is pending.
     ///
     /// # Errors
     /// As with [`step`](Self::step).
@@ -284,7 +286,7 @@ impl History {
         if self.next_action().is_some() || self.next_scheduled().is_some() {
             return self.step();
         }
-        self.skip_refused_plans();
+        self.skip_rejected_plans();
         if !self.now.step_task() {
             return Ok(false);
         }
@@ -296,10 +298,10 @@ impl History {
         self.mark();
         self.end = self.end.max(self.now.steps());
         self.end_us = self.end_us.max(self.now.now_us());
-        self.remember();
+        self.checkpoint_if_due();
     }
 
-    fn remember(&mut self) {
+    fn checkpoint_if_due(&mut self) {
         let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.steps());
         if self.now.steps() < last.saturating_add(self.spacing) || self.now.tasks_into() > 0 {
             return;
@@ -315,9 +317,9 @@ impl History {
         }
     }
 
-    /// Forgets what was to come by hand; what was planned waits for its time again.
+    /// Discards the later manual actions, and schedules the later planned ones again.
     fn forget_future(&mut self) {
-        // A plan that was skipped later may succeed in the new future.
+        // A plan that was skipped later may succeed on the new timeline.
         let begun = self.now.steps() + u64::from(self.now.tasks_into() > 0);
         let skipped = self.missed.extract_if(.., |&mut (step, ..)| step >= begun).map(|(step, plan, _)| (step, plan));
         let planned = self.commands.drain(self.done..).filter(|placed| placed.is_planned);
@@ -338,13 +340,13 @@ impl History {
 
     /// Cancels a scheduled action.
     pub fn unschedule(&mut self, plan: Plan<Action>) {
-        if let Some(place) = self.plans.iter().position(|&known| known == plan) {
-            self.plans.remove(place);
+        if let Some(index) = self.plans.iter().position(|&known| known == plan) {
+            self.plans.remove(index);
         }
     }
 
-    /// Forgets what is known beyond a position.
-    fn cut(&mut self, here: u64) {
+    /// Discards the marks and checkpoints after a position, and makes the current position the end of the run.
+    fn truncate(&mut self, here: u64) {
         self.end = self.now.steps();
         self.end_us = self.now.now_us();
         self.marks.retain(|mark| mark.step <= here);
@@ -357,43 +359,43 @@ impl History {
         self.checkpoints.retain(|checkpoint| checkpoint.steps() <= here);
     }
 
-    /// Forgets everything beyond the present: what is known, and what was to come by hand.
+    /// Discards the marks, checkpoints and manual actions after the current position. Scheduled actions are kept.
     pub fn forget_ahead(&mut self) {
         self.forget_future();
-        self.cut(self.now.steps());
+        self.truncate(self.now.steps());
     }
 
     /// Performs a new action here, and forgets the later ones.
     ///
     /// # Errors
-    /// [`CommandError`] if it cannot be carried out; then nothing is forgotten.
+    /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let placed = Placed { step: self.now.steps(), tasks: self.now.tasks_into(), ..placed };
         let so_far = self.open_marks();
         self.now.check(placed.at_us, &placed.command)?;
         self.forget_future();
-        self.skip_refused(0, placed.at_us);
+        self.skip_rejected(0, placed.at_us);
         self.now.perform(placed)?;
         self.commands.push(Placed { check: Some(self.now.check_byte()), ..placed });
         self.done += 1;
-        self.cut(placed.step);
+        self.truncate(placed.step);
         self.marks.extend(so_far);
         self.mark();
-        self.remember();
+        self.checkpoint_if_due();
         Ok(())
     }
 
-    /// Goes to a position, back or forward: so many steps, and so many tasks into the next. Stops early where nothing is
-    /// left to do, and where a command ends the step.
+    /// Moves backward or forward to the position after `step` steps and `tasks` tasks of the next step. Stops early if
+    /// nothing is pending or if an action ends the step.
     ///
     /// # Errors
-    /// [`CommandError`] if a command on record cannot be carried out on the way.
+    /// [`CommandError`] if a recorded action fails during the replay.
     pub fn seek(&mut self, step: u64, tasks: u32) -> Result<(), CommandError> {
         let after = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() <= step);
-        let place = after.saturating_sub(1);
-        // One step short, so that the trace of the last step is there again.
-        let place = if self.checkpoints[place].steps() == step { place.saturating_sub(1) } else { place };
-        let from = &self.checkpoints[place];
+        let index = after.saturating_sub(1);
+        // Start before the target, so that the replay regenerates the trace of the last step.
+        let index = if self.checkpoints[index].steps() == step { index.saturating_sub(1) } else { index };
+        let from = &self.checkpoints[index];
         let is_back = (step, tasks) < (self.now.steps(), self.now.tasks_into());
         if is_back || from.steps() > self.now.steps() {
             self.now = Sim::clone(from);
@@ -402,9 +404,9 @@ impl History {
             self.before = None;
         }
         // When the run stops inside a step, `before` is the state at the start of that step.
-        let looked_at = step.saturating_sub(u64::from(tasks == 0));
+        let before_step = step.saturating_sub(u64::from(tasks == 0));
         while self.now.steps() < step {
-            if self.now.steps() == looked_at {
+            if self.now.steps() == before_step {
                 self.before = Some(Arc::new(self.now.clone()));
             }
             if !self.step()? {
@@ -415,7 +417,7 @@ impl History {
             self.before = Some(Arc::new(self.now.clone()));
         }
         while self.now.steps() == step && self.now.tasks_into() < tasks {
-            self.skip_refused_plans();
+            self.skip_rejected_plans();
             if self.next_action().is_some() || self.next_scheduled().is_some() || !self.now.step_task() {
                 break;
             }
@@ -425,8 +427,8 @@ impl History {
         Ok(())
     }
 
-    /// Replays the steps from `first` to `last` (by the position after them; 0 is the start) and gives each step's trace to
-    /// `visit`. The run stays where it is.
+    /// Replays the steps `first..=last` on a copy, and passes each step's state and trace to `visit`. A step is
+    /// numbered by the position after it; 0 is the start of the run.
     pub fn visit(&self, first: u64, last: u64, mut visit: impl FnMut(&Sim, &[TraceEvent])) {
         let after = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() < first.max(1));
         let start = &self.checkpoints[after.saturating_sub(1)];
@@ -459,13 +461,13 @@ impl History {
         }
     }
 
-    /// What happened in the whole run so far that is worth a mark, in order; also after the position where one stands.
+    /// The timeline marks of the whole run, in order, including those after the current position.
     #[must_use]
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
 
-    /// Keeps the marks of the last step, if it is the furthest yet.
+    /// Records the marks of the last step, unless they are recorded already.
     #[inline(always)]
     fn mark(&mut self) {
         let step = self.now.steps();
@@ -504,12 +506,12 @@ impl History {
         self.marks.extend(broken.map(|it| Mark { step, at_us, replica: it.replica, what: MarkKind::Broken }));
     }
 
-    /// The marks of an open step so far, which a command within it would wipe from the trace.
+    /// The marks of the open step so far. They must be collected before an action clears the trace.
     fn open_marks(&self) -> Vec<Mark> {
         if self.now.tasks_into() == 0 { Vec::new() } else { self.marks_of(self.now.steps() + 1) }
     }
 
-    /// What of the last trace is worth a mark, as part of a step.
+    /// The marks for the last trace, attributed to `step`.
     fn marks_of(&self, step: u64) -> Vec<Mark> {
         let mut committed = self.committed;
         let mut marks = Vec::new();
@@ -536,10 +538,10 @@ impl History {
         marks
     }
 
-    /// Goes to the last position at or before a time, in global microseconds, as far as the run has come.
+    /// Moves to the last position at or before `at_us` (global microseconds), but not beyond the end of the run.
     ///
     /// # Errors
-    /// [`CommandError`] if a command on record cannot be carried out on the way.
+    /// [`CommandError`] if a recorded action fails during the replay.
     pub fn seek_time(&mut self, at_us: u64) -> Result<(), CommandError> {
         let after = self.checkpoints.partition_point(|checkpoint| checkpoint.now_us() <= at_us);
         let start = self.checkpoints[after.saturating_sub(1)].steps();

@@ -4,7 +4,7 @@ use super::command::{Command, Placed, Plan};
 use super::settings::Durations;
 use crate::raft::ReplicaId;
 
-/// Something that a user does to a run.
+/// A user's intervention in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Action {
@@ -14,7 +14,7 @@ pub enum Action {
     SetSyncInterval { replica: ReplicaId, interval_us: u32 },
     /// Sets how long a node's work takes, including the work in progress.
     SetDurations { replica: ReplicaId, durations: Durations },
-    /// No sync or snapshot of a node ends during the next `duration_us`. It replaces an earlier stall, so 0 ends one.
+    /// Blocks a node's syncs and snapshots for `duration_us`. It replaces an earlier stall, so 0 ends a stall.
     StallDisk { replica: ReplicaId, duration_us: u32 },
     /// Copies a node's disk, and replaces its earlier backup.
     TakeBackup { replica: ReplicaId },
@@ -47,7 +47,7 @@ impl Action {
         }
     }
 
-    /// The node that it acts on; see [`Command::place`].
+    /// The affected node; see [`Command::place`].
     #[must_use]
     pub const fn place(&self) -> ReplicaId {
         match *self {

@@ -1,51 +1,51 @@
-//! What people do to a run.
+//! The commands with which a user intervenes in a run.
 //!
-//! A command is data, named by what is stable under other commands: replicas, links, and events by their own numbers.
-//! Given at a position and a time it is part of the run's record, and replays.
+//! A command is plain data. It refers to replicas, links and events by identifiers that other commands do not change.
+//! Together with its position and time, it is recorded and can be replayed.
 
 use super::clients::{CLIENTS_MAX, ClientOptions, ClientTimer, WAITING_MAX, client_id, client_number};
 use super::settings::LinkConditions;
 use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, Timer};
 
-/// A message in flight, by its link, its number there, and whether its second delivery is meant.
+/// Identifies an in-flight message: sender, receiver, sequence number on the link, and whether it is the duplicate.
 pub type FlightName = (ReplicaId, ReplicaId, u32, bool);
 
-/// The name of something that can happen next.
+/// Identifies a pending event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventName {
     /// `link 2>3 #17`: a message's delivery.
     Delivery {
         from: ReplicaId,
         to: ReplicaId,
-        /// Its number on the link.
+        /// The sequence number on the link.
         number: u32,
         /// Whether it is the second delivery of a duplicated message.
         is_copy: bool,
     },
-    /// `timer 3 election timeout #4`: a timer going off.
+    /// `timer 3 election timeout #4`: a replica's timer fires.
     Timer {
         replica: ReplicaId,
         timer: Timer,
-        /// How often it has been armed.
+        /// How many times the timer has been armed.
         number: u32,
     },
-    /// `task 3 #9`: a task that waits on a replica's executor.
+    /// `task 3 #9`: a task that is queued on a replica's executor.
     Task {
         replica: ReplicaId,
         /// How many tasks that executor has accepted before.
         number: u32,
     },
-    /// `client 1 timeout #4`: a client's alarm going off.
+    /// `client 1 timeout #4`: a client's timer fires.
     Client {
-        /// Whose, from 0.
+        /// The client's index, from 0.
         client: u8,
         alarm: ClientTimer,
-        /// How often it has been set.
+        /// How many times the timer has been armed.
         number: u32,
     },
 }
 
-/// Who is in which group of a partition: replicas by their number, then clients. All in group 0: no partition.
+/// The partition group of each replica, then of each client. There is no partition if all are in group 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Groups([u8; MEMBERS_MAX]);
 
@@ -58,7 +58,7 @@ impl Default for Groups {
 }
 
 impl Groups {
-    const fn place(id: ReplicaId) -> usize {
+    const fn index(id: ReplicaId) -> usize {
         match client_number(id) {
             Some(client) => REPLICAS_MAX as usize + client as usize,
             None => id.index(),
@@ -69,36 +69,36 @@ impl Groups {
     #[must_use]
     #[inline]
     pub fn of(&self, id: ReplicaId) -> u8 {
-        self.0.get(Self::place(id)).copied().unwrap_or(0)
+        self.0.get(Self::index(id)).copied().unwrap_or(0)
     }
 
     /// Puts a replica or a client into a group.
     pub fn put(&mut self, id: ReplicaId, group: u8) {
-        if let Some(slot) = self.0.get_mut(Self::place(id)) {
+        if let Some(slot) = self.0.get_mut(Self::index(id)) {
             *slot = group;
         }
     }
 
-    /// Whether two are in different groups.
+    /// Whether two endpoints are on different sides of the partition.
     #[must_use]
     #[inline]
     pub fn are_apart(&self, one: ReplicaId, other: ReplicaId) -> bool {
         self.of(one) != self.of(other)
     }
 
-    /// The largest group's number.
+    /// The highest group number in use.
     #[must_use]
     pub fn last(&self) -> u8 {
         self.0.iter().copied().max().unwrap_or(0)
     }
 
-    /// Everybody that is not in group 0, with the group.
+    /// The replicas and clients outside group 0, each with its group.
     pub fn apart(&self) -> impl Iterator<Item = (ReplicaId, u8)> {
-        let id = |place: usize| {
-            let place = u8::try_from(place).unwrap_or(u8::MAX);
-            if place < REPLICAS_MAX { ReplicaId(place) } else { client_id(place - REPLICAS_MAX) }
+        let id = |index: usize| {
+            let index = u8::try_from(index).unwrap_or(u8::MAX);
+            if index < REPLICAS_MAX { ReplicaId(index) } else { client_id(index - REPLICAS_MAX) }
         };
-        self.0.iter().enumerate().filter(|(_, group)| **group > 0).map(move |(place, group)| (id(place), *group))
+        self.0.iter().enumerate().filter(|(_, group)| **group > 0).map(move |(index, group)| (id(index), *group))
     }
 
     pub(super) fn encode(&self, out: &mut Encoder) {
@@ -108,158 +108,150 @@ impl Groups {
     }
 }
 
-/// An intervention.
+/// A user's intervention in a run. [`Action`](super::Action) has further ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A replica stops at once; what is not on disk is lost.
+    /// Stops a replica immediately. Its volatile state is lost.
     Crash {
         replica: ReplicaId,
         /// Whether records not yet flushed survive.
         keep_unflushed: bool,
     },
-    /// A crashed replica starts from its disk.
+    /// Restarts a crashed replica from its disk.
     Restart {
         replica: ReplicaId,
-        /// Whether the disk was lost, so that it starts from an empty one: outside what Raft promises to survive.
+        /// Whether the replica starts with an empty disk, which violates Raft's assumptions.
         is_wiped: bool,
     },
-    /// A client appends records at a replica, which it believes to lead the replica's epoch: `count` of them, each setting
-    /// `key`, to `value`, `value + 1` and so on.
+    /// Appends `count` records at a replica, in its current epoch. They set `key` to `value`, `value + 1` and so on.
     Append {
         replica: ReplicaId,
         key: u16,
         /// The value of the first record.
         value: u64,
-        /// How many records.
         count: u8,
     },
-    /// A replica is asked to give up leadership of its epoch.
+    /// Asks a leader to step down in its current epoch.
     Resign { replica: ReplicaId },
-    /// A leader is asked to change who belongs to the cluster.
+    /// Asks a leader to start a membership change.
     ChangeMembers {
         /// The leader.
         replica: ReplicaId,
         how: MemberChange,
         who: ReplicaSet,
     },
-    /// A leader is asked to hand over.
+    /// Requests a leadership transfer.
     Transfer {
-        /// The leader, or whoever passes the request on to it.
+        /// The leader, or a node that forwards the request to it.
         replica: ReplicaId,
-        /// To whom; to the best placed without one.
+        /// The target. With `None`, the leader chooses the most suitable one.
         to: Option<ReplicaId>,
     },
-    /// A client asks a replica, and hears what came of it.
+    /// Submits a client request directly to a replica, bypassing the network.
     Ask { replica: ReplicaId, ask: Ask },
-    /// A replica writes a snapshot and forgets the entries before its end.
+    /// Makes a replica write a snapshot and discard the entries that it covers.
     TakeSnapshot { replica: ReplicaId },
-    /// A KRaft leader is asked to write the voters into the log, where they can be changed: kraft.version 1.
+    /// Asks a KRaft leader to upgrade to kraft.version 1, which stores the voter set in the log so that it can change.
     Upgrade { replica: ReplicaId },
-    /// A replica is asked to finish gracefully.
+    /// Asks a replica to shut down gracefully.
     Shutdown {
         replica: ReplicaId,
-        /// How long it may take, in milliseconds.
         timeout_ms: u32,
     },
-    /// An event that is to come happens now. A message so delivered had a shorter flight; a timer so fired has its
-    /// deadline moved to now; a task so run overtakes the others of its executor, which go on waiting.
+    /// Runs a pending event now: a message arrives early, a timer's deadline moves to the present, or a task runs ahead
+    /// of the others on its executor, which stay queued.
     RunNow { event: EventName },
-    /// A task is taken from a replica's executor, and nobody tells the replica.
+    /// Removes a task from a replica's executor without notifying the replica.
     Cancel {
         replica: ReplicaId,
         /// The task's number.
         number: u32,
     },
-    /// A message in flight is lost.
+    /// Drops an in-flight message.
     Drop {
         from: ReplicaId,
         to: ReplicaId,
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether the command applies to the duplicate of the message.
         is_copy: bool,
     },
-    /// A message in flight is held, so that it does not arrive; or one that is held flies on, with the rest of its flight.
+    /// Holds an in-flight message, or releases a held one with its remaining latency.
     SetHeld {
         from: ReplicaId,
         to: ReplicaId,
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether the command applies to the duplicate of the message.
         is_copy: bool,
         /// Whether it is held from now on.
         is_held: bool,
     },
-    /// A message in flight is delivered a second time, the given microseconds after the first.
+    /// Delivers an in-flight message a second time, `after_us` after the first delivery.
     Duplicate {
         from: ReplicaId,
         to: ReplicaId,
         number: u32,
-        /// How much later.
         after_us: u32,
     },
-    /// A message in flight arrives later.
+    /// Delays an in-flight message.
     Delay {
         from: ReplicaId,
         to: ReplicaId,
         number: u32,
-        /// Whether the second delivery is meant.
+        /// Whether the command applies to the duplicate of the message.
         is_copy: bool,
-        /// How much later.
         by_us: u32,
     },
-    /// Two messages that fly arrive each when the other would have.
+    /// Swaps the arrival times of two in-flight messages.
     Swap { one: FlightName, other: FlightName },
-    /// A timer or a client's alarm goes off later.
+    /// Postpones a replica's or a client's timer.
     PushBack {
         event: EventName,
-        /// How much later, by the clock that it is read by.
+        /// The delay, measured on the clock of the timer's owner.
         by_us: u32,
     },
-    /// Spaces the voters' election timeouts anew: the first stays as it is, the others follow in the same order with
-    /// `apart_us` between them. With 0 all go off at once, which splits the vote.
+    /// Spaces the voters' election timeouts evenly. The first keeps its deadline, and the others follow in the same
+    /// order, `apart_us` apart. With 0 all expire together, which splits the vote.
     SpaceTimers {
-        /// How far apart, in microseconds.
         apart_us: u32,
     },
-    /// A replica stands still: it runs no task, and messages wait at its door. Its clock goes on.
+    /// Pauses a replica: it runs no tasks, and incoming messages are queued. Its clock keeps running.
     Pause { replica: ReplicaId },
-    /// A paused replica goes on: first with what waited.
+    /// Resumes a paused replica, starting with the timers and messages that became due during the pause.
     Resume { replica: ReplicaId },
-    /// A replica's clock goes faster or slower from now on.
+    /// Changes the rate of a replica's clock.
     SetClock {
         replica: ReplicaId,
         /// Local microseconds per million global ones.
         rate_ppm: u32,
     },
-    /// Parts the cluster: groups do not hear each other from now on. Cuts of single links stay as they are.
+    /// Partitions the network: messages sent between groups are lost from now on. Individually cut links stay cut.
     Partition {
-        /// Who is in which group.
         groups: Groups,
     },
-    /// Heals every cut, and puts all into one group.
+    /// Removes the partition and restores every cut link.
     Heal,
-    /// A client of the cluster joins.
+    /// Adds a client.
     AddClient {
-        /// How it behaves.
         options: ClientOptions,
     },
-    /// A client has something to set; it sends it when what it sent before is settled.
+    /// Queues a write at a client, which sends it once its earlier requests have completed.
     ClientRequest {
-        /// Which client, from 0.
+        /// The client's index, from 0.
         client: u8,
         key: u16,
         value: u64,
     },
-    /// A client wants to know the value of a key.
+    /// Queues a read at a client.
     ClientRead {
-        /// Which client, from 0.
+        /// The client's index, from 0.
         client: u8,
         key: u16,
     },
-    /// A client has something to set every so often from now on, or no longer.
+    /// Starts or stops a client's periodic writes.
     SetRate {
-        /// Which client, from 0.
+        /// The client's index, from 0.
         client: u8,
-        /// How often; 0: no longer.
+        /// The interval between writes; 0 stops them.
         every_us: u32,
     },
     /// Cuts or heals a directed link.
@@ -269,9 +261,9 @@ pub enum Command {
         /// Whether it is cut from now on.
         is_cut: bool,
     },
-    /// Sets how one link (or, without one, every link) treats messages from now on.
+    /// Sets the latency and the fault rates of a link, for messages sent from now on.
     SetLink {
-        /// Which link; all without one.
+        /// The sender and the receiver; `None` for all links.
         link: Option<(ReplicaId, ReplicaId)>,
         conditions: LinkConditions,
     },
@@ -284,7 +276,8 @@ pub enum Command {
 }
 
 impl EventName {
-    /// Its number: of a message on its link, of a task on its executor; of a timer how often it has been armed.
+    /// A message's sequence number on its link, a task's number on its executor, or how many times a timer has been
+    /// armed.
     #[must_use]
     pub const fn number(&self) -> u32 {
         match *self {
@@ -295,7 +288,7 @@ impl EventName {
         }
     }
 
-    /// Where it happens: the replica or the client.
+    /// The replica or client at which the event occurs.
     #[must_use]
     pub const fn place(&self) -> ReplicaId {
         match *self {
@@ -323,7 +316,7 @@ impl Command {
         )
     }
 
-    /// Whether it is a fault: something that breaks, or is mended.
+    /// Whether it injects or repairs a fault.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -363,7 +356,7 @@ impl Command {
         }
     }
 
-    /// Whether it can be said of any run of such a cluster, whatever its protocol: it names no message, timer, task or role.
+    /// Whether it means the same under either protocol, because it names no message, timer, task or role.
     #[must_use]
     pub const fn suits_any_run(&self) -> bool {
         match self {
@@ -373,7 +366,7 @@ impl Command {
         }
     }
 
-    /// The replica it is about: the one it acts on, or the sender of the link; the first for all.
+    /// The affected replica or client. For a link this is the sender, and for the whole cluster the first replica.
     #[must_use]
     pub const fn place(&self) -> ReplicaId {
         match *self {
@@ -417,22 +410,21 @@ impl Command {
 /// A command, or an [`Action`](super::Action), with its position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Placed<C = Command> {
-    /// After how many steps.
+    /// The number of steps completed before it.
     pub step: u64,
-    /// After how many executor tasks of the next step.
+    /// The number of executor tasks of the next step that ran before it.
     pub tasks: u32,
-    /// What the clock showed, in global microseconds.
+    /// The simulated time, in global microseconds.
     pub at_us: u64,
-    /// What was done.
     pub command: C,
-    /// Whether it was planned for its time, and not given at its place.
+    /// Whether it was scheduled for a time, rather than issued manually at this position.
     pub is_planned: bool,
-    /// A byte of the run's digest right after it, once that is known.
+    /// One byte of the run digest immediately after the command; `None` until it has been executed.
     pub check: Option<u8>,
 }
 
 impl Placed {
-    /// One that is given by hand between two steps.
+    /// A command that the user issues between two steps.
     #[must_use]
     pub const fn by_hand(step: u64, at_us: u64, command: Command) -> Self {
         Self { step, tasks: 0, at_us, command, is_planned: false, check: None }
@@ -442,70 +434,58 @@ impl Placed {
 /// A command, or an [`Action`](super::Action), that is scheduled for a time. It precedes the events of that instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan<C = Command> {
-    /// When, in global microseconds.
+    /// In global microseconds.
     pub at_us: u64,
     pub command: C,
 }
 
-/// Why a command cannot be carried out here.
+/// Why a command cannot be executed in the current state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CommandError {
-    /// There is no such replica.
     #[error("there is no node {0}")]
     NoSuchReplica(ReplicaId),
-    /// It is crashed already.
     #[error("node {0} is down")]
     IsDown(ReplicaId),
-    /// It is running.
     #[error("node {0} is running")]
     IsUp(ReplicaId),
-    /// No such message is in flight, no such timer armed, or no such task waits.
+    /// The message is not in flight, the timer is not armed, or the task is not queued.
     #[error("that event is no longer pending")]
     NoSuchEvent,
-    /// The message is held.
     #[error("that message is held")]
     IsHeld,
-    /// The message is not held.
     #[error("that message is not held")]
     IsNotHeld,
-    /// One of the two messages does not fly, or they are one.
+    /// A message is held or addressed to a paused replica, or both names refer to the same message.
     #[error("only two in-flight messages can be swapped")]
     CannotSwap,
-    /// It is paused.
     #[error("node {0} is paused")]
     IsPaused(ReplicaId),
-    /// It is not paused.
     #[error("node {0} is not paused")]
     IsNotPaused(ReplicaId),
-    /// There is no such client.
     #[error("there is no such client")]
     NoSuchClient,
-    /// There are as many clients as there can be.
     #[error("the limit of {CLIENTS_MAX} clients has been reached")]
     TooManyClients,
-    /// A client has so much to send that it takes no more.
+    /// The client's request queue is full. The client is numbered from 1 here.
     #[error("client {0} has reached the limit of {WAITING_MAX} queued requests")]
     ClientIsFull(u8),
-    /// Fewer than two voters wait for a timer to campaign on.
+    /// Fewer than two voters have a running election timer.
     #[error("fewer than two election timers are running")]
     NothingToSpace,
-    /// Only the paper's Raft has reads and sessions here.
+    /// The protocol is KRaft, for which reads and client sessions are not simulated.
     #[error("reads and client sessions are simulated only for Raft")]
     NotInThisProtocol,
-    /// Nothing is cut.
     #[error("there is no partition or blocked link")]
     NothingToHeal,
-    /// The message has a copy already.
     #[error("that message has already been duplicated")]
     HasCopy,
     /// The time is before the last event or after the next one.
     #[error("the clock cannot be set to {at_us} µs: it shows {now_us} µs and the next event is due at {next_us} µs")]
     WrongTime {
-        /// What was asked for.
+        /// The requested time.
         at_us: u64,
-        /// What the clock shows.
         now_us: u64,
-        /// When something is due next.
+        /// When the next event is due.
         next_us: u64,
     },
     /// The node is a leader or a non-voter.

@@ -1,4 +1,4 @@
-//! The events that [`What`](super::What) cannot hold, and the complete trace of a step.
+//! The events that [`TraceEventKind`](super::TraceEventKind) cannot hold, and the complete trace of a step.
 
 use super::action::Action;
 use super::trace::TraceEvent;

@@ -1,26 +1,25 @@
-//! What really became of a request, by all logs: more than any client can know.
+//! Determines the actual outcome of a client request from all logs, which no client can see.
 
 use super::clients::AppendedAt;
 use super::cluster::Sim;
 use crate::raft::{Replica, ReplicaId};
 
-/// What really became of what a node took in.
+/// The actual outcome of a request that a node appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestResult {
-    /// It is committed.
     Committed,
-    /// Something else is committed at its offset: it will never be.
+    /// A different entry is committed at its offset, so it can never be committed there.
     Overwritten,
-    /// Nobody holds it any more.
+    /// No node has the entry any longer.
     Lost,
-    /// It may be committed yet, or not.
+    /// Undecided: the entry may still be committed.
     Open,
 }
 
-/// What really became of what a node took in, by all logs.
+/// The actual outcome of request `number` of `client`, for the entry that a node appended at the given position.
 #[must_use]
-pub fn fate(sim: &Sim, client: u8, number: u32, taken: AppendedAt) -> RequestResult {
-    let AppendedAt { epoch, offset, .. } = taken;
+pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> RequestResult {
+    let AppendedAt { epoch, offset, .. } = appended;
     let epoch_at = |id: ReplicaId| {
         let log = sim.log(id).or_else(|| sim.disk_log(id));
         log.and_then(|log| log.get(offset)).map(|entry| entry.epoch)
@@ -29,9 +28,9 @@ pub fn fate(sim: &Sim, client: u8, number: u32, taken: AppendedAt) -> RequestRes
         sim.replica(id).and_then(|replica| replica.status().committed).is_some_and(|committed| committed > offset)
     };
     if sim.ids().any(committed) {
-        let is_it = sim.ever_committed(offset).is_some_and(|entry| entry.epoch == epoch);
-        return if is_it { RequestResult::Committed } else { RequestResult::Overwritten };
+        let is_same_entry = sim.ever_committed(offset).is_some_and(|entry| entry.epoch == epoch);
+        return if is_same_entry { RequestResult::Committed } else { RequestResult::Overwritten };
     }
     let is_held = sim.ids().any(|id| epoch_at(id) == Some(epoch));
-    if is_held || sim.desk().holds(client, number, offset) { RequestResult::Open } else { RequestResult::Lost }
+    if is_held || sim.pending_requests().holds(client, number, offset) { RequestResult::Open } else { RequestResult::Lost }
 }

@@ -1,7 +1,11 @@
-//! A whole cluster as one deterministic value: replicas on their executors, disks, links, one clock.
+//! A deterministic simulation of a cluster: replicas with their executors, disks, network links and one global clock.
 //!
-//! [`Sim`] is `Clone`; a clone has the same future. Nothing in it reads a clock, takes random numbers from outside, or depends on
-//! the order of a hash map. [`History`] remembers where it has been.
+//! [`Sim`] holds the current state. [`History`] records a run, so that any earlier state can be restored.
+//!
+//! # Invariants
+//!
+//! A clone of a [`Sim`] behaves exactly like the original. Nothing here reads a real clock, uses external randomness or
+//! depends on the iteration order of a hash map.
 
 mod action;
 mod clients;

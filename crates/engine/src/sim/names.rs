@@ -1,6 +1,6 @@
-//! The names of events that programs use: `link 2>3 #17`, `timer 3 election timeout #4`, `task 3 #9`, `client 1 timeout #4`.
+//! The textual names of events: `link 2>3 #17`, `timer 3 election timeout #4`, `task 3 #9`, `client 1 timeout #4`.
 //!
-//! The package finds events by these names, so they stay as they are, whatever language the page speaks.
+//! Users of the JavaScript package look events up by these names, so the names are stable and never translated.
 
 use super::clients::{ClientTimer, client_number};
 use super::command::{EventName, FlightName};
@@ -11,7 +11,7 @@ impl fmt::Display for EventName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self::Delivery { from, to, number, is_copy } => {
-                write!(f, "link {}>{} #{number}{}", End(from), End(to), if is_copy { " copy" } else { "" })
+                write!(f, "link {}>{} #{number}{}", Endpoint(from), Endpoint(to), if is_copy { " copy" } else { "" })
             }
             Self::Timer { replica, timer: Timer { kind, peer }, number } => {
                 write!(f, "timer {replica} {}", timer(kind))?;
@@ -22,7 +22,7 @@ impl fmt::Display for EventName {
             }
             Self::Task { replica, number } => write!(f, "task {replica} #{number}"),
             Self::Client { client, alarm: which, number } => {
-                write!(f, "client {} {} #{number}", client + 1, alarm(which))
+                write!(f, "client {} {} #{number}", client + 1, client_timer(which))
             }
         }
     }
@@ -34,16 +34,16 @@ impl From<FlightName> for EventName {
     }
 }
 
-/// The name of a message that was lost, which is no event: `lost 2>3 #17`.
+/// The name of a lost message, which has no delivery event: `lost 2>3 #17`.
 #[must_use]
 pub fn lost_name(from: ReplicaId, to: ReplicaId, number: u32) -> String {
-    format!("lost {}>{} #{number}", End(from), End(to))
+    format!("lost {}>{} #{number}", Endpoint(from), Endpoint(to))
 }
 
-/// An end of a link: a replica's number, or a client's after a `c`.
-struct End(ReplicaId);
+/// Formats an endpoint of a link: a replica's number, or `c` and a client's number.
+struct Endpoint(ReplicaId);
 
-impl fmt::Display for End {
+impl fmt::Display for Endpoint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match client_number(self.0) {
             Some(client) => write!(f, "c{}", client + 1),
@@ -71,8 +71,8 @@ const fn timer(kind: TimerKind) -> &'static str {
     }
 }
 
-const fn alarm(alarm: ClientTimer) -> &'static str {
-    match alarm {
+const fn client_timer(timer: ClientTimer) -> &'static str {
+    match timer {
         ClientTimer::Timeout => "timeout",
         ClientTimer::Retry => "retry",
         ClientTimer::Next => "next request",
@@ -85,7 +85,7 @@ mod tests {
     use crate::sim::client_id;
 
     #[test]
-    fn names_stay_as_programs_know_them() {
+    fn event_names_are_stable() {
         let (one, three) = (ReplicaId(0), ReplicaId(2));
         let timer = |kind, peer| EventName::Timer { replica: three, timer: Timer { kind, peer }, number: 4 };
         for (event, name) in [

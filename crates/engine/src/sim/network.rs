@@ -1,12 +1,13 @@
 //! Directed links and the messages in flight on them.
 //!
-//! Each message gets a number on its link, counted from 1, and draws its random numbers once, when it is sent: how long it flies,
-//! whether it is lost, delivered twice, or allowed to overtake. A message that may not overtake is delivered in order,
-//! like bytes of one connection. A cut link loses what is sent while it is cut, and so does one between two groups of a
-//! partition; what was sent before arrives. A message that is held arrives only once it is released; those behind it
-//! overtake it. What arrives at a paused replica waits at its door, and comes in in its order once it goes on.
+//! Each message gets a sequence number on its link, counted from 1. Its latency, loss, duplication and reordering are
+//! drawn once, when it is sent. Unless it is reordered, it is delivered in FIFO order, as on a TCP connection.
 //!
-//! Clients of the cluster have links to and from each replica, made when they join.
+//! A cut link or a partition drops messages when they are sent; messages already in flight still arrive. A held message
+//! arrives only after its release, and later messages overtake it. Messages for a paused replica are queued, and are
+//! delivered in order when it resumes.
+//!
+//! Each client has links to and from every replica, which are created when the client is added.
 
 use super::clients::{CLIENTS_MAX, FIRST_CLIENT, NetworkMessage, client_id, client_number};
 use super::command::{FlightName, Groups};
@@ -15,24 +16,24 @@ use super::settings::LinkConditions;
 use crate::executor::{Handle, NEVER, OrderedQueue};
 use crate::raft::{Encoder, ReplicaId, ReplicaSet};
 
-/// The most messages in flight: more than any cluster has whose links are not absurd. What comes on top is lost.
+/// The limit on in-flight messages, which only extreme link settings reach. Further messages are lost.
 pub const FLIGHTS_MAX: usize = 5_000;
 
 /// Orders deliveries: time, receiver, sender, number, copies last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DeliveryKey {
-    /// When it arrives, in global microseconds.
+    /// The arrival time, in global microseconds.
     pub at_us: u64,
     pub to: ReplicaId,
     pub from: ReplicaId,
-    /// Its number on the link.
+    /// The sequence number on the link.
     pub number: u32,
     /// Whether it is the second delivery of a duplicated message.
     pub is_copy: bool,
 }
 
 impl DeliveryKey {
-    /// Numbers that rise as keys do.
+    /// A numeric sort key with the same order as `Ord`.
     fn rank(&self) -> [u64; 3] {
         let link = u64::from(self.to.0) << 8 | u64::from(self.from.0);
         [self.at_us, link, u64::from(self.number) << 1 | u64::from(self.is_copy)]
@@ -45,28 +46,30 @@ pub struct Flight {
     pub message: NetworkMessage,
     /// When it was sent, in global microseconds.
     pub sent_us: u64,
-    /// While it is held: since when, in global microseconds, and how much of its flight was left then. It does not arrive.
+    /// Set while the message is held: the global time at which the hold began and the remaining latency, in
+    /// microseconds.
     pub held: Option<(u64, u64)>,
-    /// While its receiver is paused: when it is, or will be, at the door, in global microseconds.
+    /// Set while the receiver is paused: the time at which the message reaches its queue, in global microseconds.
     pub door_us: Option<u64>,
 }
 
-/// What became of a message when it was sent.
+/// What the network did with a message when it was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SendOutcome {
+    /// The message is in flight.
     Flies,
-    /// It flies, and so does a copy.
+    /// The message was duplicated, and both copies are in flight.
     FliesTwice,
-    /// It is lost on the way.
+    /// The message was dropped at random, or because too many are in flight.
     Lost,
-    /// The link is cut, or leads to another group of a partition.
+    /// The message was dropped because the link is cut or crosses a partition.
     Cut,
 }
 
 #[derive(Clone, Debug)]
 struct Link {
     sent: u32,
-    /// When the last message in order arrives.
+    /// The arrival time of the last message that was not reordered.
     in_order_us: u64,
     random: Stream,
     is_cut: bool,
@@ -84,26 +87,25 @@ impl Link {
 pub struct Network {
     replicas: u8,
     seed: u64,
-    /// Between replicas; then, for each client, those to and those from each replica.
+    /// The links between replicas; then, for each client, its links to and from each replica.
     links: Vec<Link>,
     flights: OrderedQueue<DeliveryKey, Flight>,
     groups: Groups,
     paused: ReplicaSet,
 }
 
-/// What [`Network::send`] did.
+/// The result of [`Network::send`].
 #[derive(Clone, Copy, Debug)]
 pub struct Sent {
-    /// The message's number on its link.
+    /// The sequence number on the link.
     pub number: u32,
     /// When it arrives or would have arrived, in global microseconds.
     pub at_us: u64,
-    /// What became of it.
-    pub fate: SendOutcome,
+    pub outcome: SendOutcome,
 }
 
 impl Network {
-    /// Links between all of `replicas`, each to itself included, all alike.
+    /// Creates a link with the same conditions from each replica to each replica, including itself.
     #[must_use]
     #[inline]
     pub fn new(replicas: u8, seed: u64, conditions: LinkConditions) -> Self {
@@ -117,7 +119,7 @@ impl Network {
         Self { replicas, seed, links, flights, groups, paused }
     }
 
-    /// Makes the links of the next client.
+    /// Creates the links of a new client. Clients must be added in the order of their ids.
     pub fn add_client(&mut self, client: ReplicaId, conditions: LinkConditions) {
         let ids = || (0..self.replicas).map(ReplicaId);
         let to = ids().map(|id| Link::new(self.seed, client, id, conditions));
@@ -139,11 +141,11 @@ impl Network {
         replicas * replicas + usize::from(client) * 2 * replicas + of_client
     }
 
-    /// Puts a message on its way; if its receiver is paused, to the door.
+    /// Puts a message in flight. If its receiver is paused, it is not delivered until the receiver resumes.
     #[inline]
-    fn place(&mut self, key: DeliveryKey, flight: Flight) {
-        let is_stopped = self.paused.contains(key.to) && flight.held.is_none();
-        if is_stopped {
+    fn enqueue(&mut self, key: DeliveryKey, flight: Flight) {
+        let must_wait = self.paused.contains(key.to) && flight.held.is_none();
+        if must_wait {
             let door_us = Some(flight.door_us.unwrap_or(key.at_us));
             self.flights.push(DeliveryKey { at_us: NEVER, ..key }, Flight { door_us, ..flight });
         } else {
@@ -159,21 +161,21 @@ impl Network {
         let link = &mut self.links[index];
         link.sent += 1;
         let number = link.sent;
-        // A fixed set of draws, in this order, whatever is set: see `random`.
+        // Always the same draws in the same order, whatever the conditions: see `random`.
         let [latency, loss, duplicate, reorder, copy_latency, extra] = std::array::from_fn(|_| link.random.draw());
         let c = link.conditions;
         let spread = (c.latency_max_us - c.latency_min_us).saturating_add(1);
-        let flight_us = |draw| u64::from(c.latency_min_us) + u64::from(scale(draw, spread));
-        let mut at_us = now_us + flight_us(latency);
+        let latency_us = |draw| u64::from(c.latency_min_us) + u64::from(scale(draw, spread));
+        let mut at_us = now_us + latency_us(latency);
         if scale(reorder, PPM) < c.reorder_ppm {
-            // Out of order: nothing waits for it, and it may take up to one more longest flight.
+            // Reordered: later messages do not wait for it, and it is delayed by up to the maximum latency.
             at_us += u64::from(scale(extra, c.latency_max_us.saturating_add(1)));
         } else {
             at_us = at_us.max(link.in_order_us);
             link.in_order_us = at_us;
         }
         let is_full = self.flights.len() >= FLIGHTS_MAX;
-        let fate = if link.is_cut || is_apart {
+        let outcome = if link.is_cut || is_apart {
             SendOutcome::Cut
         } else if is_full || scale(loss, PPM) < c.loss_ppm {
             SendOutcome::Lost
@@ -182,31 +184,31 @@ impl Network {
         } else {
             SendOutcome::Flies
         };
-        if fate == SendOutcome::FliesTwice {
-            let key = DeliveryKey { at_us: at_us + flight_us(copy_latency), to, from, number, is_copy: true };
-            self.place(key, Flight { message: message.clone(), sent_us: now_us, held: None, door_us: None });
+        if outcome == SendOutcome::FliesTwice {
+            let key = DeliveryKey { at_us: at_us + latency_us(copy_latency), to, from, number, is_copy: true };
+            self.enqueue(key, Flight { message: message.clone(), sent_us: now_us, held: None, door_us: None });
         }
-        if matches!(fate, SendOutcome::Flies | SendOutcome::FliesTwice) {
+        if matches!(outcome, SendOutcome::Flies | SendOutcome::FliesTwice) {
             let key = DeliveryKey { at_us, to, from, number, is_copy: false };
-            self.place(key, Flight { message, sent_us: now_us, held: None, door_us: None });
+            self.enqueue(key, Flight { message, sent_us: now_us, held: None, door_us: None });
         }
-        Sent { number, at_us, fate }
+        Sent { number, at_us, outcome }
     }
 
-    /// What arrives first.
+    /// The next delivery, excluding messages that are held or whose receiver is paused.
     #[must_use]
     #[inline]
     pub fn first(&self) -> Option<DeliveryKey> {
         self.flights.first_key().filter(|key| key.at_us != NEVER)
     }
 
-    /// Takes what arrives first.
+    /// Removes the message that arrives first.
     #[inline]
     pub fn pop(&mut self) -> Option<(DeliveryKey, Flight)> {
         self.flights.pop()
     }
 
-    /// Everything in flight, in no particular order.
+    /// All in-flight messages, in no particular order.
     #[inline]
     pub fn flights(&self) -> impl Iterator<Item = (DeliveryKey, &Flight)> {
         self.flights.iter().map(|(_, key, flight)| (key, flight))
@@ -220,7 +222,7 @@ impl Network {
             .map(|(handle, ..)| handle)
     }
 
-    /// Takes a message out of its flight.
+    /// Removes an in-flight message.
     #[inline]
     pub fn take(
         &mut self,
@@ -233,7 +235,8 @@ impl Network {
         self.flights.remove(handle)
     }
 
-    /// Lets a copy of a message in flight arrive after it, `after_us` later. False if there is none or it has a copy.
+    /// Duplicates an in-flight message; the copy arrives `after_us` later. Returns false if the message is not in
+    /// flight or already has a copy.
     #[inline]
     pub fn duplicate(&mut self, from: ReplicaId, to: ReplicaId, number: u32, after_us: u64) -> bool {
         let Some((key, flight)) =
@@ -245,12 +248,12 @@ impl Network {
             return false;
         }
         let flight = Flight { door_us: flight.door_us.map(|at_us| at_us + after_us), ..flight };
-        self.place(DeliveryKey { at_us: key.at_us.saturating_add(after_us), is_copy: true, ..key }, flight);
+        self.enqueue(DeliveryKey { at_us: key.at_us.saturating_add(after_us), is_copy: true, ..key }, flight);
         true
     }
 
-    /// Holds a message in flight at `now_us`, or lets one that is held fly on, with the rest of its flight. False if it does
-    /// not fly, or is so already.
+    /// Holds a message, or releases a held one with its remaining latency. Returns false if the message is not in
+    /// flight or is already in the requested state.
     #[inline]
     pub fn set_held(&mut self, key: FlightName, is_held: bool, now_us: u64) -> bool {
         let (from, to, number, is_copy) = key;
@@ -264,11 +267,11 @@ impl Network {
             None => (NEVER, Some((now_us, flight.door_us.unwrap_or(key.at_us).saturating_sub(now_us)))),
             Some((_, left_us)) => (now_us + left_us, None),
         };
-        self.place(DeliveryKey { at_us, ..key }, Flight { held, door_us: None, ..flight });
+        self.enqueue(DeliveryKey { at_us, ..key }, Flight { held, door_us: None, ..flight });
         true
     }
 
-    /// Lets a message arrive so much later. False if it is not in flight.
+    /// Delays a message. Returns false if it is not in flight.
     pub fn delay(&mut self, (from, to, number, is_copy): FlightName, by_us: u64) -> bool {
         let Some((key, mut flight)) = self.take(from, to, number, is_copy) else {
             return false;
@@ -283,29 +286,29 @@ impl Network {
         true
     }
 
-    /// Lets two messages that fly arrive each when the other would have. False if one of them does not fly.
+    /// Swaps the arrival times of two messages. Returns false unless they are distinct and both have an arrival time.
     pub fn swap(&mut self, one: FlightName, other: FlightName) -> bool {
-        let flies = |name: FlightName| self.arrives_us(name).is_some();
-        if !flies(one) || !flies(other) || one == other {
+        let has_arrival_time = |name: FlightName| self.arrives_us(name).is_some();
+        if !has_arrival_time(one) || !has_arrival_time(other) || one == other {
             return false;
         }
         let mut take = |name: FlightName| self.take(name.0, name.1, name.2, name.3);
         let (Some((one_key, one)), Some((other_key, other))) = (take(one), take(other)) else {
             return false;
         };
-        self.place(DeliveryKey { at_us: other_key.at_us, ..one_key }, one);
-        self.place(DeliveryKey { at_us: one_key.at_us, ..other_key }, other);
+        self.enqueue(DeliveryKey { at_us: other_key.at_us, ..one_key }, one);
+        self.enqueue(DeliveryKey { at_us: one_key.at_us, ..other_key }, other);
         true
     }
 
-    /// When a message arrives, if it flies: not held, and not on its way to a paused replica.
+    /// A message's arrival time; `None` if it is not in flight, is held or is addressed to a paused replica.
     #[must_use]
     pub fn arrives_us(&self, (from, to, number, is_copy): FlightName) -> Option<u64> {
         let (key, flight) = self.find(from, to, number, is_copy).and_then(|handle| self.flights.get(handle))?;
         (flight.held.is_none() && flight.door_us.is_none()).then_some(key.at_us)
     }
 
-    /// Stops or opens the door of a replica: what is on its way there waits at the door, or comes in.
+    /// Suspends or resumes delivery to a replica, including that of the messages already in flight.
     pub fn set_paused(&mut self, id: ReplicaId, is_paused: bool) {
         if is_paused {
             self.paused.insert(id);
@@ -320,7 +323,7 @@ impl Network {
         for (from, to, number, is_copy) in concerned {
             if let Some((key, flight)) = self.take(from, to, number, is_copy) {
                 let at_us = flight.door_us.unwrap_or(key.at_us);
-                self.place(DeliveryKey { at_us, ..key }, Flight { door_us: None, ..flight });
+                self.enqueue(DeliveryKey { at_us, ..key }, Flight { door_us: None, ..flight });
             }
         }
     }
@@ -352,30 +355,28 @@ impl Network {
             let at_us = (first_us + u64::from(scale(link.random.draw(), spread))).max(link.in_order_us);
             link.in_order_us = at_us;
             if let Some((key, flight)) = self.take(key.from, key.to, key.number, key.is_copy) {
-                self.place(DeliveryKey { at_us, ..key }, flight);
+                self.enqueue(DeliveryKey { at_us, ..key }, flight);
             }
         }
     }
 
-    /// The paused replicas.
     #[must_use]
     #[inline]
     pub const fn paused(&self) -> ReplicaSet {
         self.paused
     }
 
-    /// Parts the cluster into groups that do not hear each other.
+    /// Partitions the network into groups that cannot reach each other.
     pub const fn set_groups(&mut self, groups: Groups) {
         self.groups = groups;
     }
 
-    /// The groups.
     #[must_use]
     pub const fn groups(&self) -> &Groups {
         &self.groups
     }
 
-    /// Heals every cut and puts all into one group.
+    /// Removes the partition and restores every cut link.
     pub fn heal(&mut self) {
         self.groups = Groups::default();
         for link in &mut self.links {
@@ -383,7 +384,7 @@ impl Network {
         }
     }
 
-    /// Whether anything is cut or parted.
+    /// Whether the network is fully connected: there is no partition and no cut link.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.groups == Groups::default() && self.links.iter().all(|link| !link.is_cut)
@@ -404,42 +405,42 @@ impl Network {
         self.links[index].is_cut = is_cut;
     }
 
-    /// The random numbers of a link, as far as they have been used.
+    /// A link's random stream, at its current position.
     #[must_use]
     #[inline]
     pub fn random(&self, from: ReplicaId, to: ReplicaId) -> &Stream {
         &self.links[self.index(from, to)].random
     }
 
-    /// Whether what is sent there is lost: the link is cut, or the two are in different groups.
+    /// Whether messages on a link are dropped because it is cut or crosses a partition.
     #[must_use]
     #[inline]
     pub fn is_blocked(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.is_cut(from, to) || self.groups.are_apart(from, to)
     }
 
-    /// Whether a link itself is cut.
+    /// Whether the link is cut individually, regardless of any partition.
     #[must_use]
     #[inline]
     pub fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.links[self.index(from, to)].is_cut
     }
 
-    /// Sets how a link treats messages sent from now on.
+    /// Sets a link's conditions, for messages sent from now on.
     #[inline]
     pub fn set_conditions(&mut self, from: ReplicaId, to: ReplicaId, conditions: LinkConditions) {
         let index = self.index(from, to);
         self.links[index].conditions = conditions;
     }
 
-    /// Sets how every link treats messages sent from now on.
+    /// Sets every link's conditions, for messages sent from now on.
     pub fn set_all_conditions(&mut self, conditions: LinkConditions) {
         for link in &mut self.links {
             link.conditions = conditions;
         }
     }
 
-    /// Whether there is a link: between nodes that are there, or between one and a client that has joined.
+    /// Whether the link exists. Links connect two nodes, or a node and a client that has been added.
     #[must_use]
     pub fn has_link(&self, from: ReplicaId, to: ReplicaId) -> bool {
         let is_node = |id: ReplicaId| id.0 < self.replicas;
@@ -447,14 +448,13 @@ impl Network {
         is_end(from) && is_end(to) && (is_node(from) || is_node(to)) && self.index(from, to) < self.links.len()
     }
 
-    /// How a link treats messages.
     #[must_use]
     #[inline]
     pub fn conditions(&self, from: ReplicaId, to: ReplicaId) -> LinkConditions {
         self.links[self.index(from, to)].conditions
     }
 
-    /// Writes everything that decides the future, for a state digest.
+    /// Encodes all state that affects later steps, for the state digest.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         for link in &self.links {

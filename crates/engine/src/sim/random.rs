@@ -11,13 +11,13 @@ use crate::raft::{Encoder, Purpose, Random, ReplicaId};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 
-/// Draws a message takes from its link's stream.
+/// The number of draws that each message takes from its link's stream.
 pub const DRAWS_PER_MESSAGE: usize = 6;
 
-/// Parts in a million: the unit of probabilities.
+/// Parts per million: the unit of probabilities.
 pub const PPM: u32 = 1_000_000;
 
-/// One stream.
+/// An independent stream of random numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stream {
     pcg: Pcg32,
@@ -50,14 +50,13 @@ impl Stream {
         Self::new(seed, (2 << 32) | (u64::from(replica.0) << 8) | purpose)
     }
 
-    /// The next draw.
     #[inline]
     pub fn draw(&mut self) -> u32 {
         self.drawn += 1;
         self.pcg.next_u32()
     }
 
-    /// How many draws were taken: with the seed, the whole state of the stream.
+    /// The number of draws so far. With the seed and the key, it determines the stream's state.
     #[must_use]
     #[inline]
     pub const fn drawn(&self) -> u64 {
@@ -65,14 +64,14 @@ impl Stream {
     }
 }
 
-/// `draw` brought into `0..bound`; 0 when `bound` is 0.
+/// Scales `draw` into `0..bound`. Returns 0 if `bound` is 0.
 #[must_use]
 pub fn scale(draw: u32, bound: u32) -> u32 {
     let scaled = (u64::from(draw) * u64::from(bound)) >> 32;
     u32::try_from(scaled).unwrap_or(0)
 }
 
-/// The random numbers of one replica, through all its restarts.
+/// The random streams of one replica, which continue across restarts.
 #[derive(Clone, Debug)]
 pub struct ReplicaRandom {
     election: Stream,
@@ -80,7 +79,6 @@ pub struct ReplicaRandom {
 }
 
 impl ReplicaRandom {
-    /// The random numbers of `replica` in a run with `seed`.
     #[must_use]
     #[inline]
     pub fn new(seed: u64, replica: ReplicaId) -> Self {
@@ -90,7 +88,7 @@ impl ReplicaRandom {
         }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the positions of the streams, for the state digest.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.election.drawn());

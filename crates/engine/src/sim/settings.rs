@@ -1,13 +1,12 @@
-//! What a simulation is made from.
+//! The settings of a simulation.
 
 use crate::raft::{AnyDisk, ClientSettings, ProtocolSettings};
 
-/// How a directed link treats messages.
+/// The latency and the fault rates of a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinkConditions {
-    /// The shortest flight, in microseconds.
     pub latency_min_us: u32,
-    /// The longest flight, in microseconds; not below the shortest.
+    /// At least `latency_min_us`.
     pub latency_max_us: u32,
     /// Messages lost, in parts per million.
     pub loss_ppm: u32,
@@ -23,20 +22,19 @@ impl Default for LinkConditions {
     }
 }
 
-/// What a simulation is made from.
+/// The initial configuration of a simulated cluster.
 #[derive(Clone, Debug)]
 pub struct SimSettings {
-    /// How many replicas, 1 to 25.
+    /// The number of replicas, 1 to 25.
     pub replicas: u8,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// How every link starts out.
+    /// The initial conditions of every link.
     pub links: LinkConditions,
-    /// How every client works on its executor.
+    /// How each replica's `RaftClient` uses its executor.
     pub client: ClientSettings,
-    /// The protocol's settings.
     pub protocol: ProtocolSettings,
-    /// What each replica's disk holds at the start; without one for a replica it is empty.
+    /// The initial disk of each replica. A replica without an entry starts with an empty disk.
     pub disks: Vec<AnyDisk>,
 }
 

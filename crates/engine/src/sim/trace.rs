@@ -1,7 +1,7 @@
 //! What happened in a step, as codes and numbers.
 //!
-//! A step's events are collected in a buffer that is used again for the next step. Sentences, lists and pictures are
-//! made from them when they are looked at, never before.
+//! A step's events are collected in a buffer that the next step reuses. Text and graphics are derived from them only on
+//! demand.
 
 use super::clients::ClientNote;
 use super::command::{Command, EventName};
@@ -14,19 +14,18 @@ use crate::raft::{
 pub enum TraceEventKind {
     /// The run began.
     Began,
-    /// A command was carried out.
+    /// A command was executed.
     Command(Command),
     /// A message arrived.
     Delivered {
         from: ReplicaId,
-        /// Its number on the link.
+        /// The sequence number on the link.
         number: u32,
-        /// What it was.
         summary: MessageSummary<AnyKind>,
-        /// Whether nobody was there to take it.
+        /// Whether the message was discarded because the receiver was down.
         is_wasted: bool,
     },
-    /// A timer went off.
+    /// A timer fired, a standalone task became due, or a node's work ended.
     Fired { event: EventName },
     /// A task ran.
     Task {
@@ -36,27 +35,25 @@ pub enum TraceEventKind {
         /// How long it was queued, in microseconds.
         queued_for_us: u64,
     },
-    /// A request was refused by the replica.
+    /// The replica rejected a request.
     Refused(RequestError),
-    /// Something about a request of a client of the cluster.
+    /// Progress of a client request, at the client or at a node.
     Call(ClientNote),
-    /// The protocol said why.
+    /// The protocol's explanation of a decision.
     Note(AnyNote),
     /// A message was sent.
     Sent {
         to: ReplicaId,
-        /// Its number on the link.
+        /// The sequence number on the link.
         number: u32,
         /// When it arrives or would have, in global microseconds.
         at_us: u64,
-        /// What became of it.
         fate: SendOutcome,
-        /// What it is.
         summary: MessageSummary<AnyKind>,
     },
-    /// The election state was written.
+    /// The election state was persisted.
     Persisted,
-    /// The replica cannot go on, in this task.
+    /// A fatal error in this task stopped the replica.
     Failed(Fault, TaskKind),
     /// The replica has shut down gracefully.
     Ended(ShutdownOutcome),
@@ -65,39 +62,38 @@ pub enum TraceEventKind {
 /// One line of a trace.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TraceEvent {
-    /// When, in global microseconds.
+    /// In global microseconds.
     pub at_us: u64,
-    /// Where; the first replica for what concerns the whole run.
+    /// The replica or client concerned. Events of the whole run use the first replica.
     pub replica: ReplicaId,
     pub what: TraceEventKind,
 }
 
-/// A mark kept of the distant past, where traces are not.
+/// A notable event on the timeline. Unlike traces, marks are kept for the whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// After how many steps.
+    /// The position after the step that caused it.
     pub step: u64,
-    /// When, in global microseconds.
+    /// In global microseconds.
     pub at_us: u64,
     pub replica: ReplicaId,
     pub what: MarkKind,
 }
 
-/// What a mark stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// It took on a role in an epoch.
+    /// The replica changed its role.
     Became { role: RoleKind, epoch: u32 },
-    /// It stopped: crashed, failed, or shut down.
+    /// The replica crashed, failed or shut down.
     Stopped,
-    /// More is committed than ever before.
+    /// The highest committed offset in the cluster advanced.
     Committed {
-        /// The end of it, exclusive.
+        /// The end of the committed entries, exclusive.
         end: u64,
     },
-    /// Something was broken or mended by hand.
+    /// An action injected or repaired a fault.
     Fault,
-    /// A safety property was broken.
+    /// A safety property was violated.
     Broken,
 }
 

@@ -1,4 +1,4 @@
-//! What a node is working on, and what waits for it.
+//! Types that describe a node's work in progress, its queued tasks and its disk losses.
 
 use super::settings::DiskSettings;
 use crate::raft::{ReplicaId, TaskKind};
@@ -64,13 +64,13 @@ pub struct NodeWork {
     pub stalled_until_us: Option<u64>,
     /// The work that blocks the executor.
     pub busy: Option<Work>,
-    /// A sync beside the executor.
+    /// A sync that runs without blocking the executor.
     pub background_sync: Option<Work>,
     /// The tasks that are due, in the order in which they will run.
     pub ready: Vec<WaitingTask>,
     /// The tasks that are due later, in order.
     pub scheduled: Vec<WaitingTask>,
-    /// The number of messages that wait for the one poll event.
+    /// The number of messages that wait for the poll task in [`Form::OnePoll`](crate::raft::Form::OnePoll).
     pub inbox: usize,
     /// The number of outgoing messages that wait for work to end.
     pub withheld: usize,
@@ -94,7 +94,7 @@ pub enum LossCause {
     Damaged,
 }
 
-/// A breach of Raft's assumptions.
+/// A loss of persistent data, which violates Raft's assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DiskLoss {

@@ -2,15 +2,15 @@
 
 use crate::executor::NEVER;
 
-/// The rate of a clock that is right.
+/// The rate of a clock without drift.
 const TRUE_RATE_PPM: u32 = 1_000_000;
 
-/// A replica's clock against the global one.
+/// Converts between a replica's local time and global time.
 #[derive(Clone, Copy, Debug)]
 pub struct LocalClock {
-    /// Since when it goes at this rate, in global microseconds.
+    /// The global time at which the current rate took effect, in microseconds.
     pub since_us: u64,
-    /// What it showed then, in microseconds.
+    /// The local time at `since_us`, in microseconds.
     pub offset_us: u64,
     /// Local microseconds per million global ones.
     pub rate_ppm: u32,
@@ -28,28 +28,28 @@ impl LocalClock {
     #[must_use]
     #[inline]
     pub fn local_us(self, global_us: u64) -> u64 {
-        let run_us = global_us.saturating_sub(self.since_us);
+        let elapsed_us = global_us.saturating_sub(self.since_us);
         if self.rate_ppm == TRUE_RATE_PPM {
-            return self.offset_us.saturating_add(run_us).min(NEVER - 1);
+            return self.offset_us.saturating_add(elapsed_us).min(NEVER - 1);
         }
-        let run = u128::from(run_us) * u128::from(self.rate_ppm) / u128::from(TRUE_RATE_PPM);
-        self.offset_us.saturating_add(u64::try_from(run).unwrap_or(NEVER - 1)).min(NEVER - 1)
+        let scaled = u128::from(elapsed_us) * u128::from(self.rate_ppm) / u128::from(TRUE_RATE_PPM);
+        self.offset_us.saturating_add(u64::try_from(scaled).unwrap_or(NEVER - 1)).min(NEVER - 1)
     }
 
     /// The first global time at which the local clock shows at least `local_us`.
     #[must_use]
     #[inline]
     pub fn global_us(self, local_us: u64) -> u64 {
-        let run_us = local_us.saturating_sub(self.offset_us);
+        let elapsed_us = local_us.saturating_sub(self.offset_us);
         if self.rate_ppm == TRUE_RATE_PPM {
-            return self.since_us.saturating_add(run_us).min(NEVER - 1);
+            return self.since_us.saturating_add(elapsed_us).min(NEVER - 1);
         }
-        let run = u128::from(run_us) * u128::from(TRUE_RATE_PPM);
-        let run_us = u64::try_from(run.div_ceil(u128::from(self.rate_ppm.max(1)))).unwrap_or(NEVER - 1);
-        self.since_us.saturating_add(run_us).min(NEVER - 1)
+        let scaled = u128::from(elapsed_us) * u128::from(TRUE_RATE_PPM);
+        let elapsed_us = u64::try_from(scaled.div_ceil(u128::from(self.rate_ppm.max(1)))).unwrap_or(NEVER - 1);
+        self.since_us.saturating_add(elapsed_us).min(NEVER - 1)
     }
 
-    /// The same clock, going at another rate from a global time on.
+    /// This clock with a new rate from `global_us` onwards. The local time does not jump.
     #[must_use]
     pub fn at_rate(self, rate_ppm: u32, global_us: u64) -> Self {
         Self { since_us: global_us, offset_us: self.local_us(global_us), rate_ppm }

@@ -1,13 +1,17 @@
-//! Bytes for digests, in an explicit little-endian layout.
+//! Encodes state for digests, in an explicit little-endian layout.
 //!
-//! A digest is XXH64 over what an [`Encoder`] collected. Nothing here depends on the platform, on derives or on hash maps.
+//! A digest is the XXH64 hash of the bytes in an [`Encoder`]. It does not depend on the platform, on derived traits or
+//! on hash map order.
 //!
-//! Links keep digests, so a layout may grow but not change: a new part of the state is written only where it differs from
-//! what every older run has, behind a number of its own. `docs/reference/link-format.md` says it for whoever adds one.
+//! # Invariants
+//!
+//! Shared links contain digests, so a layout can be extended but not changed. A new field is written under its own tag,
+//! and only if it differs from the value that it had in all older runs. See `docs/reference/link-format.md` before
+//! adding one.
 
 use xxhash_rust::xxh64::xxh64;
 
-/// Collects bytes; keeps its buffer between uses.
+/// Collects the bytes of a digest in a reusable buffer.
 #[derive(Clone, Debug, Default)]
 pub struct Encoder {
     bytes: Vec<u8>,
@@ -20,19 +24,17 @@ impl Encoder {
         Self { bytes: Vec::new(), is_preview }
     }
 
-    /// Forgets what was collected.
     #[inline]
     pub fn clear(&mut self) {
         self.bytes.clear();
     }
 
-    /// Adds one byte.
     #[inline]
     pub fn u8(&mut self, value: u8) {
         self.bytes.push(value);
     }
 
-    /// Adds a task: its number and its kind. There are several in each step, so they are written in one piece.
+    /// Appends a task's number and kind. Each step has several tasks, so both values are appended in a single write.
     #[inline]
     pub fn task(&mut self, number: u64, kind: u8) {
         let mut all = [kind; 9];
@@ -40,37 +42,35 @@ impl Encoder {
         self.bytes.extend_from_slice(&all);
     }
 
-    /// Adds several bytes in one piece.
+    /// Appends several bytes in a single write.
     #[inline]
     pub(crate) fn bytes<const N: usize>(&mut self, bytes: [u8; N]) {
         self.bytes.extend_from_slice(&bytes);
     }
 
-    /// Adds four bytes, least first.
     #[inline]
     pub fn u32(&mut self, value: u32) {
         self.bytes.extend_from_slice(&value.to_le_bytes());
     }
 
-    /// Adds eight bytes, least first.
     #[inline]
     pub fn u64(&mut self, value: u64) {
         self.bytes.extend_from_slice(&value.to_le_bytes());
     }
 
-    /// Adds a signed number as its two's complement.
+    /// Appends a signed number in two's complement.
     #[inline]
     pub fn i64(&mut self, value: i64) {
         self.bytes.extend_from_slice(&value.to_le_bytes());
     }
 
-    /// Adds a flag as one byte.
+    /// Appends a flag as one byte.
     #[inline]
     pub fn bool(&mut self, value: bool) {
         self.u8(u8::from(value));
     }
 
-    /// Adds an optional number as a flag and, if there is one, its eight bytes.
+    /// Appends a presence flag, followed by the value if there is one.
     #[inline]
     pub fn option(&mut self, value: Option<u64>) {
         self.bool(value.is_some());
@@ -79,16 +79,16 @@ impl Encoder {
         }
     }
 
-    /// Adds a part of the state that older versions did not have: nothing as long as it is as it `always` was in those. `number`
-    /// tells it from other such parts.
-    pub fn later(&mut self, number: u8, value: u64, always: u64) {
-        if value != always {
-            self.u8(number);
+    /// Appends a field that older versions did not have, under its own `tag`. Appends nothing if `value` equals
+    /// `default`, the value that the field implicitly had in those versions.
+    pub fn later(&mut self, tag: u8, value: u64, default: u64) {
+        if value != default {
+            self.u8(tag);
             self.u64(value);
         }
     }
 
-    /// The digest of what was collected, chained to `previous`.
+    /// The hash of the collected bytes, with the `previous` digest as its seed.
     #[must_use]
     #[inline]
     pub fn digest(&self, previous: u64) -> u64 {

@@ -1,20 +1,20 @@
-//! Replica ids and sets of them.
+//! Replica ids, and sets and maps of them.
 //!
-//! Replicas are numbered densely from 0; people see them counted from 1. A set is one machine word.
+//! Ids are consecutive from 0, and are displayed and serialised from 1. A set is a 32-bit mask.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::fmt;
 
-/// The most replicas a cluster may have.
+/// The maximum number of replicas in a cluster.
 pub const REPLICAS_MAX: u8 = 25;
 
-/// A member of the cluster, counted from 0 and shown from 1 (“node 1”). Clients of the cluster have numbers beyond the last
-/// replica, so that messages can go to them.
+/// The id of a node, counted from 0 and displayed from 1 (“node 1”). Clients have ids above those of the replicas, so
+/// that messages can be addressed to them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ReplicaId(pub u8);
 
 impl ReplicaId {
-    /// The index for tables.
+    /// The id as an index into per-replica tables.
     #[must_use]
     #[inline]
     pub const fn index(self) -> usize {
@@ -29,7 +29,7 @@ impl fmt::Display for ReplicaId {
     }
 }
 
-/// As people see it.
+/// Serialises the displayed number, which starts at 1.
 impl Serialize for ReplicaId {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.serialize_u16(u16::from(self.0) + 1)
@@ -69,61 +69,54 @@ impl ReplicaSet {
         Self((1 << count) - 1)
     }
 
-    /// The set of `id` alone.
+    /// The set that contains only `id`.
     #[must_use]
     #[inline]
     pub const fn only(id: ReplicaId) -> Self {
         Self(1 << id.0)
     }
 
-    /// Whether `id` is in it.
     #[must_use]
     #[inline]
     pub const fn contains(self, id: ReplicaId) -> bool {
         id.0 < 32 && self.0 & (1 << id.0) != 0
     }
 
-    /// Puts `id` in.
     #[inline]
     pub const fn insert(&mut self, id: ReplicaId) {
         self.0 |= 1 << id.0;
     }
 
-    /// Takes `id` out.
     #[inline]
     pub const fn remove(&mut self, id: ReplicaId) {
         self.0 &= !(1 << id.0);
     }
 
-    /// How many are in it.
     #[must_use]
     #[inline]
     pub const fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether none is in it.
     #[must_use]
     #[inline]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Those in it and not in `other`.
+    /// The set difference: the members that are not in `other`.
     #[must_use]
     #[inline]
     pub const fn without(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// Those in both.
     #[must_use]
     #[inline]
     pub const fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// Those in either.
     #[must_use]
     #[inline]
     pub const fn union(self, other: Self) -> Self {
@@ -156,7 +149,7 @@ impl FromIterator<ReplicaId> for ReplicaSet {
     }
 }
 
-/// A value for each of some replicas, ordered by id. A cluster is small, so a list suffices.
+/// A map from replica ids to values, sorted by id. A cluster is small, so a list suffices.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ById<T>(Vec<(ReplicaId, T)>);
 
@@ -167,14 +160,14 @@ impl<T> Default for ById<T> {
 }
 
 impl<T> FromIterator<(ReplicaId, T)> for ById<T> {
-    /// The ids must rise.
-    fn from_iter<I: IntoIterator<Item = (ReplicaId, T)>>(lines: I) -> Self {
-        Self(lines.into_iter().collect())
+    /// The ids must be in ascending order.
+    fn from_iter<I: IntoIterator<Item = (ReplicaId, T)>>(entries: I) -> Self {
+        Self(entries.into_iter().collect())
     }
 }
 
 impl<T: Clone> ById<T> {
-    /// The same of each of `ids`.
+    /// Maps each of `ids` to a clone of `value`.
     #[must_use]
     pub fn of_each(ids: ReplicaSet, value: &T) -> Self {
         Self(ids.iter().map(|id| (id, value.clone())).collect())
@@ -191,26 +184,23 @@ impl<T> ById<T> {
         self.0.iter().position(|(other, _)| *other == id)
     }
 
-    /// What is known of `id`, if it is one of them.
     #[must_use]
     #[inline]
     pub fn get(&self, id: ReplicaId) -> Option<&T> {
-        self.position(id).map(|place| &self.0[place].1)
+        self.position(id).map(|position| &self.0[position].1)
     }
 
-    /// What is known of `id`, to be changed.
     #[inline]
     pub fn get_mut(&mut self, id: ReplicaId) -> Option<&mut T> {
-        self.position(id).map(|place| &mut self.0[place].1)
+        self.position(id).map(|position| &mut self.0[position].1)
     }
 
-    /// All of them, in the order of their ids.
+    /// The entries in ascending order of id.
     #[inline]
     pub fn iter(&self) -> impl Iterator<Item = (ReplicaId, &T)> {
         self.0.iter().map(|(id, value)| (*id, value))
     }
 
-    /// All of them, to be changed.
     #[inline]
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (ReplicaId, &mut T)> {
         self.0.iter_mut().map(|(id, value)| (*id, value))

@@ -1,132 +1,135 @@
-//! The state machine behind a replica, and what it is told (spec 3.6; the paper's lastApplied).
+//! The replicated state machine, called a listener in Kafka (spec 3.6).
 //!
-//! A listener is fed every committed record once, in order, and keeps a small map of keys to values; a wrong commit so
-//! shows as a different map. It is told who leads at most twice an epoch: that nobody is known, then who. The leader
-//! itself hears that it leads only when its own first record of the epoch has been fed to it, and nothing is told while
-//! it is resigned (KAFKA-17333).
+//! The state is a small key-value map, so an incorrect commit shows as a difference between the replicas' maps. In the
+//! paper's Raft, the state also includes client sessions (dissertation §6.3). A client gives each command a sequence
+//! number, and the command is executed once, even if the log contains duplicates.
 //!
-//! In the paper's Raft it also keeps sessions (dissertation §6.3): a client numbers its commands, and a number of a session
-//! runs once, however often it stands in the log. What happens is decided by the log alone, so it is the same everywhere.
+//! # Invariants
+//!
+//! - Each committed record is applied once, in log order.
+//! - The map and the sessions depend only on the log, so all replicas compute the same results.
+//! - The listener gets at most two leader notifications per epoch: first that the leader is unknown, then its id.
+//! - A leader's listener is notified of its leadership only after the first record of the epoch is applied. It gets no
+//!   leader notification while the replica is resigned (KAFKA-17333).
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
 use super::log::{Entry, Log, Payload};
 
-/// What the state machine remembers of a client.
+/// A client session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Session {
-    /// The index of the entry that opened it.
+    /// The index of the entry that registered the session.
     pub id: u64,
-    /// The number of the last command that ran; 0 before the first.
+    /// The sequence number of the last executed command; 0 before the first.
     pub number: u32,
-    /// What came of that command.
+    /// The result of that command, which is returned for a duplicate.
     pub result: u64,
-    /// The index of the last entry that named it.
+    /// The index of the last entry that used the session.
     pub used: u64,
 }
 
-/// How sessions are kept.
+/// The settings for client sessions.
 #[derive(Clone, Copy, Debug)]
 pub struct SessionRules {
-    /// How many there are at most: with one more, the one that was used longest ago ends.
+    /// The maximum number of sessions. Registering another one evicts the least recently used session.
     pub most: usize,
-    /// Whether a number runs once.
+    /// Whether duplicate commands are detected, so that each sequence number is executed once.
     pub runs_once: bool,
 }
 
-/// What came of a client's entry when it was applied.
+/// The result of applying a client's entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Applied {
-    /// The value of its key from then on, if it has one; of a new session its id.
+    /// The resulting value of the key, if any. For a registration, the session id.
     Value(Option<u64>),
-    /// Its session has ended, or remembers a later command.
+    /// The session has expired, or has already executed a later command.
     Expired,
 }
 
 /// A replica's state machine.
 #[derive(Clone, Debug, Default)]
 pub struct Listener {
-    next: u64,
-    /// Rising by key.
+    next_offset: u64,
+    /// Sorted by key.
     map: Vec<(u16, u64)>,
-    heard: Option<(u32, Option<ReplicaId>)>,
-    /// Rising by id.
+    last_notification: Option<(u32, Option<ReplicaId>)>,
+    /// Sorted by id.
     sessions: Vec<Session>,
     has_run_twice: bool,
-    /// Whether it began with a snapshot.
+    /// Whether the state was loaded from a snapshot.
     was_loaded: bool,
 }
 
 impl Listener {
-    /// The offset of the next record it will be fed.
+    /// The offset of the next record to apply. This equals the paper's lastApplied, whose indexes start at 1.
     #[must_use]
     pub const fn next_offset(&self) -> u64 {
-        self.next
+        self.next_offset
     }
 
-    /// What it holds, rising by key.
+    /// The key-value pairs, sorted by key.
     #[must_use]
     pub fn map(&self) -> &[(u16, u64)] {
         &self.map
     }
 
-    /// The value of a key.
     #[must_use]
     pub fn value(&self, key: u16) -> Option<u64> {
-        let place = self.map.binary_search_by_key(&key, |&(known, _)| known).ok()?;
-        Some(self.map[place].1)
+        let position = self.map.binary_search_by_key(&key, |&(known, _)| known).ok()?;
+        Some(self.map[position].1)
     }
 
-    /// The open sessions, rising by id.
+    /// The open sessions, sorted by id.
     #[must_use]
     pub fn sessions(&self) -> &[Session] {
         &self.sessions
     }
 
-    /// Whether a command of a session ever changed it twice.
+    /// Whether a duplicate or outdated command of a session was ever executed.
     #[must_use]
     pub const fn has_run_twice(&self) -> bool {
         self.has_run_twice
     }
 
-    /// Whether more than the log that is there decides what it holds: sessions, or a snapshot.
+    /// Whether the state depends on sessions or on a loaded snapshot, and not only on the commands in the current log.
     #[must_use]
     pub const fn has_more_than_the_log(&self) -> bool {
         self.was_loaded || !self.sessions.is_empty()
     }
 
-    /// The last it heard of the leader: the epoch, and who leads it.
+    /// The latest leader notification: the epoch, and its leader if known.
     #[must_use]
     pub const fn heard(&self) -> Option<(u32, Option<ReplicaId>)> {
-        self.heard
+        self.last_notification
     }
 
-    /// Gives it what a snapshot holds in the place of all records before `next`.
-    pub(in crate::raft) fn load(&mut self, next: u64, map: &[(u16, u64)], sessions: &[Session]) {
-        if next != self.next {
-            self.next = next;
+    /// Replaces the state with a snapshot of all records before `end_offset`, unless it is already at that offset.
+    pub(in crate::raft) fn load(&mut self, end_offset: u64, map: &[(u16, u64)], sessions: &[Session]) {
+        if end_offset != self.next_offset {
+            self.next_offset = end_offset;
             self.map = map.to_vec();
             self.sessions = sessions.to_vec();
             self.was_loaded = true;
         }
     }
 
-    /// Feeds it what is committed; how many records that were.
+    /// Applies the records before `committed`, and returns how many were applied.
     pub(in crate::raft) fn feed(&mut self, log: &Log, committed: u64) -> u64 {
-        let before = self.next;
-        while self.next < committed {
-            let Some(entry) = log.get(self.next) else { break };
+        let before = self.next_offset;
+        while self.next_offset < committed {
+            let Some(entry) = log.get(self.next_offset) else { break };
             if let Payload::Set { key, value } = entry.payload {
                 self.set(key, value);
             }
-            self.next += 1;
+            self.next_offset += 1;
         }
-        self.next - before
+        self.next_offset - before
     }
 
-    /// Feeds it the next entry of the paper's Raft.
+    /// Applies the next entry in the paper's Raft.
     pub(in crate::raft) fn apply(&mut self, entry: Entry, rules: SessionRules) -> Applied {
-        self.next += 1;
+        self.next_offset += 1;
         match entry.payload {
             Payload::Set { key, value } => {
                 self.set(key, value);
@@ -135,15 +138,15 @@ impl Listener {
             Payload::Read { key } => Applied::Value(self.value(key)),
             Payload::Register => Applied::Value(Some(self.register(rules.most))),
             Payload::Add { session: 0, key, by, .. } => Applied::Value(Some(self.add(key, by))),
-            Payload::Add { session, number, key, by } => self.run(session.into(), number, key, by, rules.runs_once),
+            Payload::Add { session, number, key, by } => self.execute_in_session(session.into(), number, key, by, rules.runs_once),
             _ => Applied::Value(None),
         }
     }
 
     fn set(&mut self, key: u16, value: u64) {
         match self.map.binary_search_by_key(&key, |&(known, _)| known) {
-            Ok(place) => self.map[place].1 = value,
-            Err(place) => self.map.insert(place, (key, value)),
+            Ok(position) => self.map[position].1 = value,
+            Err(position) => self.map.insert(position, (key, value)),
         }
     }
 
@@ -153,23 +156,23 @@ impl Listener {
         value
     }
 
-    /// Opens a session that is named by the index of the entry that was just applied.
-    fn register(&mut self, most: usize) -> u64 {
-        while self.sessions.len() >= most.max(1) {
-            let longest_unused = self.sessions.iter().enumerate().min_by_key(|(_, session)| session.used);
-            let Some((place, _)) = longest_unused else { break };
-            self.sessions.remove(place);
+    /// Opens a session, whose id is the index of the entry being applied.
+    fn register(&mut self, max_sessions: usize) -> u64 {
+        while self.sessions.len() >= max_sessions.max(1) {
+            let least_recently_used = self.sessions.iter().enumerate().min_by_key(|(_, session)| session.used);
+            let Some((position, _)) = least_recently_used else { break };
+            self.sessions.remove(position);
         }
-        let id = self.next;
+        let id = self.next_offset;
         self.sessions.push(Session { id, number: 0, result: 0, used: id });
         id
     }
 
-    /// Runs a command of a session, or remembers what came of it.
-    fn run(&mut self, id: u64, number: u32, key: u16, by: u8, runs_once: bool) -> Applied {
-        let Some(place) = self.sessions.iter().position(|session| session.id == id) else { return Applied::Expired };
-        self.sessions[place].used = self.next;
-        let Session { number: last, result, .. } = self.sessions[place];
+    /// Executes a command of a session, or returns the stored result if the command is a duplicate.
+    fn execute_in_session(&mut self, id: u64, number: u32, key: u16, by: u8, runs_once: bool) -> Applied {
+        let Some(position) = self.sessions.iter().position(|session| session.id == id) else { return Applied::Expired };
+        self.sessions[position].used = self.next_offset;
+        let Session { number: last, result, .. } = self.sessions[position];
         if runs_once && number == last {
             return Applied::Value(Some(result));
         }
@@ -178,34 +181,34 @@ impl Listener {
         }
         self.has_run_twice |= number <= last;
         let result = self.add(key, by);
-        let session = &mut self.sessions[place];
+        let session = &mut self.sessions[position];
         (session.number, session.result) = (number.max(last), result);
         Applied::Value(Some(result))
     }
 
-    /// Tells it who leads; whether that is news.
+    /// Notifies the listener of the leader of `epoch`. Returns whether the information is new.
     pub(in crate::raft) fn tell(&mut self, epoch: u32, leader: Option<ReplicaId>) -> bool {
-        // That nobody leads the epoch before the first is no news.
-        let is_news = (epoch, leader) != (0, None)
-            && self.heard.is_none_or(|heard| heard.0 < epoch || (heard.0 == epoch && heard.1.is_none()))
-            && self.heard != Some((epoch, leader));
-        if is_news {
-            self.heard = Some((epoch, leader));
+        // Epoch 0 without a leader is the initial state, so it is not reported.
+        let is_new = (epoch, leader) != (0, None)
+            && self.last_notification.is_none_or(|last| last.0 < epoch || (last.0 == epoch && last.1.is_none()))
+            && self.last_notification != Some((epoch, leader));
+        if is_new {
+            self.last_notification = Some((epoch, leader));
         }
-        is_news
+        is_new
     }
 
     pub(in crate::raft) fn encode(&self, out: &mut Encoder) {
-        out.u64(self.next);
+        out.u64(self.next_offset);
         self.encode_state(out);
-        out.u8(u8::from(self.heard.is_some()));
-        if let Some((epoch, leader)) = self.heard {
+        out.u8(u8::from(self.last_notification.is_some()));
+        if let Some((epoch, leader)) = self.last_notification {
             out.u32(epoch);
             out.u8(leader.map_or(u8::MAX, |id| id.0));
         }
     }
 
-    /// Writes what it holds.
+    /// Encodes the map and the sessions for a digest.
     pub fn encode_state(&self, out: &mut Encoder) {
         for &(key, value) in &self.map {
             out.u32(key.into());
@@ -215,7 +218,7 @@ impl Listener {
     }
 }
 
-/// Writes sessions for a digest; nothing where there are none.
+/// Encodes sessions for a digest. An empty list adds no bytes.
 pub(in crate::raft) fn encode_sessions(sessions: &[Session], out: &mut Encoder) {
     for session in sessions {
         out.u64(session.id);

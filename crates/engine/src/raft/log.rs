@@ -1,64 +1,69 @@
 //! The replicated log.
 //!
 //! The unit of appending, reading and truncating is the *batch*: consecutive entries of one epoch that were appended
-//! together (spec 3.1). Batches live in segments of at most [`SEGMENT_ENTRIES`] entries that are shared by `Arc`, and older
-//! segments in groups that are shared too: a clone of a long log copies a short list of pointers, and the first append to a
-//! clone copies at most the last segment. A run keeps a thousand such clones. Offsets
-//! count from 0; the *end offset* is one past the last entry. A log may *start* later, when what was before is known to be
-//! committed and need not be kept: [`Log::drop_before`].
+//! together (spec 3.1). Offsets start at 0, and the *end offset* is one past the last entry. After a committed prefix
+//! is discarded with [`Log::drop_before`], the log has a later *start offset*.
 //!
-//! Holds always: epochs never fall along the log; a batch lies in one segment; the epoch list has one item per run of
-//! equal epochs plus at most one at the end for an epoch that has no entry yet; what is before the start is neither read
-//! nor truncated.
+//! A run keeps about a thousand clones of a log, so cloning must be cheap. Batches are stored in segments of at most
+//! [`SEGMENT_ENTRIES`] entries, and older segments in groups. Both are shared through `Arc`. A clone copies a short
+//! list of pointers, and the first append to a clone copies at most the last segment.
+//!
+//! # Invariants
+//!
+//! - Epochs never decrease along the log.
+//! - A batch never spans two segments.
+//! - The epoch list has one item per run of equal epochs, plus at most one final item for an epoch without entries.
+//! - Entries before the start offset are never read or truncated.
 
 use super::digest::Encoder;
 use super::ids::{ReplicaId, ReplicaSet};
 use std::sync::Arc;
 
-/// Entries in a full segment.
+/// The maximum number of entries in a segment.
 pub const SEGMENT_ENTRIES: usize = 64;
-/// Segments in a group.
+/// The number of segments in a group.
 const GROUP: usize = 64;
-/// Entries in the largest batch.
+/// The maximum number of entries in a batch.
 pub const BATCH_ENTRIES: usize = 16;
 
-/// What an entry says.
+/// The content of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payload {
     /// The first record of a leader's epoch (KIP-595).
     LeaderChange {
         leader: ReplicaId,
-        /// Who voted for it.
+        /// The voters that granted their vote to the leader.
         granting: ReplicaSet,
     },
-    /// From here on the voters stand in the log (KIP-853; a KRaftVersion record of level 1).
+    /// A KRaftVersion record of level 1. From this record onwards, the voter set is stored in the log (KIP-853).
     Upgraded,
-    /// Who votes from here on in KRaft, committed or not.
+    /// A KRaft Voters record. The voter set takes effect when it is appended, before it is committed.
     Voters {
         members: ReplicaSet,
-        /// Who was added, removed, or has another key now; the others keep theirs.
+        /// The voter that was added, removed or updated. The other voters keep their keys.
         changed: ReplicaId,
-        /// The directory id of its disk.
+        /// The directory id of the changed voter.
         directory: u16,
-        /// The number of its address.
+        /// A number that represents the changed voter's endpoints.
         listeners: u8,
     },
     /// The first entry of a leader's term in the paper's Raft (§8).
     NoOp,
-    /// Who belongs to the cluster from here on in the paper's Raft, committed or not (dissertation §4.1).
+    /// A configuration entry in the paper's Raft. It takes effect when it is appended, before it is committed
+    /// (dissertation §4.1).
     Members {
         voters: ReplicaSet,
-        /// While two sets of voters decide together: those before.
+        /// The old voters (`C_old`) during joint consensus.
         old: ReplicaSet,
         learners: ReplicaSet,
     },
-    /// A client opens a session, which is named by the index of this entry (dissertation §6.3).
+    /// Registers a client session, whose id is the index of this entry (dissertation §6.3).
     Register,
     /// A client's read that goes through the log (dissertation §6.4).
     Read { key: u16 },
     /// A client's command: add `by` to `key`.
     Add {
-        /// The session in which its number runs once; 0 without one.
+        /// The session that detects duplicates by the sequence `number`; 0 for no session.
         session: u32,
         number: u32,
         key: u16,
@@ -72,17 +77,16 @@ pub enum Payload {
 pub struct Entry {
     /// The epoch of the leader that appended it.
     pub epoch: u32,
-    /// Whether it is the first of its batch.
+    /// Whether this is the first entry of its batch.
     pub starts_batch: bool,
-    /// What it says.
     pub payload: Payload,
 }
 
-/// Some entries, and the offset of the first.
+/// The base offset of a segment, and its entries.
 type Segment = (u64, Arc<Vec<Entry>>);
 
-/// Consecutive entries, as carried by a message. They are copies, so that the log they come from can go on without making
-/// room for itself anew.
+/// Consecutive entries in a message. They are copied from the log, because sharing a segment would force the log to
+/// copy it on the next append.
 #[derive(Clone, Debug)]
 pub struct Records {
     base: u64,
@@ -90,7 +94,7 @@ pub struct Records {
 }
 
 impl Payload {
-    /// Whether it is a record of the protocol's own and not a client's.
+    /// Whether this is a control record, which the protocol writes, rather than a client's entry.
     #[must_use]
     #[inline]
     pub const fn is_control(self) -> bool {
@@ -99,7 +103,7 @@ impl Payload {
 }
 
 impl Records {
-    /// Entries from an offset on; `None` for none.
+    /// Entries that start at offset `base`; `None` if there are no entries.
     #[must_use]
     pub fn new(base: u64, entries: impl Iterator<Item = Entry>) -> Option<Self> {
         let entries: Arc<[Entry]> = entries.collect();
@@ -124,11 +128,11 @@ impl Records {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EpochEnd {
     pub epoch: u32,
-    /// Where its entries end (exclusive).
+    /// The offset after the last entry of the epoch.
     pub end_offset: u64,
 }
 
-/// Where a snapshot ends, and the keys and values of the state machine in it.
+/// The end position of a snapshot, and the key-value pairs of its state machine.
 pub(crate) type SnapshotContents<'a> = (EpochEnd, &'a [(u16, u64)]);
 
 /// The log of one replica.
@@ -136,20 +140,20 @@ pub(crate) type SnapshotContents<'a> = (EpochEnd, &'a [(u16, u64)]);
 pub struct Log {
     /// Groups of segments, each with the offset of its first entry.
     older: Vec<(u64, Arc<[Segment]>)>,
-    /// The segments after those, two groups of them at most.
+    /// The segments after `older`, at most `2 * GROUP` of them.
     segments: Vec<Segment>,
-    /// Where it starts, and the epoch of the last entry before that.
+    /// The start offset, and the epoch of the entry before it.
     start: EpochEnd,
     end: u64,
-    /// (epoch, offset of its first entry), both rising.
+    /// The epoch list: (epoch, offset of its first entry), ascending in both.
     epochs: Vec<(u32, u64)>,
 }
 
 impl Log {
-    /// The segment that holds `offset`, and the place there. `offset` is below the end and not before the start.
+    /// The segment that contains `offset`, and the position within it. The log must have an entry at `offset`.
     #[inline]
     fn find(&self, offset: u64) -> (&Segment, usize) {
-        // Nearly always it is in the last one.
+        // Most lookups are in the last segment.
         let segment = match self.segments.last() {
             Some(last) if last.0 <= offset => last,
             _ => self.find_before(offset),
@@ -165,25 +169,25 @@ impl Log {
         &segments[segments.partition_point(|&(base, _)| base <= offset) - 1]
     }
 
-    /// The offset of the first entry that it still has, and the epoch of the one before.
+    /// The log start offset, and the epoch of the entry before it.
     #[must_use]
     #[inline]
     pub const fn start(&self) -> EpochEnd {
         self.start
     }
 
-    /// Forgets the entries before `offset`, where a batch begins; they must be committed.
+    /// Discards the entries before `offset`, which must be committed.
     ///
     /// # Panics
-    /// If no batch begins there.
+    /// If `offset` is neither the start of a batch nor the end offset.
     pub fn drop_before(&mut self, offset: u64) {
         assert!(offset <= self.end && self.batch_start(offset) == offset, "no batch begins at {offset}");
         let Some(last) = offset.checked_sub(1).and_then(|last| self.get(last)) else { return };
         self.start = EpochEnd { epoch: last.epoch, end_offset: offset };
-        // The segment that holds the start is kept whole: it may be shared.
-        let is_gone = |(base, entries): &Segment| base + entries.len() as u64 <= offset;
-        self.older.retain(|(_, group)| !group.iter().all(is_gone));
-        self.segments.retain(|segment| !is_gone(segment));
+        // The segment that contains the new start is kept whole, because it may be shared.
+        let is_discarded = |(base, entries): &Segment| base + entries.len() as u64 <= offset;
+        self.older.retain(|(_, group)| !group.iter().all(is_discarded));
+        self.segments.retain(|segment| !is_discarded(segment));
         let kept = self.epochs.partition_point(|&(_, start)| start < offset).saturating_sub(1);
         self.epochs.drain(..kept);
         if let Some((_, first)) = self.epochs.first_mut() {
@@ -197,36 +201,36 @@ impl Log {
         Self { older: Vec::new(), segments: Vec::new(), start, end: start.end_offset, epochs: Vec::new() }
     }
 
-    /// One past the last entry.
+    /// The offset after the last entry.
     #[must_use]
     #[inline]
     pub const fn end_offset(&self) -> u64 {
         self.end
     }
 
-    /// The epoch of the last item of the epoch list; of an empty one that of the entry before its start, or 0
-    /// (`lastFetchedEpoch`).
+    /// The last epoch in the epoch list (`lastFetchedEpoch`). If the list is empty, the epoch of the entry before the
+    /// start offset, or 0.
     #[must_use]
     #[inline]
     pub fn last_epoch(&self) -> u32 {
         self.epochs.last().map_or(self.start.epoch, |&(epoch, _)| epoch)
     }
 
-    /// The epoch of its last entry and its end: by these, logs are compared.
+    /// The last epoch and the end offset. The log with the greater pair is more up-to-date.
     #[must_use]
     #[inline]
     pub fn last(&self) -> (u32, u64) {
         (self.last_epoch(), self.end)
     }
 
-    /// The end of the entries that it shares with another log. Entries with the same offset and epoch are equal.
+    /// The end offset of the common prefix with `other`. Entries with the same offset and epoch are assumed to be equal
+    /// (Log Matching).
     pub(crate) fn shared_end(&self, other: &Self) -> u64 {
         let differs = |&offset: &u64| self.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
         let end = self.end.min(other.end);
         (0..end).rev().take_while(differs).last().unwrap_or(end)
     }
 
-    /// Whether it has an entry at `offset`.
     #[must_use]
     #[inline]
     const fn has(&self, offset: u64) -> bool {
@@ -244,10 +248,11 @@ impl Log {
         segment.1.get(at).copied()
     }
 
-    /// Adds a batch at the end: `payloads`, at least one and at most [`BATCH_ENTRIES`], in `epoch`.
+    /// Appends `payloads` as one batch of `epoch`.
     ///
     /// # Panics
-    /// If its epoch is below the last one, or the size is wrong.
+    /// If `epoch` is lower than that of the last entry, or the batch is empty or has more than [`BATCH_ENTRIES`]
+    /// entries.
     pub fn append_batch(&mut self, epoch: u32, payloads: &[Payload]) {
         assert!((1..=BATCH_ENTRIES).contains(&payloads.len()), "a batch of {}", payloads.len());
         self.make_room(payloads.len());
@@ -256,10 +261,10 @@ impl Log {
         }
     }
 
-    /// Adds whole batches as they were read from another log; `entries` begins with the start of one.
+    /// Appends whole batches that were read from another log.
     ///
     /// # Panics
-    /// If an epoch is below the one before, or the first entry starts no batch.
+    /// If the epochs decrease, or the first entry does not start a batch.
     #[inline]
     pub fn append_entries(&mut self, entries: &[Entry]) {
         let mut rest = entries;
@@ -274,7 +279,7 @@ impl Log {
         }
     }
 
-    /// Sees to it that a batch of `len` fits into the last segment.
+    /// Starts a new segment unless a batch of `len` entries fits into the last one.
     #[inline]
     fn make_room(&mut self, len: usize) {
         let is_full = self.segments.last().is_none_or(|(_, last)| last.len() + len > SEGMENT_ENTRIES);
@@ -289,7 +294,7 @@ impl Log {
 
     #[inline]
     fn push(&mut self, entry: Entry) {
-        // An epoch that was begun and got no record gives way to what is appended now.
+        // Discard any higher epoch that was started but has no entries.
         while self.epochs.last().is_some_and(|&(epoch, start)| start >= self.end && epoch > entry.epoch) {
             self.epochs.pop();
         }
@@ -303,7 +308,7 @@ impl Log {
         self.end += 1;
     }
 
-    /// Notes that `epoch` starts at the end of the log, before it has an entry.
+    /// Records that `epoch` starts at the end offset, before it has an entry.
     #[inline]
     pub fn start_epoch(&mut self, epoch: u32) {
         while self.epochs.last().is_some_and(|&(e, start)| start >= self.end || e >= epoch) {
@@ -312,13 +317,14 @@ impl Log {
         self.epochs.push((epoch, self.end));
     }
 
-    /// Drops the batch that holds `end`, and all after it; also an epoch that was begun and has no record.
+    /// Removes the batch that contains offset `end` and all later batches. Also removes a started epoch without
+    /// entries.
     ///
     /// # Panics
-    /// If that is before its start.
+    /// If `end` is before the start offset.
     #[inline]
     pub fn truncate(&mut self, end: u64) {
-        assert!(end >= self.start.end_offset, "it starts at {}, after {end}", self.start.end_offset);
+        assert!(end >= self.start.end_offset, "the log starts at {}, after {end}", self.start.end_offset);
         if end < self.end {
             let end = self.batch_start(end);
             self.end = end;
@@ -340,7 +346,7 @@ impl Log {
         }
     }
 
-    /// Where the batch that holds `offset` begins; the end offset for itself.
+    /// The base offset of the batch that contains `offset`, or the end offset if `offset` is past the last entry.
     #[must_use]
     #[inline]
     pub fn batch_start(&self, offset: u64) -> u64 {
@@ -353,7 +359,8 @@ impl Log {
         base + (at - back) as u64
     }
 
-    /// Whole batches from the one that holds `offset` on, up to a segment's worth; `None` at the end and before the start.
+    /// Reads from the start of the batch that contains `offset` to the end of its segment. `None` if the log has no
+    /// entry at `offset`.
     #[must_use]
     #[inline]
     pub fn read(&self, offset: u64) -> Option<Records> {
@@ -365,19 +372,20 @@ impl Log {
         Some(Records { base: offset, entries: segment.1[at..].into() })
     }
 
-    /// At most `most` entries from `offset` on, up to a segment's worth, wherever batches begin; `None` at the end, before the start, and for none.
+    /// Reads at most `max_entries` entries from `offset`, within one segment and regardless of batch boundaries. `None`
+    /// if the log has no entry at `offset` or `max_entries` is 0.
     #[must_use]
     #[inline]
-    pub fn read_at_most(&self, offset: u64, most: u8) -> Option<Records> {
-        if !self.has(offset) || most == 0 {
+    pub fn read_at_most(&self, offset: u64, max_entries: u8) -> Option<Records> {
+        if !self.has(offset) || max_entries == 0 {
             return None;
         }
         let (segment, at) = self.find(offset);
         let entries = &segment.1[at..];
-        Some(Records { base: offset, entries: entries[..entries.len().min(most.into())].into() })
+        Some(Records { base: offset, entries: entries[..entries.len().min(max_entries.into())].into() })
     }
 
-    /// The largest epoch of the log that is not above `epoch`, and where it ends (spec 3.2).
+    /// The largest epoch in the log that is at most `epoch`, and its end offset (spec 3.2).
     #[must_use]
     #[inline]
     pub fn end_offset_for_epoch(&self, epoch: u32) -> EpochEnd {
@@ -392,7 +400,8 @@ impl Log {
         EpochEnd { epoch: self.epochs[above - 1].0, end_offset }
     }
 
-    /// `None` if a log that ends at (`offset`, `epoch`) is a prefix of this one, else where to look next (spec 3.2).
+    /// The diverging epoch and its end offset for a log that ends at (`offset`, `epoch`). `None` if that log is a
+    /// prefix of this one (spec 3.2).
     #[must_use]
     #[inline]
     pub fn diverges(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
@@ -403,7 +412,7 @@ impl Log {
         (known.epoch != epoch || known.end_offset < offset).then_some(known)
     }
 
-    /// Where to truncate to after an answer that said `known` (spec 3.3).
+    /// The offset to truncate to after the leader reported the diverging epoch `known` (spec 3.3).
     #[must_use]
     #[inline]
     pub fn truncation_point(&self, known: EpochEnd) -> u64 {
@@ -414,7 +423,7 @@ impl Log {
         if ours.epoch == known.epoch { ours.end_offset.min(known.end_offset) } else { ours.end_offset }
     }
 
-    /// Writes all entries for a state digest.
+    /// Encodes the log for a state digest.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.end);
@@ -433,7 +442,7 @@ impl Log {
     }
 }
 
-/// Writes one entry for a digest.
+/// Encodes one entry for a digest.
 pub fn encode_entry(entry: Entry, out: &mut Encoder) {
     out.u32(entry.epoch);
     out.bool(entry.starts_batch);
@@ -493,14 +502,14 @@ mod tests {
     }
 
     #[test]
-    fn end_offset_for_epoch_gives_the_table_of_5_2() {
+    fn end_offset_for_epoch_finds_the_largest_epoch_up_to_the_given_one() {
         let log = log(&[(1, 15), (3, 5), (4, 10)]);
         let got: Vec<_> = (0..6).map(|e| log.end_offset_for_epoch(e)).map(|e| (e.end_offset, e.epoch)).collect();
         assert_eq!(got, [(0, 0), (15, 1), (15, 1), (20, 3), (30, 4), (30, 4)]);
     }
 
     #[test]
-    fn diverges_gives_the_examples_of_5_2() {
+    fn diverges_reports_the_diverging_epoch_unless_the_log_is_a_prefix() {
         let one = log(&[(1, 1)]);
         assert_eq!(one.diverges(1, 2), Some(EpochEnd { epoch: 1, end_offset: 1 }));
         assert_eq!(one.diverges(2, 1), Some(EpochEnd { epoch: 1, end_offset: 1 }));
@@ -541,7 +550,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_log_is_cut_anywhere() {
+    fn a_long_log_can_be_truncated_or_compacted_at_any_offset() {
         let whole = log(&[(1, 20_000)]);
         let value = |log: &Log, offset| match log.get(offset).map(|entry| entry.payload) {
             Some(Payload::Set { value, .. }) => Some(value),
@@ -561,7 +570,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_from_the_first_entry_on_has_the_digest_it_always_had() {
+    fn the_digest_of_an_uncompacted_log_is_stable() {
         let mut out = Encoder::default();
         log(&[(1, 2), (3, 1)]).encode(&mut out);
         assert_eq!(out.digest(0), 8_439_503_526_342_004_410);

@@ -1,4 +1,4 @@
-//! How much of a replica's log is synced, where a sync takes time.
+//! Tracks how much of a replica's log is synced to disk, in runs where syncs take time.
 
 use super::digest::Encoder;
 

@@ -1,77 +1,77 @@
 //! The timers of one replica.
 //!
-//! One table of deadlines, indexed densely; both forms of a client's work read it. An arm gives a timer a new number,
-//! by which commands and links name it (`timer 3 election #4`). Deadlines are in the replica's local microseconds.
+//! The deadlines are in one densely indexed table, which both [forms](super::Form) of the Raft client read. Arming a
+//! timer increments its number, which commands and links use to identify it (`timer 3 election #4`). Deadlines are in
+//! the replica's local microseconds.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
 use crate::executor::NEVER;
 
-/// What a timer is for, in the order in which timers of one instant come. Digests hold the numbers, so a new kind gets the
-/// next one.
+/// The purpose of a timer. Timers with the same deadline fire in this order. The discriminants are part of digests, so
+/// a new kind must be added at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum TimerKind {
-    /// Time to seek votes.
+    /// The election timeout.
     Election = 0,
-    /// A follower that has not fetched from its leader.
+    /// A KRaft follower's fetch timeout.
     Fetch = 1,
-    /// A leader that a majority has not fetched from.
+    /// The period in which a leader must hear from a majority.
     CheckQuorum = 2,
     /// A leader's next BeginQuorumEpoch round.
     BeginQuorumEpoch = 3,
-    /// A request to a peer that was not answered.
+    /// The timeout of a request to a peer.
     Request = 4,
-    /// A peer that may be asked again.
+    /// The backoff before a request to a peer is retried.
     RetryBackoff = 5,
-    /// Fetches parked at a leader.
+    /// The maximum wait of the Fetch requests that a leader is holding.
     LongPoll = 6,
-    /// The time for a graceful shutdown.
+    /// The timeout of a graceful shutdown.
     Shutdown = 7,
-    /// What was appended at a leader waits for more to come with it.
+    /// The time for which a leader accumulates appended records before it writes them.
     Linger = 8,
     /// A leader's next heartbeat in the paper's Raft.
     Heartbeat = 9,
-    /// When a KRaft replica looks next whether the set of voters says of it what is true.
+    /// A KRaft replica's next check that its entry in the voter set is up to date.
     UpdateVoter = 10,
-    /// How long a KRaft leader works on a change of the voters.
+    /// The timeout of a KRaft voter change.
     VoterChange = 11,
-    /// How long a leader in the paper's Raft tries to hand over.
+    /// The timeout of a leadership transfer in the paper's Raft.
     Transfer = 12,
-    /// How long it waits for a new voter that does not get on with the log.
+    /// How long a leader in the paper's Raft waits for a new voter that makes no progress in catching up.
     CatchUp = 13,
 }
 
-/// How many timers a replica has once; those kept for each peer follow them in dense tables.
-const ONCE: usize = 12;
-/// The lines that the table of the preview release did not have.
-const AFTER_PREVIEW: std::ops::Range<usize> = 8..ONCE;
+/// The number of timers that are not per peer. The per-peer timers follow them in the table.
+const SINGLE_TIMERS: usize = 12;
+/// The indexes of the timers that the preview release did not have.
+const AFTER_PREVIEW: std::ops::Range<usize> = 8..SINGLE_TIMERS;
 
-/// One timer of a replica: its kind and, for those kept per peer, the peer.
+/// Identifies one timer of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Timer {
-    /// What it is for.
     pub kind: TimerKind,
     /// The peer, for `Request` and `RetryBackoff`.
     pub peer: Option<ReplicaId>,
 }
 
 impl Timer {
-    /// A timer that the replica has once.
+    /// A timer that is not per peer.
     #[must_use]
     #[inline]
     pub const fn new(kind: TimerKind) -> Self {
         Self { kind, peer: None }
     }
 
-    /// A timer kept for `peer`.
+    /// A per-peer timer.
     #[must_use]
     #[inline]
     pub const fn of(kind: TimerKind, peer: ReplicaId) -> Self {
         Self { kind, peer: Some(peer) }
     }
 
-    /// Writes it for a digest. Unlike its place in a table, this stays as it is when new kinds come.
+    /// Encodes the timer for a digest. Unlike its table index, the encoding does not change when kinds are added.
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
         if out.is_preview {
@@ -82,13 +82,13 @@ impl Timer {
         out.u8(self.peer.map_or(u8::MAX, |id| id.0));
     }
 
-    /// Its place in dense tables.
+    /// The timer's index in a table of timers.
     #[must_use]
     #[inline]
     pub const fn index(self) -> usize {
         match (self.kind, self.peer) {
-            (TimerKind::Request, Some(peer)) => ONCE + 2 * peer.index(),
-            (TimerKind::RetryBackoff, Some(peer)) => ONCE + 1 + 2 * peer.index(),
+            (TimerKind::Request, Some(peer)) => SINGLE_TIMERS + 2 * peer.index(),
+            (TimerKind::RetryBackoff, Some(peer)) => SINGLE_TIMERS + 1 + 2 * peer.index(),
             (TimerKind::LongPoll, _) => 4,
             (TimerKind::Shutdown, _) => 5,
             (TimerKind::Linger, _) => 6,
@@ -101,7 +101,7 @@ impl Timer {
         }
     }
 
-    /// The timer at a place of dense tables.
+    /// The inverse of [`index`](Self::index).
     #[must_use]
     #[inline]
     pub fn at_index(index: usize) -> Self {
@@ -119,36 +119,35 @@ impl Timer {
             10 => Self::new(TimerKind::Transfer),
             11 => Self::new(TimerKind::CatchUp),
             per_peer => {
-                let peer = ReplicaId(u8::try_from((per_peer - ONCE) / 2).expect("at most 25 peers"));
+                let peer = ReplicaId(u8::try_from((per_peer - SINGLE_TIMERS) / 2).expect("at most 25 peers"));
                 let kind = if per_peer % 2 == 0 { TimerKind::Request } else { TimerKind::RetryBackoff };
                 Self::of(kind, peer)
             }
         }
     }
 
-    /// The size of dense tables for `replicas` peers.
+    /// The number of timers that a replica has in a cluster of `replicas` nodes.
     #[must_use]
     #[inline]
     pub const fn table_len(replicas: u8) -> usize {
-        ONCE + 2 * replicas as usize
+        SINGLE_TIMERS + 2 * replicas as usize
     }
 }
 
-/// One line of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerState {
-    /// When it is due, in local microseconds; [`NEVER`] while disarmed.
+    /// The deadline, in local microseconds; [`NEVER`] while disarmed.
     pub at_us: u64,
-    /// How long it was armed for, for drawing; decides nothing.
+    /// The timer's full duration. Used only for drawing.
     pub length_us: u64,
-    /// How often it has been armed.
+    /// The number of times that the timer has been armed.
     pub number: u32,
 }
 
 /// All timers of one replica.
 #[derive(Clone, Debug)]
 pub struct TimerTable {
-    lines: Vec<TimerState>,
+    states: Vec<TimerState>,
 }
 
 impl TimerTable {
@@ -156,131 +155,130 @@ impl TimerTable {
     #[must_use]
     #[inline]
     pub fn new(replicas: u8) -> Self {
-        Self { lines: vec![TimerState { at_us: NEVER, length_us: 0, number: 0 }; Timer::table_len(replicas)] }
+        Self { states: vec![TimerState { at_us: NEVER, length_us: 0, number: 0 }; Timer::table_len(replicas)] }
     }
 
-    /// The line of `timer`.
     #[must_use]
     #[inline]
     pub fn get(&self, timer: Timer) -> TimerState {
-        self.lines[timer.index()]
+        self.states[timer.index()]
     }
 
     /// When `timer` is due, in local microseconds.
     #[must_use]
     #[inline]
     pub fn deadline_us(&self, timer: Timer) -> u64 {
-        self.lines[timer.index()].at_us
+        self.states[timer.index()].at_us
     }
 
-    /// Whether `timer` is armed and its time has come: a timer of T set at t is expired at t + T exactly.
+    /// Whether `timer` is armed and due. A timer of length T that is armed at t expires at exactly t + T.
     #[must_use]
     #[inline]
     pub fn is_expired(&self, timer: Timer, now_us: u64) -> bool {
-        self.lines[timer.index()].at_us <= now_us
+        self.states[timer.index()].at_us <= now_us
     }
 
-    /// Sets `timer` to go off at `at_us`, under a new number.
+    /// Arms `timer` with the deadline `at_us`, and increments its number.
     #[inline]
     pub fn arm(&mut self, timer: Timer, now_us: u64, at_us: u64) {
-        let line = &mut self.lines[timer.index()];
-        line.at_us = at_us;
-        line.length_us = at_us.saturating_sub(now_us);
-        line.number = line.number.wrapping_add(1);
+        let state = &mut self.states[timer.index()];
+        state.at_us = at_us;
+        state.length_us = at_us.saturating_sub(now_us);
+        state.number = state.number.wrapping_add(1);
     }
 
-    /// Brings the deadline of an armed timer forward to `now_us`, under the same number.
+    /// Brings the deadline of an armed timer forward to `now_us`, and keeps its number.
     #[inline]
     pub fn hurry(&mut self, timer: Timer, now_us: u64) {
-        let line = &mut self.lines[timer.index()];
-        if line.at_us != NEVER {
-            line.at_us = line.at_us.min(now_us);
+        let state = &mut self.states[timer.index()];
+        if state.at_us != NEVER {
+            state.at_us = state.at_us.min(now_us);
         }
     }
 
-    /// Lets an armed timer go off `by_us` later, under the same number.
+    /// Postpones an armed timer by `by_us`, and keeps its number.
     #[inline]
     pub fn push_back(&mut self, timer: Timer, by_us: u64) {
-        let line = &mut self.lines[timer.index()];
-        if line.at_us != NEVER {
-            line.at_us = line.at_us.saturating_add(by_us).min(NEVER - 1);
-            line.length_us = line.length_us.saturating_add(by_us);
+        let state = &mut self.states[timer.index()];
+        if state.at_us != NEVER {
+            state.at_us = state.at_us.saturating_add(by_us).min(NEVER - 1);
+            state.length_us = state.length_us.saturating_add(by_us);
         }
     }
 
-    /// Sets the deadline of an armed timer, under the same number.
+    /// Sets the deadline of an armed timer, and keeps its number.
     #[inline]
     pub fn set_deadline(&mut self, timer: Timer, at_us: u64) {
-        let line = &mut self.lines[timer.index()];
-        if line.at_us != NEVER {
-            line.length_us = line.length_us.saturating_add(at_us).saturating_sub(line.at_us);
-            line.at_us = at_us;
+        let state = &mut self.states[timer.index()];
+        if state.at_us != NEVER {
+            state.length_us = state.length_us.saturating_add(at_us).saturating_sub(state.at_us);
+            state.at_us = at_us;
         }
     }
 
-    /// Stops `timer`; whether it was armed.
+    /// Disarms `timer`, and returns whether it was armed.
     #[inline]
     pub fn disarm(&mut self, timer: Timer) -> bool {
-        let line = &mut self.lines[timer.index()];
-        let was_armed = line.at_us != NEVER;
-        line.at_us = NEVER;
+        let state = &mut self.states[timer.index()];
+        let was_armed = state.at_us != NEVER;
+        state.at_us = NEVER;
         was_armed
     }
 
     /// All armed timers.
     #[inline]
     pub fn armed(&self) -> impl Iterator<Item = (Timer, TimerState)> {
-        self.lines
+        self.states
             .iter()
             .enumerate()
-            .filter(|(_, line)| line.at_us != NEVER)
-            .map(|(index, line)| (Timer::at_index(index), *line))
+            .filter(|(_, state)| state.at_us != NEVER)
+            .map(|(index, state)| (Timer::at_index(index), *state))
     }
 
-    /// The earliest deadline, in local microseconds; [`NEVER`] with none armed.
+    /// The earliest deadline, in local microseconds; [`NEVER`] if no timer is armed.
     #[must_use]
     #[inline]
     pub fn first_deadline_us(&self) -> u64 {
-        self.lines.iter().map(|line| line.at_us).min().unwrap_or(NEVER)
+        self.states.iter().map(|state| state.at_us).min().unwrap_or(NEVER)
     }
 
-    /// The table of a replica that has stopped: nothing is armed, and how often each timer was armed stays known.
+    /// The table of a stopped replica. All timers are disarmed, and keep their numbers.
     #[must_use]
     pub fn stopped(&self) -> Self {
-        let line = |line: &TimerState| TimerState { at_us: NEVER, length_us: 0, number: line.number };
-        Self { lines: self.lines.iter().map(line).collect() }
+        let disarmed = |state: &TimerState| TimerState { at_us: NEVER, length_us: 0, number: state.number };
+        Self { states: self.states.iter().map(disarmed).collect() }
     }
 
-    /// Forgets when each timer goes off, and how often it was armed. What is left is which ones are armed.
+    /// Erases deadlines, durations and numbers, and keeps only which timers are armed.
     pub fn forget_times(&mut self) {
-        for line in &mut self.lines {
-            let is_armed = line.at_us != NEVER;
-            *line = TimerState { at_us: if is_armed { 0 } else { NEVER }, length_us: 0, number: u32::from(is_armed) };
+        for state in &mut self.states {
+            let is_armed = state.at_us != NEVER;
+            *state = TimerState { at_us: if is_armed { 0 } else { NEVER }, length_us: 0, number: u32::from(is_armed) };
         }
     }
 
-    /// Goes on counting where the table of the replica's life before this one ended, so that no name is used twice.
+    /// Continues the numbering of `before`, the table from before a restart, so that no timer number is reused.
     pub fn count_on(&mut self, before: &Self) {
-        for (line, old) in self.lines.iter_mut().zip(&before.lines) {
-            line.number = line.number.wrapping_add(old.number);
+        for (state, old) in self.states.iter_mut().zip(&before.states) {
+            state.number = state.number.wrapping_add(old.number);
         }
     }
 
-    /// Writes the table for a state digest. A timer that was never armed leaves no trace, so new kinds of timers change
-    /// no digest of a run that does without them.
+    /// Encodes the table for a state digest. Timers that were never armed are omitted, so a new kind of timer does not
+    /// change the digests of runs that do not use it.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         if out.is_preview {
-            for line in self.lines[..AFTER_PREVIEW.start].iter().chain(&self.lines[AFTER_PREVIEW.end..]) {
-                out.u64(line.at_us);
-                out.u32(line.number);
+            for state in self.states[..AFTER_PREVIEW.start].iter().chain(&self.states[AFTER_PREVIEW.end..]) {
+                out.u64(state.at_us);
+                out.u32(state.number);
             }
             return;
         }
-        for (index, line) in self.lines.iter().enumerate().filter(|(_, line)| line.number > 0) {
+        for (index, state) in self.states.iter().enumerate().filter(|(_, state)| state.number > 0) {
             Timer::at_index(index).encode(out);
-            out.u64(line.at_us);
-            out.u32(line.number);
+            out.u64(state.at_us);
+            out.u32(state.number);
         }
         out.u8(u8::MAX);
     }
@@ -291,7 +289,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_timer_has_its_own_place() {
+    fn every_timer_has_its_own_index() {
         for index in 0..Timer::table_len(25) {
             assert_eq!(Timer::at_index(index).index(), index);
         }
@@ -306,7 +304,7 @@ mod tests {
         };
         let mut table = TimerTable::new(3);
         table.arm(Timer::new(TimerKind::Election), 0, 6);
-        // As if there were more kinds of timers.
+        // A longer table simulates additional kinds of timers.
         let mut longer = TimerTable::new(5);
         longer.arm(Timer::new(TimerKind::Election), 0, 6);
         assert_eq!(digest(&table), digest(&longer));
@@ -315,14 +313,14 @@ mod tests {
     }
 
     #[test]
-    fn timers_of_one_instant_come_in_the_order_of_their_kinds() {
+    fn timers_with_the_same_deadline_fire_in_the_order_of_their_kinds() {
         let mut table = TimerTable::new(3);
         table.arm(Timer::new(TimerKind::LongPoll), 0, 5);
         table.arm(Timer::of(TimerKind::Request, ReplicaId(2)), 0, 5);
         table.arm(Timer::new(TimerKind::Fetch), 0, 5);
         table.arm(Timer::new(TimerKind::Election), 0, 6);
         assert_eq!(table.first_deadline_us(), 5);
-        let first = table.armed().min_by_key(|(timer, line)| (line.at_us, *timer));
+        let first = table.armed().min_by_key(|(timer, state)| (state.at_us, *timer));
         assert_eq!(first.map(|(timer, _)| timer.kind), Some(TimerKind::Fetch));
     }
 }

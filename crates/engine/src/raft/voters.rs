@@ -1,34 +1,34 @@
-//! Who decides, and what a majority is.
+//! Voter sets and their quorums.
 
 use super::digest::Encoder;
 use super::ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
 
-/// The replicas that vote and whose logs count for commits.
+/// The replicas that count towards election and commit quorums.
 ///
-/// Usually they are one set. While a cluster goes from one set to another (joint consensus, §6 of the paper) there are
-/// two, and whatever is decided needs a majority of each. Replicas outside of both learn what was decided.
+/// There is usually one voter set. During joint consensus (§6) there are two, and each decision needs a majority of
+/// both. Replicas outside both sets only receive the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Voters {
-    now: ReplicaSet,
+    current: ReplicaSet,
     next: Option<ReplicaSet>,
-    /// The number of voters that decides in place of a majority, or 0. Only a single set can have one.
+    /// The quorum size that replaces a majority, or 0 for none. Only a single set can have one.
     quorum: u8,
 }
 
 impl Voters {
-    /// One set.
+    /// A single voter set.
     #[must_use]
-    pub const fn new(now: ReplicaSet) -> Self {
-        Self { now, next: None, quorum: 0 }
+    pub const fn new(current: ReplicaSet) -> Self {
+        Self { current, next: None, quorum: 0 }
     }
 
-    /// Two sets, of which each must agree.
+    /// A joint configuration, which needs a majority of both sets.
     #[must_use]
-    pub const fn joint(now: ReplicaSet, next: ReplicaSet) -> Self {
-        Self { now, next: Some(next), quorum: 0 }
+    pub const fn joint(current: ReplicaSet, next: ReplicaSet) -> Self {
+        Self { current, next: Some(next), quorum: 0 }
     }
 
-    /// The same voters, of which this many decide. The other methods then treat that number as the majority.
+    /// The same voters with an explicit quorum size. The other methods then treat that number as the majority.
     pub(crate) const fn with_quorum(self, quorum: u8) -> Self {
         Self { quorum, ..self }
     }
@@ -42,71 +42,72 @@ impl Voters {
         if self.has_quorum_size() { self.quorum as u32 } else { set.len() / 2 + 1 }
     }
 
-    /// The old and the new set, while two must agree.
+    /// The old and the new set during joint consensus.
     #[must_use]
     pub fn both(self) -> Option<[ReplicaSet; 2]> {
-        self.next.map(|next| [self.now, next])
+        self.next.map(|next| [self.current, next])
     }
 
     fn sets(self) -> impl Iterator<Item = ReplicaSet> {
-        std::iter::once(self.now).chain(self.next)
+        std::iter::once(self.current).chain(self.next)
     }
 
-    /// Everybody who votes.
+    /// The voters of both sets.
     #[must_use]
     pub const fn all(self) -> ReplicaSet {
         match self.next {
-            None => self.now,
-            Some(next) => self.now.union(next),
+            None => self.current,
+            Some(next) => self.current.union(next),
         }
     }
 
-    /// Whether `id` votes.
     #[must_use]
     #[inline]
     pub const fn contains(self, id: ReplicaId) -> bool {
         self.all().contains(id)
     }
 
-    /// Everybody who votes but `id`.
+    /// All voters except `id`.
     #[must_use]
     #[inline]
     pub const fn others(self, id: ReplicaId) -> ReplicaSet {
         self.all().without(ReplicaSet::only(id))
     }
 
-    /// Whether `some` are enough to decide.
+    /// Whether `nodes` contains a majority of each set.
     #[must_use]
     #[inline]
-    pub fn is_majority(self, some: ReplicaSet) -> bool {
-        self.sets().all(|set| set.intersection(some).len() >= self.needed_in(set))
+    pub fn is_majority(self, nodes: ReplicaSet) -> bool {
+        self.sets().all(|set| set.intersection(nodes).len() >= self.needed_in(set))
     }
 
-    /// How many voters it takes to decide; of two sets, the larger number.
+    /// The size of a majority. During joint consensus, the larger of the two sizes.
     #[must_use]
     #[inline]
     pub fn majority(self) -> u32 {
         self.sets().map(|set| self.needed_in(set)).max().unwrap_or(0)
     }
 
-    /// The first set in which `some` are not a majority, if there is one.
+    /// The first set in which `nodes` lacks a majority, if any.
     #[must_use]
-    pub fn lacking(self, some: ReplicaSet) -> Option<Self> {
-        self.sets().map(|set| Self::new(set).with_quorum(self.quorum)).find(|set| !set.is_majority(some))
+    pub fn lacking(self, nodes: ReplicaSet) -> Option<Self> {
+        self.sets().map(|set| Self::new(set).with_quorum(self.quorum)).find(|set| !set.is_majority(nodes))
     }
 
-    /// How many voters it takes to decide if `some` are among them. With one set this is its majority.
+    /// The size of the smallest quorum that includes the voters in `nodes`. Returns [`majority`](Self::majority) if
+    /// there is only one set, or if `nodes` is already a quorum.
     #[must_use]
-    pub fn needed_with(self, some: ReplicaSet) -> u32 {
-        let Some([old, new]) = self.both().filter(|_| !self.is_majority(some)) else { return self.majority() };
+    pub fn needed_with(self, nodes: ReplicaSet) -> u32 {
+        let Some([old, new]) = self.both().filter(|_| !self.is_majority(nodes)) else { return self.majority() };
         let [for_old, for_new] =
-            [old, new].map(|set| Self::new(set).majority().saturating_sub(set.intersection(some).len()));
+            [old, new].map(|set| Self::new(set).majority().saturating_sub(set.intersection(nodes).len()));
         // A voter of both sets counts towards both majorities.
-        let shared = old.intersection(new).without(some).len().min(for_old).min(for_new);
-        self.all().intersection(some).len() + for_old + for_new - shared
+        let shared = old.intersection(new).without(nodes).len().min(for_old).min(for_new);
+        self.all().intersection(nodes).len() + for_old + for_new - shared
     }
 
-    /// The largest number that a majority has reached, when each voter has reached `reached(id)`.
+    /// The largest value that a majority of each set has reached, where `reached(id)` is a voter's value, such as its
+    /// matchIndex.
     #[must_use]
     #[inline]
     pub fn agreed(self, reached: impl Fn(ReplicaId) -> u64) -> u64 {
@@ -119,7 +120,7 @@ impl Voters {
         self.sets().map(agreed_in).min().unwrap_or(0)
     }
 
-    /// Writes them for a digest; a second set only where there is one.
+    /// Encodes the voters for a digest. The second set is written only during joint consensus.
     pub fn encode(self, out: &mut Encoder) {
         for set in self.sets() {
             out.u32(set.0);
@@ -127,10 +128,10 @@ impl Voters {
     }
 }
 
-/// The largest number that at least `enough` of `ends` have reached.
-pub fn reached_by(enough: u32, ends: &mut [u64]) -> u64 {
+/// The largest value that at least `quorum` of `ends` have reached; 0 if there are too few. Sorts `ends`.
+pub fn reached_by(quorum: u32, ends: &mut [u64]) -> u64 {
     ends.sort_unstable();
-    ends.len().checked_sub(enough as usize).and_then(|first| ends.get(first)).copied().unwrap_or(0)
+    ends.len().checked_sub(quorum as usize).and_then(|first| ends.get(first)).copied().unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -142,16 +143,16 @@ mod tests {
     }
 
     #[test]
-    fn a_majority_is_more_than_half_of_the_voters_and_of_nobody_else() {
+    fn a_majority_is_more_than_half_of_the_voters_and_ignores_non_voters() {
         let three = Voters::new(set(&[0, 1, 2]));
         assert!(three.is_majority(set(&[0, 2])));
-        assert!(!three.is_majority(set(&[0, 3, 4])), "3 and 4 only learn");
+        assert!(!three.is_majority(set(&[0, 3, 4])), "3 and 4 are not voters");
         assert!(!Voters::new(set(&[0, 1, 2, 3])).is_majority(set(&[0, 1])), "half is not more than half");
         assert_eq!((three.majority(), Voters::new(set(&[0, 1, 2, 3])).majority()), (2, 3));
     }
 
     #[test]
-    fn two_sets_decide_only_together() {
+    fn joint_consensus_needs_a_majority_of_both_sets() {
         let joint = Voters::joint(set(&[0, 1, 2]), set(&[2, 3, 4]));
         assert!(!joint.is_majority(set(&[0, 1, 2])), "only one of the new set");
         assert!(!joint.is_majority(set(&[2, 3, 4])), "only one of the old set");
@@ -160,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_agreed_is_what_a_majority_has_reached() {
+    fn agreed_is_the_largest_value_that_a_majority_has_reached() {
         let reached = |id: ReplicaId| [9, 7, 5, 2, 1][id.index()];
         assert_eq!(Voters::new(set(&[0, 1, 2, 3, 4])).agreed(reached), 5);
         assert_eq!(Voters::new(set(&[0, 1, 2, 3])).agreed(reached), 5);

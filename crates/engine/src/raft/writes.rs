@@ -1,4 +1,4 @@
-//! What a replica has written, and which of its messages depend on a write, in terms that apply to both protocols.
+//! Describes a replica's disk writes and the messages that depend on them, in terms that apply to both protocols.
 //!
 //! The simulation compares [`Writes`] before and after a task to find out how long the task takes.
 
@@ -28,11 +28,11 @@ pub(crate) struct Writes {
 impl AnyReplica {
     pub(crate) fn writes(&self) -> Writes {
         let (election, syncs_log) = match self {
-            Self::KRaft(it) => {
-                let stored = it.stored();
-                ((stored.epoch, stored.voted, stored.leader), it.flushed() == it.log().end_offset())
+            Self::KRaft(replica) => {
+                let stored = replica.stored();
+                ((stored.epoch, stored.voted, stored.leader), replica.flushed() == replica.log().end_offset())
             }
-            Self::Classic(it) => ((it.term(), it.persistent_vote(), None), it.persists_entries()),
+            Self::Classic(replica) => ((replica.term(), replica.persistent_vote(), None), replica.persists_entries()),
         };
         Writes {
             election,
@@ -46,7 +46,7 @@ impl AnyReplica {
     /// Sets the first offset that is not synced. Returns whether a state poll must follow.
     pub(crate) fn set_sync_limit(&mut self, end: u64, is_background: bool) -> bool {
         let status = self.status();
-        let limit = of_each!(self, it => &mut it.sync_limit);
+        let limit = of_each!(self, replica => &mut replica.sync_limit);
         let has_advanced = status.role == RoleKind::Leader && limit.end < end.min(status.end_offset);
         (limit.end, limit.is_background) = (end, Some(is_background));
         limit.has_advanced |= has_advanced;
@@ -55,8 +55,8 @@ impl AnyReplica {
 }
 
 impl AnyDisk {
-    /// Deletes the entry at `offset`, the rest of its batch and all later entries. False if the log has no such entry
-    /// after its latest snapshot.
+    /// Deletes the entry at `offset`, the rest of its batch and all later entries. Returns false if the log has no such
+    /// entry after its latest snapshot.
     pub(crate) fn truncate_at(&mut self, offset: u64) -> bool {
         let snapshot_end = self.latest_snapshot().map_or(0, |(id, _)| id.end_offset);
         if self.log().get(offset).is_none() || self.log().batch_start(offset) < snapshot_end {
@@ -81,7 +81,7 @@ impl AnyNote {
 }
 
 impl AnyMessage {
-    /// The end of the entries that it tells the leader are on disk; 0 if it is not an acknowledgement.
+    /// The end offset of the entries that the message acknowledges as persisted; 0 if it is not an acknowledgement.
     pub(crate) const fn acknowledged_end(&self) -> u64 {
         match self {
             Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, .. }, .. }) => offset.unsigned_abs(),
@@ -90,7 +90,8 @@ impl AnyMessage {
         }
     }
 
-    /// The same acknowledgement for only the entries of `log` before `end`; `None` if it cannot name the last of them.
+    /// This acknowledgement, limited to the entries of `log` before `end`. `None` if the message is not an
+    /// acknowledgement, or if a Fetch request needs an epoch that `log` does not have.
     pub(crate) fn acknowledging(&self, log: &Log, end: u64) -> Option<Self> {
         let mut message = self.clone();
         match &mut message {
@@ -105,13 +106,13 @@ impl AnyMessage {
         Some(message)
     }
 
-    /// For a Fetch request, which is also the follower's sign of life: how long it may wait, in microseconds.
+    /// The maximum wait of a Fetch request, in microseconds. A Fetch also shows the leader that the follower is alive.
     pub(crate) fn max_wait_us(&self) -> Option<u64> {
         let Self::KRaft(KRaftMessage { body: Body::FetchRequest { max_wait_ms, .. }, .. }) = self else { return None };
         Some(u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI)
     }
 
-    /// Whether it is a Fetch response with records. Kafka's leader completes the waiting fetches before it flushes.
+    /// Whether this is a Fetch response with records. Kafka's leader completes the waiting fetches before it flushes.
     pub(crate) const fn serves_records(&self) -> bool {
         matches!(
             self,

@@ -1,8 +1,8 @@
-//! A cluster speaks one of the protocols that there are; this is the list of them.
+//! Selects the protocol that a cluster runs.
 //!
-//! Each has settings, a disk and a replica of its own, and here they are put together: the settings choose the protocol
-//! when a run begins. Only a protocol's own folder, its tests, and the few files that `tests/architecture.rs` lists know of
-//! one protocol alone.
+//! Each protocol has its own settings, disk and replica types. This module combines them, and the settings select the
+//! protocol when a run starts. Protocol-specific code is limited to the protocol's folder, its tests and the few files
+//! that `tests/architecture.rs` lists.
 
 use super::classic::{self, ClassicReplica, ClassicSettings};
 use super::context::Context;
@@ -20,21 +20,20 @@ use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
 use super::voters::Voters;
 
-/// The protocols that there are.
+/// A supported protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Family {
-    /// KRaft.
+    /// Kafka's variant of Raft.
     KRaft,
-    /// The paper's Raft.
+    /// Raft as described in the paper.
     Classic,
 }
 
 impl Family {
-    /// That of the paper, whose words are used where nobody says which protocol it is.
+    /// The paper's Raft. Its terminology is the default when no protocol is specified.
     pub const PAPER: Self = Self::Classic;
-    /// That of Kafka's controllers.
+    /// The protocol of Kafka's controllers.
     pub const KAFKA: Self = Self::KRaft;
-    /// All of them.
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
     /// The protocol's rules.
@@ -47,7 +46,7 @@ impl Family {
         }
     }
 
-    /// The other one.
+    /// The other protocol.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -60,14 +59,14 @@ impl Family {
 /// The protocol of a run, with its settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProtocolSettings {
-    /// KRaft.
+    /// Kafka's variant of Raft.
     KRaft(KRaftSettings),
-    /// The paper's Raft.
+    /// Raft as described in the paper.
     Classic(ClassicSettings),
 }
 
 impl ProtocolSettings {
-    /// A protocol as it is unless somebody says otherwise.
+    /// The default settings of a protocol.
     #[must_use]
     pub fn of(family: Family) -> Self {
         match family {
@@ -76,7 +75,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// Another protocol, as unless somebody says otherwise, with timeouts as long as these.
+    /// The default settings of `family`, with timeouts derived from these settings. Returns these settings unchanged if
+    /// they already belong to `family`.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
         match (self, family) {
@@ -103,17 +103,17 @@ impl ProtocolSettings {
     /// These settings for a replay of a preview record; `None` if they use anything that the preview release lacked.
     pub(crate) fn for_preview(&self) -> Option<Self> {
         let preview = match self {
-            Self::KRaft(it)
-                if it.behaviour == kraft::Behaviour::V1 && !self.changes_voters() && it.snapshot_every == 0 =>
+            Self::KRaft(settings)
+                if settings.behaviour == kraft::Behaviour::V1 && !self.changes_voters() && settings.snapshot_every == 0 =>
             {
-                Self::KRaft(KRaftSettings { behaviour: kraft::Behaviour::Preview, ..it.clone() })
+                Self::KRaft(KRaftSettings { behaviour: kraft::Behaviour::Preview, ..settings.clone() })
             }
-            Self::Classic(it)
-                if it.newcomers.is_empty()
-                    && it.snapshot_every == 0
-                    && it.reads == classic::Reads::Index
-                    && it.off.has_pipelining()
-                    && it.off.revision() != classic::Revision::Repairing =>
+            Self::Classic(settings)
+                if settings.newcomers.is_empty()
+                    && settings.snapshot_every == 0
+                    && settings.reads == classic::Reads::Index
+                    && settings.off.has_pipelining()
+                    && settings.off.revision() != classic::Revision::Repairing =>
             {
                 self.clone()
             }
@@ -137,13 +137,13 @@ impl ProtocolSettings {
         }
     }
 
-    /// Whether replicas answer reads, and keep sessions for clients.
+    /// Whether replicas serve reads and keep client sessions.
     #[must_use]
     pub const fn answers_clients(&self) -> bool {
         matches!(self, Self::Classic(_))
     }
 
-    /// The rules without which it is another protocol, by their names in files.
+    /// The names of the protocol's essential rules, as written in files.
     #[must_use]
     pub fn rules(family: Family) -> Vec<&'static str> {
         match family {
@@ -152,7 +152,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// Those of them that are switched off.
+    /// The essential [rules](Self::rules) that are disabled.
     #[must_use]
     pub fn switched_off(&self) -> Vec<&'static str> {
         match self {
@@ -164,17 +164,17 @@ impl ProtocolSettings {
         }
     }
 
-    /// Switches one of them on or off.
+    /// Enables or disables an essential [rule](Self::rules). Ignores an unknown name.
     pub fn switch(&mut self, rule: &str, is_on: bool) {
         match self {
             Self::KRaft(settings) => {
-                if let Some(it) = settings.rules.needed(rule) {
-                    *it = is_on;
+                if let Some(flag) = settings.rules.needed(rule) {
+                    *flag = is_on;
                 }
             }
             Self::Classic(settings) => {
-                if let Some(it) = classic::Rule::ALL.into_iter().find(|it| it.name() == rule) {
-                    settings.off.set(it, !is_on);
+                if let Some(known) = classic::Rule::ALL.into_iter().find(|known| known.name() == rule) {
+                    settings.off.set(known, !is_on);
                 }
             }
         }
@@ -196,25 +196,25 @@ impl ProtocolSettings {
         }
     }
 
-    /// Whether reads count on clocks that go nearly right.
+    /// Whether reads use leader leases, which assume bounded clock drift.
     #[must_use]
     pub fn has_leases(&self) -> bool {
         matches!(self, Self::Classic(settings) if settings.reads == classic::Reads::Lease)
     }
 
-    /// Whether a voter is known by its disk, so that a node that has lost its own is another voter.
+    /// Whether voters are identified by directory id, so that a node with a new disk is a different voter (KIP-853).
     #[must_use]
     pub fn knows_disks(&self) -> bool {
         matches!(self, Self::KRaft(settings) if settings.voters_from == VoterSource::Log)
     }
 
-    /// Whether a leader can write configured voters into the log.
+    /// Whether a leader can upgrade a static quorum to a dynamic one, whose voters are stored in the log.
     #[must_use]
     pub fn is_upgradable(&self) -> bool {
         matches!(self, Self::KRaft(settings) if settings.voters_from == VoterSource::Upgradable)
     }
 
-    /// Who votes at first, of so many replicas.
+    /// The initial voters in a cluster of `replicas` nodes.
     #[must_use]
     pub fn voters(&self, replicas: u8) -> Voters {
         match self {
@@ -231,7 +231,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// The longest time for which a replica waits before it seeks votes or, as a leader, gives up, in microseconds.
+    /// The longest timeout after which a replica starts an election or a leader steps down, in microseconds.
     #[must_use]
     pub fn longest_timeout_us(&self) -> u64 {
         match self {
@@ -254,22 +254,23 @@ impl ProtocolSettings {
     #[must_use]
     pub fn timing(&self) -> Timing {
         match self {
-            Self::KRaft(it) => Timing {
-                shortest_timeout_ms: it.election_timeout_ms.min(it.request_timeout_ms).min(it.fetch_timeout_ms),
-                idle_interval_ms: it.fetch_max_wait_ms,
-                idle_timeout_ms: it.fetch_timeout_ms.min(it.request_timeout_ms),
+            Self::KRaft(settings) => Timing {
+                shortest_timeout_ms: settings.election_timeout_ms.min(settings.request_timeout_ms).min(settings.fetch_timeout_ms),
+                idle_interval_ms: settings.fetch_max_wait_ms,
+                idle_timeout_ms: settings.fetch_timeout_ms.min(settings.request_timeout_ms),
                 timeout_spread_ms: None,
             },
-            Self::Classic(it) => Timing {
-                shortest_timeout_ms: it.election_min_ms,
-                idle_interval_ms: it.heartbeat_ms,
-                idle_timeout_ms: it.election_min_ms,
-                timeout_spread_ms: Some(it.election_max_ms.saturating_sub(it.election_min_ms)),
+            Self::Classic(settings) => Timing {
+                shortest_timeout_ms: settings.election_min_ms,
+                idle_interval_ms: settings.heartbeat_ms,
+                idle_timeout_ms: settings.election_min_ms,
+                timeout_spread_ms: Some(settings.election_max_ms.saturating_sub(settings.election_min_ms)),
             },
         }
     }
 
-    /// A disk in the middle of a run; what is on an empty one is the default.
+    /// A disk with the given contents, for a run that starts from an existing state. Default contents give an empty
+    /// disk.
     #[must_use]
     pub fn disk_of(&self, contents: DiskContents) -> AnyDisk {
         match self {
@@ -278,7 +279,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// A message that nobody has sent; `None` if the protocol has no such message.
+    /// Builds the message that `probe` describes; `None` if the protocol has no such message.
     #[must_use]
     pub fn message(&self, to: ReplicaId, probe: &Probe) -> Option<AnyMessage> {
         match self {
@@ -287,7 +288,6 @@ impl ProtocolSettings {
         }
     }
 
-    /// Which protocol it is.
     #[must_use]
     pub const fn family(&self) -> Family {
         match self {
@@ -297,10 +297,10 @@ impl ProtocolSettings {
     }
 }
 
-/// No timeout of one protocol becomes longer than this in the other: an hour.
+/// The upper bound for a timeout that is scaled up for the other protocol: one hour.
 const LONGEST_MS: u32 = 3_600_000;
 
-/// What survives a crash.
+/// The persistent state of a replica of any protocol.
 pub type AnyDisk = Either<kraft::Disk, classic::Disk>;
 
 /// A replica of any protocol.
@@ -317,47 +317,45 @@ impl AnyReplica {
     /// The members that receive the log but do not vote. KRaft's observers are not members.
     #[must_use]
     pub fn learners(&self) -> ReplicaSet {
-        self.classic().map(|it| it.members().latest().1.learners).unwrap_or_default()
+        self.classic().map(|replica| replica.members().latest().1.learners).unwrap_or_default()
     }
 
-    /// Its latest snapshot: where it ends, and the state machine in it.
+    /// The end position and the state machine contents of the latest snapshot.
     pub(crate) fn latest_snapshot(&self) -> Option<SnapshotContents<'_>> {
         match self {
-            Self::KRaft(it) => it.latest_snapshot().map(kraft::Snapshot::contents),
-            Self::Classic(it) => it.snapshot().map(classic::Snapshot::contents),
+            Self::KRaft(replica) => replica.latest_snapshot().map(kraft::Snapshot::contents),
+            Self::Classic(replica) => replica.snapshot().map(classic::Snapshot::contents),
         }
     }
 
     pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
-        self.classic().is_some_and(|it| it.accepts(edit))
+        self.classic().is_some_and(|replica| replica.accepts(edit))
     }
 
     pub(crate) fn edit(&mut self, edit: StateEdit, cx: &mut Context<'_, ProtocolSettings>) {
-        if let (Self::Classic(it), ProtocolSettings::Classic(settings)) = (self, cx.settings) {
-            it.edit(edit, &mut Context { now_us: cx.now_us, settings, random: cx.random, effects: cx.effects });
+        if let (Self::Classic(replica), ProtocolSettings::Classic(settings)) = (self, cx.settings) {
+            replica.edit(edit, &mut Context { now_us: cx.now_us, settings, random: cx.random, effects: cx.effects });
         }
     }
 
-    /// It as a KRaft replica.
     #[must_use]
     pub const fn kraft(&self) -> Option<&KRaftReplica> {
         match self {
-            Self::KRaft(it) => Some(it),
+            Self::KRaft(replica) => Some(replica),
             Self::Classic(_) => None,
         }
     }
 
-    /// It as a server of the paper's.
     #[must_use]
     pub const fn classic(&self) -> Option<&ClassicReplica> {
         match self {
-            Self::Classic(it) => Some(it),
+            Self::Classic(replica) => Some(replica),
             Self::KRaft(_) => None,
         }
     }
 }
 
-/// A context of one protocol out of one of all.
+/// Converts a `Context<ProtocolSettings>` into the context of one protocol.
 macro_rules! context {
     ($cx:expr, $family:ident) => {
         Context {
@@ -372,23 +370,23 @@ macro_rules! context {
     };
 }
 
-/// Makes a replica act, with the context of its protocol.
+/// Evaluates `$body` with the concrete replica, and with `$cx` converted to the context of its protocol.
 macro_rules! drive {
-    ($replica:expr, $cx:ident, $it:ident => $does:expr) => {
+    ($replica:expr, $cx:ident, $inner:ident => $body:expr) => {
         match $replica {
-            Either::KRaft($it) => {
+            Either::KRaft($inner) => {
                 let $cx: &mut Context<'_, KRaftSettings> = &mut context!($cx, KRaft);
-                $does
+                $body
             }
-            Either::Classic($it) => {
+            Either::Classic($inner) => {
                 let $cx: &mut Context<'_, ClassicSettings> = &mut context!($cx, Classic);
-                $does
+                $body
             }
         }
     };
 }
 
-/// The settings that decide whether a leader can last, in terms that apply to both protocols.
+/// The timing settings that determine whether leadership is stable, in terms that apply to both protocols.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
@@ -409,12 +407,12 @@ impl AnyDisk {
 
     pub(crate) fn latest_snapshot(&self) -> Option<SnapshotContents<'_>> {
         match self {
-            Self::KRaft(disk) => disk.snapshots.last().map(|it| it.contents()),
-            Self::Classic(disk) => disk.snapshot.as_ref().map(|it| it.contents()),
+            Self::KRaft(disk) => disk.snapshots.last().map(|snapshot| snapshot.contents()),
+            Self::Classic(disk) => disk.snapshot.as_ref().map(|snapshot| snapshot.contents()),
         }
     }
 
-    /// A node's last status, reduced to what this disk has kept.
+    /// A node's last status, with the epoch, the vote and the log end offset taken from this disk.
     pub(crate) const fn status_after_crash(&self, last: Status) -> Status {
         match self {
             Self::KRaft(disk) => {
@@ -426,7 +424,8 @@ impl AnyDisk {
         }
     }
 
-    /// This disk with the content of an earlier copy. Correlation ids go on, because they stand for connections.
+    /// This disk with the contents of an earlier copy. Correlation ids are not reverted, because they represent
+    /// connections.
     pub(crate) fn reverted_to(&self, earlier: &Self) -> Self {
         let mut disk = earlier.clone();
         if let (Self::KRaft(disk), Self::KRaft(current)) = (&mut disk, self) {
@@ -435,7 +434,7 @@ impl AnyDisk {
         disk
     }
 
-    /// Its directory id; 0 if the protocol has no such ids.
+    /// The directory id; 0 if the protocol has no such ids.
     pub(crate) const fn directory(&self) -> u16 {
         match self {
             Self::KRaft(disk) => disk.directory,
@@ -443,7 +442,7 @@ impl AnyDisk {
         }
     }
 
-    /// A new disk in the place of this one, which was lost.
+    /// An empty disk that replaces this one after a disk loss.
     #[must_use]
     pub fn replaced(&self) -> Self {
         match self {
@@ -460,7 +459,7 @@ impl AnyDisk {
         }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the disk for a state digest.
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, disk => disk.encode(out));
     }
@@ -486,33 +485,33 @@ impl Replica for AnyReplica {
 
     #[inline(always)]
     fn poll_state(&mut self, cx: &mut Context<'_, ProtocolSettings>) -> bool {
-        drive!(self, cx, it => it.poll_state(cx))
+        drive!(self, cx, replica => replica.poll_state(cx))
     }
 
     #[inline]
     fn handle(&mut self, from: ReplicaId, message: AnyMessage, cx: &mut Context<'_, ProtocolSettings>) {
         match (self, message) {
-            (Self::KRaft(it), Either::KRaft(message)) => {
+            (Self::KRaft(replica), Either::KRaft(message)) => {
                 let cx: &mut Context<'_, KRaftSettings> = &mut context!(cx, KRaft);
-                it.handle(from, message, cx);
+                replica.handle(from, message, cx);
             }
-            (Self::Classic(it), Either::Classic(message)) => {
+            (Self::Classic(replica), Either::Classic(message)) => {
                 let cx: &mut Context<'_, ClassicSettings> = &mut context!(cx, Classic);
-                it.handle(from, message, cx);
+                replica.handle(from, message, cx);
             }
-            // A cluster speaks one protocol.
+            // All nodes of a cluster run the same protocol.
             (Self::KRaft(_), Either::Classic(_)) | (Self::Classic(_), Either::KRaft(_)) => {}
         }
     }
 
     #[inline]
     fn poll_listeners(&mut self, cx: &mut Context<'_, ProtocolSettings>) {
-        drive!(self, cx, it => it.poll_listeners(cx));
+        drive!(self, cx, replica => replica.poll_listeners(cx));
     }
 
     #[inline]
     fn fire(&mut self, timer: Timer, cx: &mut Context<'_, ProtocolSettings>) -> bool {
-        drive!(self, cx, it => it.fire(timer, cx))
+        drive!(self, cx, replica => replica.fire(timer, cx))
     }
 
     fn request(
@@ -520,92 +519,92 @@ impl Replica for AnyReplica {
         request: UserRequest,
         cx: &mut Context<'_, ProtocolSettings>,
     ) -> Result<Option<u64>, RequestError> {
-        drive!(self, cx, it => it.request(request, cx))
+        drive!(self, cx, replica => replica.request(request, cx))
     }
 
     #[inline]
     fn ended(&self) -> Option<ShutdownOutcome> {
-        of_each!(self, it => it.ended())
+        of_each!(self, replica => replica.ended())
     }
 
     #[inline]
     fn timers(&self) -> &TimerTable {
-        of_each!(self, it => it.timers())
+        of_each!(self, replica => replica.timers())
     }
 
     #[inline]
     fn timers_mut(&mut self) -> &mut TimerTable {
-        of_each!(self, it => it.timers_mut())
+        of_each!(self, replica => replica.timers_mut())
     }
 
     fn campaigns_on(&self) -> Option<Timer> {
-        of_each!(self, it => it.campaigns_on())
+        of_each!(self, replica => replica.campaigns_on())
     }
 
     #[inline]
     fn log(&self) -> &Log {
-        of_each!(self, it => it.log())
+        of_each!(self, replica => replica.log())
     }
 
     fn stop(self, keep_unflushed: bool) -> AnyDisk {
         match self {
-            Self::KRaft(it) => Either::KRaft(it.stop(keep_unflushed)),
-            Self::Classic(it) => Either::Classic(it.stop(keep_unflushed)),
+            Self::KRaft(replica) => Either::KRaft(replica.stop(keep_unflushed)),
+            Self::Classic(replica) => Either::Classic(replica.stop(keep_unflushed)),
         }
     }
 
     #[inline]
     fn status(&self) -> Status {
-        of_each!(self, it => it.status())
+        of_each!(self, replica => replica.status())
     }
 
     #[inline]
     fn votes(&self) -> Votes {
-        of_each!(self, it => it.votes())
+        of_each!(self, replica => replica.votes())
     }
 
     fn listener(&self) -> &Listener {
-        of_each!(self, it => it.listener())
+        of_each!(self, replica => replica.listener())
     }
 
     fn fields(&self, put: &mut Fields<'_>) {
-        of_each!(self, it => it.fields(put));
+        of_each!(self, replica => replica.fields(put));
     }
 
     fn peers(&self) -> Option<Vec<PeerView>> {
-        of_each!(self, it => it.peers())
+        of_each!(self, replica => replica.peers())
     }
 
     fn may_campaign(&self) -> bool {
-        of_each!(self, it => it.may_campaign())
+        of_each!(self, replica => replica.may_campaign())
     }
 
     fn directory(&self) -> u16 {
-        of_each!(self, it => it.directory())
+        of_each!(self, replica => replica.directory())
     }
 
     fn counts_as_voter(&self, id: ReplicaId, directory: u16) -> bool {
-        of_each!(self, it => it.counts_as_voter(id, directory))
+        of_each!(self, replica => replica.counts_as_voter(id, directory))
     }
 
     fn commits_from(&self) -> Option<u64> {
-        of_each!(self, it => it.commits_from())
+        of_each!(self, replica => replica.commits_from())
     }
 
     fn loyal_to(&self, settings: &ProtocolSettings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId> {
         match (self, settings) {
-            (Self::KRaft(it), ProtocolSettings::KRaft(settings)) => it.loyal_to(settings, now_us, candidate),
-            (Self::Classic(it), ProtocolSettings::Classic(settings)) => it.loyal_to(settings, now_us, candidate),
+            (Self::KRaft(replica), ProtocolSettings::KRaft(settings)) => replica.loyal_to(settings, now_us, candidate),
+            (Self::Classic(replica), ProtocolSettings::Classic(settings)) => replica.loyal_to(settings, now_us, candidate),
             (Self::KRaft(_), ProtocolSettings::Classic(_)) | (Self::Classic(_), ProtocolSettings::KRaft(_)) => None,
         }
     }
 
     fn encode(&self, out: &mut Encoder) {
-        of_each!(self, it => it.encode(out));
+        of_each!(self, replica => replica.encode(out));
     }
 
     #[inline]
     fn encode_persisted(&self, out: &mut Encoder) {
-        of_each!(self, it => it.encode_persisted(out));
+        of_each!(self, replica => replica.encode_persisted(out));
     }
 }

@@ -36,7 +36,7 @@ impl ProtocolSettings {
         variants.chain(self.switched_off()).collect()
     }
 
-    /// Selects a variant or disables a rule. False if the protocol has neither by that name.
+    /// Selects a variant or disables a rule. Returns false if the protocol has neither by that name.
     pub fn apply_change(&mut self, name: &str) -> bool {
         if let (Self::Classic(settings), Some(variant)) = (&mut *self, Variant::named(name)) {
             settings.off.set_variant(variant, true);
@@ -46,7 +46,7 @@ impl ProtocolSettings {
         self.switched_off().contains(&name)
     }
 
-    /// Returns to the unchanged protocol.
+    /// Restores the standard protocol.
     pub fn clear_changes(&mut self) {
         self.switched_off().into_iter().for_each(|rule| self.switch(rule, true));
         if let Self::Classic(settings) = self {
@@ -81,14 +81,14 @@ impl ProtocolSettings {
         }
     }
 
-    /// Sets separate quorum sizes. False if the protocol does not support them.
+    /// Sets separate quorum sizes. Returns false if the protocol does not support them.
     pub const fn set_quorum(&mut self, quorum: Quorum) -> bool {
         let Self::Classic(settings) = self else { return false };
         settings.off.set_quorum(Some(quorum));
         true
     }
 
-    /// These voters, with the quorum that commits an entry in place of the one that elects a leader.
+    /// These voters, with the commit quorum instead of the election quorum.
     #[doc(hidden)]
     #[must_use]
     #[inline]
@@ -99,7 +99,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// The rules that these settings put in place of a standard rule, or add to it.
+    /// The rule that replaces or extends `standard` under these settings, if any.
     #[doc(hidden)]
     #[must_use]
     pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {

@@ -1,7 +1,7 @@
-//! The checks that replicas make, recorded at the place where they decide.
+//! Records the rule checks that replicas make, at the point of each decision.
 //!
-//! Recording is off except inside [`record`], so a normal run pays one branch per check. Checks are not part of a run:
-//! they reach no trace and no digest, and are recovered by replaying an event.
+//! Recording is off except inside [`record`], so a normal run pays one branch per check. Checks are not part of a run.
+//! They appear in no trace or digest, and are recovered by replaying an event.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};

@@ -1,8 +1,8 @@
-//! What a replica is called with, and the buffer through which it acts.
+//! The inputs and outputs of a call to a replica.
 //!
-//! A replica is a value without a clock, randomness or I/O. It is called with a [`Context`] and acts by putting
-//! [`Effects`] into it; whoever drives it carries the effects out once the call is over: timers and listeners first
-//! (`RaftClient`), then the disk, then notes and messages (`Sim`).
+//! A replica has no clock, randomness or I/O of its own. It receives a [`Context`] and records its [`Effects`] there.
+//! After the call, `RaftClient` handles the timers and listeners. `Sim` then handles the disk, and finally the notes
+//! and messages.
 
 use super::either::{AnyMessage, AnyNote};
 use super::ids::ReplicaId;
@@ -10,44 +10,44 @@ use super::log::Log;
 use super::request::{Answer, Fault};
 use super::timers::{Timer, TimerTable};
 
-/// What random draws are for; each purpose of each replica has a stream of its own.
+/// The purpose of a random draw. Each replica has a separate random stream for each purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// The random part of an election timeout, in milliseconds.
     Election,
-    /// Which bootstrap server to ask first.
+    /// The choice of the first bootstrap server to contact.
     Bootstrap,
 }
 
-/// Where a replica's randomness comes from.
+/// A replica's source of randomness.
 pub trait Random {
     /// A number in `0..bound`; 0 when `bound` is 0.
     fn below(&mut self, purpose: Purpose, bound: u32) -> u32;
 }
 
-/// What a replica wants done. Its driver keeps it and uses it again, so that a step allocates nothing once warm.
+/// The side effects that a replica requests. The caller reuses this buffer, so that steps stop allocating once it has
+/// grown.
 #[derive(Debug, Default)]
 pub struct Effects {
     /// The election state was written durably.
     pub persisted: bool,
     /// Timers that were armed or disarmed; their new state is in the replica's table.
     pub timers: Vec<Timer>,
-    /// Listeners have something to hear.
+    /// The listeners must be notified.
     pub notify: bool,
-    /// The replica cannot go on.
+    /// A fatal error, which stops the replica.
     pub fault: Option<Fault>,
     /// Messages, in the order in which they were sent.
     pub sends: Vec<(ReplicaId, AnyMessage)>,
-    /// Why things happened, for people.
+    /// Explanations of the replica's decisions, for display.
     pub notes: Vec<AnyNote>,
-    /// Answers to what clients asked, each with its ticket.
+    /// Responses to client requests, each with the ticket (request id) of its request.
     pub answers: Vec<(u32, Answer)>,
-    /// The log as it was before a snapshot took the place of its first entries, for whoever has not seen them yet.
+    /// The log before compaction, so that checkers can still see the discarded entries.
     pub forgotten: Option<Log>,
 }
 
 impl Effects {
-    /// Whether nothing is wanted.
     #[must_use]
     #[inline]
     pub fn is_empty(&self) -> bool {
@@ -57,67 +57,63 @@ impl Effects {
     }
 }
 
-/// What a replica is called with. `S` are the settings of its protocol.
+/// The environment of one call to a replica. `S` is the settings type of its protocol.
 pub struct Context<'a, S> {
     /// The replica's local time, in microseconds.
     pub now_us: u64,
-    /// The protocol's settings.
     pub settings: &'a S,
-    /// Where its random numbers come from.
     pub random: &'a mut dyn Random,
-    /// Where its effects go.
     pub effects: &'a mut Effects,
 }
 
 impl<S> Context<'_, S> {
-    /// Sends a message.
     #[inline]
     pub fn send(&mut self, to: ReplicaId, message: impl Into<AnyMessage>) {
         self.effects.sends.push((to, message.into()));
     }
 
-    /// Says why something happened.
+    /// Records the explanation of a decision.
     #[inline]
     pub fn note(&mut self, note: impl Into<AnyNote>) {
         self.effects.notes.push(note.into());
     }
 
-    /// Says that a log is about to forget its first entries.
+    /// Saves a copy of `log` before it is compacted. Only the first copy is kept.
     pub fn forget(&mut self, log: &Log) {
         self.effects.forgotten.get_or_insert_with(|| log.clone());
     }
 
-    /// Answers what a client asked.
+    /// Responds to the client request with this ticket.
     #[inline]
     pub fn answer(&mut self, ticket: u32, answer: Answer) {
         self.effects.answers.push((ticket, answer));
     }
 
-    /// Says that the election state was written durably, which is so before any message of this call leaves.
+    /// Records that the election state was persisted. The write completes before any message of this call is sent.
     #[inline]
     pub fn persist(&mut self) {
         self.effects.persisted = true;
     }
 
-    /// Has the listeners told what is committed and who leads.
+    /// Requests that the listeners be notified of committed entries and leader changes.
     #[inline]
     pub fn notify(&mut self) {
         self.effects.notify = true;
     }
 
-    /// Stops the replica for good, with a reason.
+    /// Reports a fatal error, which stops the replica.
     #[inline]
     pub fn fail(&mut self, fault: Fault) {
         self.effects.fault = Some(fault);
     }
 
-    /// Whether the replica was stopped during this call.
+    /// Whether a fatal error was reported during this call.
     #[inline]
     pub fn has_failed(&mut self) -> bool {
         self.effects.fault.is_some()
     }
 
-    /// Arms `timer` in `table` to go off after `after_us`.
+    /// Arms `timer` in `table` to expire after `after_us`.
     #[inline]
     pub fn arm(&mut self, table: &mut TimerTable, timer: Timer, after_us: u64) {
         table.arm(timer, self.now_us, self.now_us.saturating_add(after_us));
@@ -132,7 +128,6 @@ impl<S> Context<'_, S> {
         self.effects.timers.push(timer);
     }
 
-    /// Stops `timer`.
     #[inline]
     pub fn disarm(&mut self, table: &mut TimerTable, timer: Timer) {
         if table.disarm(timer) {

@@ -1,7 +1,7 @@
-//! Messages and notes of whichever protocol a cluster speaks.
+//! Protocol-independent wrappers for messages and notes.
 //!
-//! Everybody outside of a protocol's own folder handles these. What can be asked of them is the same for each protocol, and
-//! each answers in its own words.
+//! Code outside a protocol's folder uses these types. Their methods are the same for both protocols, and return each
+//! protocol's own names.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
@@ -9,32 +9,31 @@ use super::projection::{Fields, MessageSummary, NoteSummary, RoleChange, Traffic
 use super::{classic, kraft};
 use serde::Serialize;
 
-/// Something that each protocol has a type of its own for.
+/// A value whose type depends on the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Either<K, C> {
-    /// KRaft's.
     KRaft(K),
-    /// The paper's.
+    /// Raft as described in the paper.
     Classic(C),
 }
 
-/// The same said of the value of whatever protocol.
+/// Evaluates the same expression for either variant.
 macro_rules! of_each {
-    ($value:expr, $it:ident => $says:expr) => {
+    ($value:expr, $inner:ident => $body:expr) => {
         match $value {
-            Either::KRaft($it) => $says,
-            Either::Classic($it) => $says,
+            Either::KRaft($inner) => $body,
+            Either::Classic($inner) => $body,
         }
     };
 }
 pub(super) use of_each;
 
-/// What replicas say to each other, at most 64 bytes.
+/// A message between replicas. Its size is at most 64 bytes.
 pub type AnyMessage = Either<kraft::message::KRaftMessage, classic::message::ClassicMessage>;
-/// Which message.
+/// The type of a message.
 pub type AnyKind = Either<kraft::message::MessageKind, classic::message::MessageKind>;
-/// Why something happened.
+/// The explanation of a replica's decision.
 pub type AnyNote = Either<kraft::note::Note, classic::note::Note>;
 
 impl From<kraft::message::KRaftMessage> for AnyMessage {
@@ -66,12 +65,12 @@ impl From<classic::note::Note> for AnyNote {
 }
 
 impl AnyKind {
-    /// The kind under which requests of clients, and their answers, are drawn.
+    /// The kind that is used to draw client requests and responses.
     pub const CLIENT: Self = Self::KRaft(kraft::message::MessageKind::Client);
 }
 
 impl MessageSummary<AnyKind> {
-    /// Which part of the traffic a message belongs to.
+    /// The traffic category of the message.
     #[must_use]
     pub fn traffic(&self) -> Traffic {
         let Self { kind, epoch, verdict, entries } = *self;
@@ -80,13 +79,13 @@ impl MessageSummary<AnyKind> {
 }
 
 impl AnyMessage {
-    /// Writes it for a digest.
+    /// Encodes the message for a digest.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, message => message.encode(out));
     }
 
-    /// What is drawn of it.
+    /// The data that is needed to draw the message.
     #[must_use]
     #[inline]
     pub fn summary(&self) -> MessageSummary<AnyKind> {
@@ -96,7 +95,7 @@ impl AnyMessage {
         }
     }
 
-    /// Its fields when it comes from `from`, by the protocol's names.
+    /// Passes each field to `put`, under the protocol's name for it. `from` is the sender.
     pub fn fields(&self, from: ReplicaId, put: &mut Fields<'_>) {
         match self {
             Self::KRaft(message) => message.fields(from, put),
@@ -112,16 +111,16 @@ pub enum Ballot {
     Granted,
     /// The candidate's log is less up-to-date.
     LogBehind,
-    /// The node leads, or has heard from a leader recently.
+    /// The node is the leader, or has heard from a leader recently.
     HasLeader,
-    /// The request names a disk that the node no longer has.
+    /// The request names a directory id that the node no longer has.
     WrongDisk,
-    /// The term is over or decided, or the node has voted in it. A later term may succeed.
+    /// The term is stale or already has a leader, or the node has voted in it. A later term may succeed.
     TermTaken,
 }
 
 impl AnyNote {
-    /// For a vote that is decided or counted: the other node, and whether the vote is granted.
+    /// For a note about a cast or counted vote: the other node, and whether the vote was granted.
     #[doc(hidden)]
     #[must_use]
     pub const fn vote(&self) -> Option<(ReplicaId, bool)> {
@@ -158,7 +157,7 @@ impl AnyNote {
         })
     }
 
-    /// The answer to a client that the note records, if any.
+    /// The client response that the note records, if any.
     #[doc(hidden)]
     #[must_use]
     pub const fn answer(&self) -> Option<super::Answer> {
@@ -197,21 +196,21 @@ impl AnyNote {
         }
     }
 
-    /// What it is about, and how telling it is.
+    /// The note's category and importance.
     #[must_use]
     #[inline]
     pub fn summary(&self) -> NoteSummary {
         of_each!(self, note => note.summary())
     }
 
-    /// Up to where it says that entries are committed, exclusive, if it says so.
+    /// The commit offset (exclusive) that the note records, if any.
     #[must_use]
     #[inline]
     pub fn commit(&self) -> Option<u64> {
         of_each!(self, note => note.commit())
     }
 
-    /// The role that it says was taken on, if it says so.
+    /// The role change that the note records, if any.
     #[must_use]
     #[inline]
     pub fn role_change(&self) -> Option<RoleChange> {

@@ -1,12 +1,13 @@
-//! Messages that nobody has sent, to see what a replica would say to them.
+//! Hypothetical messages, used to find out how a replica would respond.
 
-/// Such a message. Places are counted as its protocol does.
+/// A hypothetical message. Log positions are indexes in the paper's Raft and offsets in KRaft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Probe {
-    /// Asks for a vote, or whether one would be given. `last` is where the candidate's log ends.
+    /// A vote or pre-vote request. `last` is the candidate's lastLogIndex (KRaft: its log end offset).
     Vote { epoch: u32, last_epoch: u32, last: u64, is_pre_vote: bool },
-    /// A leader sends entries of these epochs after the one at `prev`; without any it is a heartbeat.
+    /// An AppendEntries request. `prev` is prevLogIndex, and `entries` has the term of each entry. A heartbeat has no
+    /// entries.
     Append { epoch: u32, prev_epoch: u32, prev: u64, entries: Vec<u32>, commit: u64 },
-    /// A follower asks for what comes after its log, which ends at `last`.
+    /// A Fetch request. `last` is the fetch offset, which is the follower's log end offset.
     Fetch { epoch: u32, last_epoch: u32, last: u64 },
 }

@@ -1,87 +1,81 @@
-//! What a protocol shows of itself, as plain data: roles, votes, what a message is, fields in its own words, and what its
-//! reason codes are about.
+//! Protocol-independent views of replicas, messages and notes, as plain data for checkers and for display.
 //!
-//! Names of fields are the protocol's own identifiers, as its papers and schemas write them; sentences are made
-//! elsewhere. Offsets are counted from 0 here, whatever the protocol counts from.
+//! Field names are the identifiers in the protocol's papers and schemas. This module produces no user-facing sentences.
+//! Offsets start at 0 here, even if the protocol counts from 1.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::log::{EpochEnd, Records};
 use super::voters::Voters;
 use serde::{Deserialize, Serialize};
 
-/// Which role, whatever the protocol. Digests hold the numbers.
+/// The role of a replica in either protocol. The discriminants are part of digests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum RoleKind {
-    /// Waits, knowing no leader it follows.
+    /// Is not following any leader.
     Unattached = 0,
-    /// Asks whether it could win, without raising the epoch; PreCandidate in the paper's Raft.
+    /// Requests pre-votes, without incrementing the epoch. Called PreCandidate in the paper's Raft.
     Prospective = 1,
-    /// Asks for votes.
     Candidate = 2,
-    /// Leads.
     Leader = 3,
-    /// Follows a leader.
     Follower = 4,
-    /// Led, and tells the others to elect another.
+    /// A former leader, which asks the other voters to elect a successor.
     Resigned = 5,
 }
 
-/// What checkers may know of a replica, whatever its protocol.
+/// The state of a replica that checkers can inspect, in either protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Status {
     pub role: RoleKind,
-    /// Its epoch or term.
+    /// The current epoch or term.
     pub epoch: u32,
-    /// The leader it knows.
+    /// The leader of this epoch, if known.
     pub leader: Option<ReplicaId>,
-    /// Whom it voted for in this epoch.
+    /// The candidate that received the replica's vote in this epoch (votedFor).
     pub voted: Option<ReplicaId>,
-    /// The high watermark or commit index it knows, exclusive.
+    /// The high watermark or commitIndex, as an exclusive offset, if known.
     pub committed: Option<u64>,
-    /// One past its last entry.
+    /// The offset after the last entry.
     pub end_offset: u64,
 }
 
-/// What is drawn of a replica, beyond its status.
+/// A replica's vote tally and voter set, for display.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
-    /// Votes it gathered, itself included.
+    /// The nodes that granted their vote, including the replica itself.
     pub granted: ReplicaSet,
-    /// Votes it was refused.
+    /// The nodes that rejected the vote request.
     pub refused: ReplicaSet,
     pub voters: Voters,
 }
 
-/// How an answer turned out, so that it can be told apart without colour.
+/// The outcome that a message reports, so that it can be drawn without relying on colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// A request: no verdict yet.
+    /// A request, which has no outcome.
     Asks,
-    /// An answer that agrees or carries what was asked for.
+    /// A response that grants the request or carries the requested data.
     Granted,
-    /// An answer that refuses.
+    /// A response that rejects the request.
     Refused,
-    /// An answer with nothing to agree to.
+    /// A plain acknowledgement.
     Plain,
 }
 
-/// What is drawn of a message. The kind is a code of the protocol for the catalogue.
+/// The data that is needed to draw a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageSummary<K> {
-    /// Which message of the protocol.
+    /// The protocol's message type, which selects the text in the message catalogue.
     pub kind: K,
-    /// The epoch it carries.
     pub epoch: u32,
-    /// Request, or how the answer turned out.
     pub verdict: Verdict,
-    /// How many log entries it carries, or its request carried.
+    /// The number of log entries in the message, or in the request that it acknowledges.
     pub entries: u8,
 }
 
 impl<K> MessageSummary<K> {
-    /// The same with another name for the kind.
+    /// Maps the kind to another type.
     #[inline]
     pub(super) fn of<L>(self, name: impl Fn(K) -> L) -> MessageSummary<L> {
         let Self { kind, epoch, verdict, entries } = self;
@@ -89,135 +83,130 @@ impl<K> MessageSummary<K> {
     }
 }
 
-/// A change of role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleChange {
-    /// What it was; `None` at the start.
+    /// The previous role; `None` at startup.
     pub from: Option<RoleKind>,
-    /// What it is.
     pub to: RoleKind,
     pub epoch: u32,
 }
 
-/// A value of a field.
+/// The value of a displayed field.
 #[derive(Clone, Debug)]
 pub enum Value {
-    /// A number.
     Number(u64),
-    /// A number that may be negative, or unknown.
+    /// A signed number. Kafka uses -1 for an unknown value.
     Signed(i64),
-    /// A replica, if there is one.
     Node(Option<ReplicaId>),
-    /// Replicas, in their order.
     Nodes(ReplicaSet),
-    /// Replicas, the preferred first.
+    /// Replicas in order of preference.
     Ranked(Vec<ReplicaId>),
-    /// Yes or no.
+    /// A boolean.
     Yes(bool),
-    /// A word of the protocol.
+    /// An identifier of the protocol, such as the name of a role.
     Word(&'static str),
-    /// What a state machine holds.
+    /// The key-value pairs of a state machine.
     Map(Vec<(u16, u64)>),
-    /// What a state machine was told of the leader.
+    /// A state machine's latest leader notification: the epoch, and its leader if known.
     Told(Option<(u32, Option<ReplicaId>)>),
-    /// Where the entries of an epoch end.
+    /// An epoch and its end offset.
     EpochEnd(EpochEnd),
     /// Entries that a message carries.
     Records(Option<Records>),
 }
 
-/// Where fields go: name and value.
+/// A callback that receives the name and value of each field.
 pub type Fields<'a> = dyn FnMut(&'static str, Value) + 'a;
 
-/// What a leader knows of another replica.
+/// A leader's view of one replica's replication progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerView {
     pub id: ReplicaId,
-    /// Whether it counts for commits.
+    /// Whether the replica counts towards the commit quorum.
     pub is_voter: bool,
-    /// Up to where it is known to hold the leader's log, exclusive.
+    /// The exclusive offset up to which the replica's log is known to match the leader's (matchIndex).
     pub matched: Option<u64>,
-    /// The offset of the next entry to be sent to it, where leaders push.
+    /// The offset of the next entry to send (nextIndex - 1). `None` in KRaft, where followers fetch.
     pub next: Option<u64>,
-    /// When it was last heard, in local microseconds.
+    /// When the leader last heard from the replica, in the leader's local microseconds.
     pub heard_us: Option<u64>,
-    /// Whether it was heard since the leader last looked for a majority.
+    /// Whether the leader has heard from the replica in the current CheckQuorum period.
     pub is_counted: bool,
 }
 
-/// Parts of the traffic, which can be looked at each by itself.
+/// A category of messages that can be viewed separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Traffic {
-    /// Campaigns and the answers to them.
+    /// Vote and pre-vote requests and responses, and leadership transfers.
     Votes = 0,
-    /// A leader says that it leads, where that is a message of its own.
+    /// KRaft's BeginQuorumEpoch, voter changes and ApiVersions, with their responses.
     Leading = 1,
-    /// A leader says that it leads no more.
+    /// KRaft's EndQuorumEpoch and its response.
     Ending = 2,
-    /// What carries entries.
+    /// Replication of entries and snapshots.
     Entries = 3,
-    /// What keeps a healthy cluster together and carries nothing.
+    /// Heartbeats and their acknowledgements, Fetch requests, and Fetch responses without records.
     Quiet = 4,
-    /// Requests of clients and the answers to them.
+    /// Client requests and responses, including ReadIndex.
     Clients = 5,
 }
 
-/// How many parts of the traffic there are.
+/// The number of [`Traffic`] categories.
 pub const TRAFFIC_PARTS: usize = 6;
 
-/// Where a log ends, as notes carry it: in twelve bytes, for a note must be small.
+/// The end of a log, packed into twelve bytes to keep notes small.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[repr(Rust, packed(4))]
 pub struct LogEnd {
-    /// The epoch of its last entry.
+    /// The epoch of the last entry.
     pub epoch: u32,
-    /// One past its last entry.
+    /// The offset after the last entry.
     pub end: u64,
 }
 
 impl LogEnd {
-    /// Whether a log that ends here is behind one that ends there: the later last epoch decides, then the longer log.
+    /// Whether this log is less up-to-date than `other`. Compares the last epochs first, then the lengths (§5.4.1).
     #[must_use]
     pub const fn is_behind(self, other: Self) -> bool {
         self.epoch < other.epoch || self.epoch == other.epoch && self.end < other.end
     }
 }
 
-/// What a line is about.
+/// The subject of a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteCategory {
-    /// A role was taken on.
+    /// The role changed.
     Role,
-    /// A vote was given.
+    /// A vote was granted.
     Vote,
-    /// A vote was refused.
+    /// A vote request was rejected.
     VoteRefused,
-    /// An answer to a campaign was counted.
+    /// A vote or pre-vote response was counted.
     Count,
-    /// Something else was refused.
+    /// Another kind of message was rejected or ignored.
     Refusal,
-    /// The commit moved.
+    /// The commitIndex or high watermark advanced.
     Commit,
-    /// A log changed otherwise than by a cut.
+    /// The log changed, other than by truncation.
     Log,
-    /// A log lost entries that its leader does not have.
+    /// Entries that conflict with the leader's log were truncated.
     Cut,
-    /// What a client asked for was taken.
+    /// A client's write was accepted.
     Taken,
-    /// Who votes has changed, or stays as it is.
+    /// A membership change progressed, completed or failed.
     Voters,
-    /// A snapshot was written, or takes the place of old entries.
+    /// A snapshot was taken, transferred or installed.
     Snapshot,
-    /// Something that was asked for: a read, or another leader.
+    /// An external request was handled, such as a read or a leadership transfer.
     Request,
     Other,
 }
 
-/// What a line is about, and how telling it is: of a step's lines the most telling one makes its sentence.
+/// The category and importance of a note. The most important note of a step provides the step's description.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoteSummary {
     pub theme: NoteCategory,
-    /// From 0, the more the more telling.
+    /// The importance; 0 is the lowest.
     pub weight: u8,
 }

@@ -1,4 +1,4 @@
-//! What a replica must offer, whatever its protocol.
+//! The interface that the replica of each protocol implements.
 
 use super::context::Context;
 use super::digest::Encoder;
@@ -10,84 +10,83 @@ use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
 use std::fmt::Debug;
 
-/// What a replica has on its disk where a run begins in the middle.
+/// The initial contents of a replica's disk, for a run that starts from an existing state.
 #[derive(Clone, Debug, Default)]
 pub struct DiskContents {
-    /// Its epoch or term.
+    /// The current epoch or term.
     pub epoch: u32,
-    /// The leader of that epoch, where that is kept.
+    /// The leader of that epoch, if the protocol persists it.
     pub leader: Option<ReplicaId>,
-    /// Whom it voted for in that epoch.
+    /// The candidate that received the replica's vote in that epoch (votedFor).
     pub voted: Option<ReplicaId>,
-    /// What it knows to be committed, exclusive.
+    /// The known commit offset (exclusive).
     pub committed: Option<u64>,
     pub log: Log,
 }
 
-/// One member of a cluster, as a value.
+/// The protocol state of one node. It has no clock, randomness or I/O of its own.
 pub trait Replica: Clone + Debug {
-    /// What can be set.
     type Settings;
-    /// What replicas say to each other.
     type Message;
-    /// What survives a crash.
+    /// The persistent state, which survives a crash.
     type Disk;
 
-    /// Starts from what is on `disk`.
+    /// Starts the replica from the persistent state on `disk`.
     fn start(id: ReplicaId, replicas: u8, disk: Self::Disk, cx: &mut Context<'_, Self::Settings>) -> Self;
 
-    /// Does whatever is due by now: campaigns, sends heartbeats, gives requests up. True if it must be called again at once.
+    /// Performs the work that is due, such as starting an election, sending heartbeats or timing out requests. Returns
+    /// true if it must be called again immediately.
     fn poll_state(&mut self, cx: &mut Context<'_, Self::Settings>) -> bool;
 
-    /// Takes one message.
+    /// Handles one incoming message.
     fn handle(&mut self, from: ReplicaId, message: Self::Message, cx: &mut Context<'_, Self::Settings>);
 
-    /// Tells listeners what is committed and who leads.
+    /// Notifies the listeners of committed entries and leader changes.
     fn poll_listeners(&mut self, cx: &mut Context<'_, Self::Settings>);
 
-    /// A timer's time has come, or is made to come. True if `poll_state` must follow at once.
+    /// Handles a timer that expired or was forced to fire. Returns true if `poll_state` must follow immediately.
     fn fire(&mut self, timer: Timer, cx: &mut Context<'_, Self::Settings>) -> bool;
 
-    /// Takes on what its user asks for; the next look at the state acts on it. Of an append it gives the offset of the last
-    /// record.
+    /// Accepts a request from the application, which the next poll acts on. For an append, returns the offset of the
+    /// last record.
     ///
     /// # Errors
-    /// [`RequestError`]; then nothing has changed.
+    /// [`RequestError`] if the request is rejected. The state is then unchanged.
     fn request(
         &mut self,
         request: UserRequest,
         cx: &mut Context<'_, Self::Settings>,
     ) -> Result<Option<u64>, RequestError>;
 
-    /// How a graceful shutdown has ended, if it has.
+    /// The outcome of a graceful shutdown, once it has finished.
     fn ended(&self) -> Option<ShutdownOutcome>;
 
     fn timers(&self) -> &TimerTable;
 
-    /// Its timers, for whoever moves a deadline by hand.
+    /// Mutable access to the timers, for commands that move a deadline.
     fn timers_mut(&mut self) -> &mut TimerTable;
 
-    /// The timer on which it would next seek votes, if it waits for one.
+    /// The timer whose expiry would start the next election or pre-vote, if any.
     fn campaigns_on(&self) -> Option<Timer>;
 
     fn log(&self) -> &Log;
 
-    /// Stops it: what is left is on disk. Unflushed entries are lost unless `keep_unflushed`.
+    /// Stops the replica and returns its disk. Unflushed entries are lost unless `keep_unflushed` is set.
     fn stop(self, keep_unflushed: bool) -> Self::Disk;
 
-    /// What checkers may know.
+    /// The state that checkers can inspect.
     fn status(&self) -> Status;
 
-    /// What is drawn.
+    /// The vote tally and the voter set, for display.
     fn votes(&self) -> Votes;
 
-    /// Its state machine.
+    /// The state machine.
     fn listener(&self) -> &Listener;
 
-    /// What it is beyond its status, and what only its role has, by the protocol's names.
+    /// Passes the state that [`Status`] omits to `put`, including role-specific state, under the protocol's names.
     fn fields(&self, put: &mut Fields<'_>);
 
-    /// What a leader knows of each replica, itself included, by index; `None` for whoever does not lead.
+    /// A leader's view of each replica, including itself, in order of id. `None` if this replica is not the leader.
     fn peers(&self) -> Option<Vec<PeerView>>;
 
     /// Whether its own configuration allows it to start an election.
@@ -105,15 +104,17 @@ pub trait Replica: Clone + Debug {
         self.votes().voters.contains(id)
     }
 
-    /// The offset from which on a leader commits by counting; what is before it is committed together with that.
+    /// The offset of the first entry of a leader's epoch. The leader commits by counting replicas only from this
+    /// offset, and earlier entries are committed indirectly (§5.4.2). `None` if this replica is not the leader.
     fn commits_from(&self) -> Option<u64>;
 
-    /// The leader because of whom it would refuse to let a candidate campaign, if the rules make it do so.
+    /// The active leader that makes this replica reject a pre-vote or vote request from `candidate`, if the enabled
+    /// rules require that (leader stickiness).
     fn loyal_to(&self, settings: &Self::Settings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId>;
 
-    /// Writes everything that decides its future, for a state digest.
+    /// Encodes all state that affects future behaviour, for a state digest.
     fn encode(&self, out: &mut Encoder);
 
-    /// Writes the durable election state, for a protocol digest.
+    /// Encodes the persistent election state, for a protocol digest.
     fn encode_persisted(&self, out: &mut Encoder);
 }

@@ -1,104 +1,101 @@
-//! What the user of a replica may ask of it, why that may be refused, and how a replica fails by itself.
+//! Requests from the application to a replica, their responses and errors, and a replica's fatal errors.
 
 use super::digest::Encoder;
 use super::ids::{ReplicaId, ReplicaSet};
 use serde::Serialize;
 
-/// A broken rule that the protocol itself notices: the replica stops, with a reason.
+/// A fatal error that a replica or its driver detects. The replica stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Two leaders were named for one epoch.
+    /// Two different leaders were reported for the same epoch.
     ContradictoryLeader { epoch: u32 },
-    /// A truncation would have cut committed records.
+    /// A truncation would have removed committed records.
     TruncationBelowHighWatermark {
-        /// Where it would have cut.
+        /// The truncation offset.
         offset: u64,
-        /// What was committed.
         high_watermark: u64,
     },
-    /// The high watermark would have fallen.
+    /// The high watermark would have decreased.
     HighWatermarkBack {
-        /// What was known.
+        /// The current high watermark.
         from: u64,
-        /// What was told.
+        /// The lower value that was received.
         to: u64,
     },
-    /// A peer called our own request invalid.
+    /// A peer rejected this replica's request as invalid.
     RequestCalledInvalid,
-    /// A leader sent another piece of a snapshot than the one that was asked for, or one that the log is ahead of.
+    /// The leader sent a snapshot chunk that was not requested, or a snapshot that does not end after the local log.
     SnapshotMismatch,
-    /// More tasks at one instant than any correct run has.
+    /// More tasks ran at one instant than in any correct run, which indicates an infinite loop.
     TaskLoop,
-    /// The executor had no room for a task without which the client would never wake.
+    /// The executor rejected a task that the Raft client needs in order to make progress.
     ExecutorFull,
 }
 
-/// What the user of a replica may ask of it, as opposed to the requests that replicas send each other.
+/// A request from the application to its replica, as opposed to an RPC between replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UserRequest {
-    /// Give up leadership of that epoch.
+    /// Resign as the leader of `epoch`.
     Resign { epoch: u32 },
-    /// Append records as the leader of an epoch: `count` of them, each setting `key`, to `value`, `value + 1` and so on.
+    /// Append `count` records as the leader of `epoch`. They set `key` to `value`, `value + 1` and so on.
     Append {
-        /// The epoch in which the asker believes it leads.
+        /// The epoch in which the caller believes that the replica is the leader.
         epoch: u32,
         key: u16,
         /// The value of the first record.
         value: u64,
-        /// How many records.
         count: u8,
     },
-    /// Change who belongs to the cluster. KRaft adds or removes one voter at a time.
+    /// Change the cluster membership. KRaft adds or removes one voter at a time.
     ChangeMembers { how: MemberChange, who: ReplicaSet },
-    /// Hand leadership over: to a replica, or to whoever has most of the log.
+    /// Transfer leadership to `to`, or to the most up-to-date voter if it is `None`.
     Transfer { to: Option<ReplicaId> },
-    /// Do what a client asks and answer by its ticket.
+    /// Execute a client request and respond with an [`Answer`].
     Ask {
-        /// By which the client knows the answer.
+        /// The request id, which matches the response to the request.
         ticket: u32,
         ask: Ask,
     },
-    /// Write what the state machine holds into a snapshot, and forget the entries that led there.
+    /// Take a snapshot of the state machine and compact the log.
     TakeSnapshot,
-    /// Let the voters stand in the log from now on: kraft.version 1.
+    /// Upgrade to kraft.version 1, which stores the voter set in the log.
     Upgrade {
-        /// The epoch in which the asker believes it leads.
+        /// The epoch in which the caller believes that the replica is the leader.
         epoch: u32,
     },
-    /// Finish gracefully, within that time.
+    /// Shut down gracefully within the timeout.
     Shutdown {
-        /// In microseconds.
         timeout_us: u64,
     },
 }
 
-/// How the members of a cluster are changed.
+/// The type of a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum MemberChange {
-    /// They vote from now on.
+    /// Add the nodes as voters.
     Add = 0,
-    /// They belong to the cluster no more.
+    /// Remove the nodes from the cluster.
     Remove = 1,
-    /// They get the log and do not vote.
+    /// Add the nodes as learners, which receive the log but do not vote.
     Learn = 2,
-    /// They are the voters from now on, and nobody else.
+    /// Replace the voter set with these nodes.
     Replace = 3,
 }
 
-/// What a client asks that is answered by more than that its entry is committed.
+/// A client request that returns a result from the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
-    /// The value of a key.
+    /// Read the value of a key.
     Read { key: u16 },
-    /// A session, in which numbers run once.
+    /// Register a client session, in which each sequence number is executed once.
     Register,
-    /// Add to a key; in a session, or without one (0).
+    /// Add `by` to the value of a key. `number` is the sequence number in `session`; session 0 means no session.
     Add { session: u32, number: u32, key: u16, by: u8 },
 }
 
 impl Ask {
-    /// Writes it for a digest.
+    /// Encodes the request for a digest.
     pub fn encode(self, out: &mut Encoder) {
         match self {
             Self::Read { key } => {
@@ -117,32 +114,32 @@ impl Ask {
     }
 }
 
-/// What a client gets to know of what it asked.
+/// The response to a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// It was done, or read.
+    /// The command was applied, or the read was served.
     Done {
-        /// Up to where the state machine had applied the log then.
+        /// The offset (exclusive) up to which the state machine had applied the log.
         offset: u64,
-        /// The value of the key, if it has one; of a new session its id.
+        /// The value of the key, if any. For a registration, the session id.
         value: Option<u64>,
     },
-    /// This replica does not lead, and nothing was done.
+    /// The request was not executed, because this replica is not the leader.
     NotLeader {
-        /// The leader it knows.
+        /// The current leader, if known.
         leader: Option<ReplicaId>,
     },
-    /// The leader hands over, and nothing was done.
+    /// The request was not executed, because a leadership transfer is in progress.
     Transferring { to: ReplicaId },
-    /// It is in a log, and may be committed yet or never.
+    /// The outcome is unknown: the entry was appended, and may or may not be committed later.
     Unknown,
-    /// The session has ended, or remembers a later command.
+    /// The session has expired, or has already executed a later command.
     Expired,
 }
 
 impl UserRequest {
-    /// Writes it for a digest.
+    /// Encodes the request for a digest.
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
         match self {
@@ -184,115 +181,114 @@ impl UserRequest {
     }
 }
 
-/// Why a replica refused a request. Nothing has changed.
+/// The reason that a replica rejected a request. Its state is unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RequestError {
-    /// It cannot append.
     #[error("it cannot append: {0}")]
     Append(#[from] AppendError),
-    /// The voters stay as they are.
+    /// The membership change was rejected.
     #[error("the membership change failed: {0}")]
     Change(#[from] ChangeError),
-    /// Its state machine has applied nothing since the last snapshot, or stands within a batch.
+    /// No snapshot can be taken: nothing was applied since the last one, or the applied offset is inside a batch.
     #[error("there is nothing new to put into a snapshot")]
     NothingNew,
-    /// It cannot resign from an epoch it has not reached.
+    /// The epoch to resign from is higher than the replica's current epoch.
     #[error("it cannot resign from epoch {epoch}: its epoch is {current}")]
     ResignAhead {
-        /// What was asked for.
+        /// The epoch in the request.
         epoch: u32,
-        /// Where it is.
+        /// The replica's current epoch.
         current: u32,
     },
-    /// It hands over to another replica, and takes nothing new until that is done.
+    /// A leadership transfer is in progress, and the leader accepts no new requests until it ends.
     #[error("it is transferring leadership to node {to}")]
     Transferring { to: ReplicaId },
-    /// Only another voter can be handed over to.
+    /// The target of a leadership transfer must be another voter.
     #[error("leadership can be transferred only to another voter")]
     NotATarget,
-    /// Its protocol knows nothing like it.
+    /// The protocol does not support the request.
     #[error("its protocol has no such request")]
     NoSuchThing,
-    /// It cannot resign: it does not lead.
+    /// The replica cannot resign or transfer leadership, because it is not the leader.
     #[error("it cannot resign from epoch {epoch}: it does not lead it")]
     NotLeader {
-        /// What was asked for.
+        /// The epoch in the request to resign, or the current term for a transfer.
         epoch: u32,
     },
 }
 
-/// Why an append was refused, in Kafka's names of its exceptions.
+/// The reason that an append was rejected. Each variant corresponds to a Kafka exception.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendError {
-    /// `NotLeaderException`: not leader, or not of that epoch any more.
+    /// `NotLeaderException`: the replica is not the leader, or the epoch is stale.
     #[error("it does not lead epoch {epoch}")]
     NotLeader {
-        /// The epoch that was named.
+        /// The epoch in the request.
         epoch: u32,
     },
-    /// `IllegalArgumentException`: an epoch it has not reached.
+    /// `IllegalArgumentException`: the epoch is higher than the replica's current epoch.
     #[error("it has not reached epoch {epoch}")]
     Ahead {
-        /// The epoch that was named.
+        /// The epoch in the request.
         epoch: u32,
     },
-    /// `IllegalArgumentException`: no records.
+    /// `IllegalArgumentException`: the request has no records.
     #[error("there is nothing to append")]
     Nothing,
-    /// `RecordBatchTooLargeException`: more than a batch holds.
+    /// `RecordBatchTooLargeException`: the records do not fit into one batch.
     #[error("a batch cannot hold {count} records")]
     TooLarge {
-        /// How many were given.
+        /// The number of records in the request.
         count: u8,
     },
-    /// `IllegalStateException`: ten complete batches wait already.
+    /// `IllegalStateException`: ten complete batches are already waiting to be written.
     #[error("its write buffer is full")]
     Full,
 }
 
-/// Why the voters were not changed. KRaft answers some of these with the same code (spec 2.6).
+/// The reason that a membership change failed. KRaft maps several of these to the same error code (spec 2.6).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeError {
-    /// Only a leader changes them.
+    /// Only the leader can change the membership.
     #[error("it is not the leader")]
     NotLeader,
     /// The leader is shutting down.
     #[error("it is shutting down")]
     ShuttingDown,
-    /// The request lacks something, or contradicts itself.
+    /// The request is incomplete or inconsistent.
     #[error("the request is not valid")]
     Invalid,
-    /// One change at a time.
+    /// Another membership change is in progress.
     #[error("another change is under way")]
     Busy,
-    /// This leader has committed nothing yet.
+    /// The leader has not yet committed an entry of its own epoch.
     #[error("nothing is committed in its epoch yet")]
     NothingCommitted,
-    /// The last change is not committed.
+    /// The previous membership change is not yet committed.
     #[error("the last change is not committed yet")]
     LastNotCommitted,
-    /// The voters are configured (kraft.version 0).
+    /// The quorum is static (kraft.version 0).
     #[error("this cluster uses a static quorum")]
     Configured,
-    /// It votes already.
+    /// The node is already a voter.
     #[error("that node is already a voter")]
     IsVoter,
-    /// It does not vote, or with another disk; or it is the only one.
+    /// No voter has this id and directory id, or the voter to remove is the only one.
     #[error("no such voter can be removed")]
     NoSuchVoter,
-    /// The new voter could not be asked what it supports.
+    /// The ApiVersions request to the new voter failed.
     #[error("the new voter does not answer")]
     Unreachable,
-    /// The new voter does not hold the log yet.
+    /// The new voter has not caught up with the leader's log.
     #[error("the new voter has not caught up yet")]
     Behind,
-    /// A voter has not said yet that it could do with the new version.
+    /// A voter has not reported support for the required kraft.version.
     #[error("some voters have not reported support for kraft.version 1")]
     NotSupported,
-    /// It took too long to commit.
+    /// The change was not committed in time.
     #[error("it was not committed in time")]
     TimedOut,
     /// The observer does not flush the records that it fetches.
@@ -300,12 +296,13 @@ pub enum ChangeError {
     DoesNotFlush,
 }
 
-/// How a graceful shutdown ended.
+/// The outcome of a graceful shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ShutdownOutcome {
-    /// Somebody else leads, or nobody else is needed.
+    /// The shutdown finished in time. In KRaft, another node is the leader, or this node is an observer or the only
+    /// voter. In the paper's Raft, a shutdown completes immediately.
     Completed,
-    /// Its time was over.
+    /// The shutdown timeout expired first.
     TimedOut,
 }

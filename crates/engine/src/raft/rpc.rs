@@ -6,7 +6,7 @@ use super::kraft::message::{ChangeKind, MessageKind as Kafka};
 
 #[doc(hidden)]
 impl AnyKind {
-    /// The RPC to which a request or a reply belongs; `None` for a client's message.
+    /// The RPC to which a request or response belongs; `None` for a client message.
     #[must_use]
     pub const fn rpc(self) -> Option<&'static str> {
         Some(match self {
@@ -38,7 +38,7 @@ impl AnyKind {
         })
     }
 
-    /// Whether such a message carries a term or an epoch.
+    /// Whether messages of this kind carry a term or an epoch.
     #[must_use]
     pub fn has_term(self) -> bool {
         !matches!(self.rpc(), None | Some("TransferLeader" | "ReadIndex" | "AddVoter" | "RemoveVoter" | "ApiVersions"))

@@ -18,7 +18,7 @@ macro_rules! rule_names {
 }
 
 impl RuleName {
-    /// The name in an id such as `raft-one-vote`. In a rulebook, an unknown id fails to compile.
+    /// Parses the name from an id such as `raft-one-vote`. In a rulebook, an unknown id fails to compile.
     pub(super) const fn of_id(id: &str) -> Self {
         let mut start = 1;
         while id.as_bytes()[start - 1] != b'-' {

@@ -28,73 +28,73 @@ fn voters(count: u8) -> Given {
 
 /// Node 0 as the leader, after a majority has fetched its first records.
 fn leader(given: Given) -> SingleNode {
-    let mut node = given.stored(EPOCH - 1, None, None).lead();
-    let end = node.status().end_offset;
-    for voter in node.replica().voters().all().iter().skip(1).take(node.replica().voters().majority() as usize - 1) {
-        fetch_from(&mut node, voter.0, 1, end);
+    let mut local = given.stored(EPOCH - 1, None, None).lead();
+    let end = local.status().end_offset;
+    for voter in local.replica().voters().all().iter().skip(1).take(local.replica().voters().majority() as usize - 1) {
+        fetch_from(&mut local, voter.0, 1, end);
     }
-    assert_eq!(node.status().committed, Some(end));
-    lone
+    assert_eq!(local.status().committed, Some(end));
+    local
 }
 
 /// A Fetch from the disk `directory` of a node.
-fn fetch_from(node: &mut SingleNode, node: u8, directory: u16, offset: u64) {
+fn fetch_from(local: &mut SingleNode, node: u8, directory: u16, offset: u64) {
     let request = fetch(4, offset.cast_signed(), if offset == 0 { 0 } else { 4 });
-    node.request_for(Address { sender: directory, ..Address::default() }, node, request);
+    local.request_for(Address { sender: directory, ..Address::default() }, node, request);
 }
 
-fn update_from(node: &mut SingleNode, node: u8) {
+fn update_from(local: &mut SingleNode, node: u8) {
     let update = Change::Update { epoch: 4, voter: ReplicaId(node), directory: 1, listeners: Some(0), supports: 1 };
-    node.request(node, Body::ChangeRequest(update));
+    local.request(node, Body::ChangeRequest(update));
 }
 
-fn append(node: &mut SingleNode) {
-    node.ask_now(UserRequest::Append { epoch: EPOCH, key: 0, value: 1, count: 1 }).expect("it is the leader");
+fn append(local: &mut SingleNode) {
+    local.ask_now(UserRequest::Append { epoch: EPOCH, key: 0, value: 1, count: 1 }).expect("it is the leader");
 }
 
-fn change(node: &mut SingleNode, how: MemberChange, node: u8) -> Result<(), TaskError> {
-    node.ask_now(UserRequest::ChangeMembers { how, who: ReplicaSet::only(ReplicaId(node)) })
+fn change(local: &mut SingleNode, how: MemberChange, node: u8) -> Result<(), TaskError> {
+    local.ask_now(UserRequest::ChangeMembers { how, who: ReplicaSet::only(ReplicaId(node)) })
 }
 
 /// Adds an observer that has caught up.
-fn add(node: &mut SingleNode, node: u8) {
-    change(node, MemberChange::Add, node).expect("the leader accepts the request");
-    let request = last_request(node);
-    node.answer(node, &request, Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 });
+fn add(local: &mut SingleNode, node: u8) {
+    change(local, MemberChange::Add, node).expect("the leader accepts the request");
+    let request = last_request(local);
+    local.answer(node, &request, Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 });
 }
 
-fn last_request(node: &mut SingleNode) -> KRaftMessage {
-    node.take_sent().pop().expect("a request was sent").1
+fn last_request(local: &mut SingleNode) -> KRaftMessage {
+    local.take_sent().pop().expect("a request was sent").1
 }
 
-fn sent(node: &mut SingleNode) -> Vec<(u8, MessageKind)> {
-    node.take_sent().iter().map(|(to, message)| (to.0, message.summary().kind)).collect()
+fn sent(local: &mut SingleNode) -> Vec<(u8, MessageKind)> {
+    local.take_sent().iter().map(|(to, message)| (to.0, message.summary().kind)).collect()
 }
 
 /// Answers the outstanding Fetch to node 1 without records.
-fn answer_fetch(node: &mut SingleNode) {
-    let request = last_request(node);
-    node.answer(1, &request, fetched(fine(4, Some(1)), -1, None));
+fn answer_fetch(local: &mut SingleNode) {
+    let request = last_request(local);
+    local.answer(1, &request, fetched(fine(4, Some(1)), -1, None));
 }
 
 /// A follower of node 1 at 8 s, when its update period ends. Its outstanding Fetch times out at 9 s.
 fn follower_at_end_of_period(given: Given) -> SingleNode {
-    let mut node = given.set(|it| (it.fetch_timeout_ms, it.bootstrap) = (8_000, Bootstrap::Voters)).start();
-    node.request(1, begin_quorum(4, 1));
-    node.sleep(4_000);
-    answer_fetch(&mut node);
-    node.sleep(4_000);
-    lone
+    let mut local = given.set(|it| (it.fetch_timeout_ms, it.bootstrap) = (8_000, Bootstrap::Voters)).start();
+    local.request(1, begin_quorum(4, 1));
+    local.sleep(4_000);
+    answer_fetch(&mut local);
+    local.sleep(4_000);
+    local
 }
 
 #[test]
 fn a_request_that_timed_out_does_not_block_adding_the_node() {
     let results = both(VoterSource::Log, voters(2).beside_an_observer(), |given| {
-        let mut node = leader(given);
-        change(&mut node, MemberChange::Add, 2).expect("the connection is free");
-        node.sleep(5_000);
-        node.take_sent();
-        (change(&mut node, MemberChange::Add, 2), sent(&mut node))
+        let mut local = leader(given);
+        change(&mut local, MemberChange::Add, 2).expect("the connection is free");
+        local.sleep(5_000);
+        local.take_sent();
+        (change(&mut local, MemberChange::Add, 2), sent(&mut local))
     });
     let refused = Err(TaskError::Refused(ChangeError::Unreachable.into()));
     assert_eq!(results, [(refused, vec![]), (Ok(()), vec![(2, MessageKind::ApiVersions)])]);
@@ -103,12 +103,12 @@ fn a_request_that_timed_out_does_not_block_adding_the_node() {
 #[test]
 fn a_new_disk_does_not_erase_the_acknowledgement_of_the_old_one() {
     let results = both(VoterSource::Log, voters(5), |given| {
-        let mut node = leader(given);
-        append(&mut node);
-        fetch_from(&mut node, 1, 1, 4);
-        fetch_from(&mut node, 1, 2, 0);
-        fetch_from(&mut node, 2, 1, 4);
-        let quorum = node.describe_quorum().expect("it is the leader");
+        let mut local = leader(given);
+        append(&mut local);
+        fetch_from(&mut local, 1, 1, 4);
+        fetch_from(&mut local, 1, 2, 0);
+        fetch_from(&mut local, 2, 1, 4);
+        let quorum = local.describe_quorum().expect("it is the leader");
         let observers: Vec<_> = quorum.observers.iter().map(|it| (it.id.0, it.log_end_offset)).collect();
         (quorum.high_watermark, quorum.voters[1].log_end_offset, observers)
     });
@@ -118,11 +118,11 @@ fn a_new_disk_does_not_erase_the_acknowledgement_of_the_old_one() {
 #[test]
 fn a_new_disk_does_not_rank_the_old_voter_as_a_successor() {
     let successors = both(VoterSource::Log, voters(3), |given| {
-        let mut node = leader(given);
-        append(&mut node);
-        fetch_from(&mut node, 2, 2, 4);
-        node.ask_now(UserRequest::Resign { epoch: EPOCH }).expect("it is the leader");
-        let Role::Resigned { successors, .. } = node.replica().role() else { panic!("it has resigned") };
+        let mut local = leader(given);
+        append(&mut local);
+        fetch_from(&mut local, 2, 2, 4);
+        local.ask_now(UserRequest::Resign { epoch: EPOCH }).expect("it is the leader");
+        let Role::Resigned { successors, .. } = local.replica().role() else { panic!("it has resigned") };
         successors.iter().map(|id| id.0).collect::<Vec<_>>()
     });
     assert_eq!(successors, [[2, 1], [1, 2]]);
@@ -131,12 +131,12 @@ fn a_new_disk_does_not_rank_the_old_voter_as_a_successor() {
 #[test]
 fn a_new_disk_does_not_cause_an_early_begin_quorum_epoch() {
     let notified = both(VoterSource::Log, voters(3), |given| {
-        let mut node = leader(given);
-        node.sleep(10_000);
-        fetch_from(&mut node, 1, 1, 3);
-        fetch_from(&mut node, 1, 2, 0);
-        node.sleep(15_000);
-        node.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. }))
+        let mut local = leader(given);
+        local.sleep(10_000);
+        fetch_from(&mut local, 1, 1, 3);
+        fetch_from(&mut local, 1, 2, 0);
+        local.sleep(15_000);
+        local.asked(|body| matches!(body, Body::BeginQuorumEpochRequest { .. }))
     });
     assert_eq!(notified, [vec![1, 2], vec![2]]);
 }
@@ -144,14 +144,14 @@ fn a_new_disk_does_not_cause_an_early_begin_quorum_epoch() {
 #[test]
 fn a_new_disk_keeps_its_progress_when_it_replaces_the_old_voter() {
     let results = both(VoterSource::Log, voters(3), |given| {
-        let mut node = leader(given);
-        fetch_from(&mut node, 2, 2, 3);
-        change(&mut node, MemberChange::Remove, 2).expect("it is a voter");
-        fetch_from(&mut node, 1, 1, 4);
+        let mut local = leader(given);
+        fetch_from(&mut local, 2, 2, 3);
+        change(&mut local, MemberChange::Remove, 2).expect("it is a voter");
+        fetch_from(&mut local, 1, 1, 4);
         // A delayed Fetch from the old disk.
-        fetch_from(&mut node, 2, 1, 0);
-        add(&mut node, 2);
-        (node.replica().counts_as_voter(ReplicaId(2), 2), node.replica().peers().expect("it leads")[2].matched)
+        fetch_from(&mut local, 2, 1, 0);
+        add(&mut local, 2);
+        (local.replica().counts_as_voter(ReplicaId(2), 2), local.replica().peers().expect("it leads")[2].matched)
     });
     assert_eq!(results, [(false, Some(0)), (true, Some(3))]);
 }
@@ -159,11 +159,11 @@ fn a_new_disk_keeps_its_progress_when_it_replaces_the_old_voter() {
 #[test]
 fn any_disk_of_a_static_voter_counts_even_after_it_reported_its_key() {
     let committed = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut node = leader(given);
-        update_from(&mut node, 1);
-        append(&mut node);
-        fetch_from(&mut node, 1, 2, 2);
-        node.status().committed
+        let mut local = leader(given);
+        update_from(&mut local, 1);
+        append(&mut local);
+        fetch_from(&mut local, 1, 2, 2);
+        local.status().committed
     });
     assert_eq!(committed, [Some(1), Some(2)]);
 }
@@ -171,12 +171,12 @@ fn any_disk_of_a_static_voter_counts_even_after_it_reported_its_key() {
 #[test]
 fn a_removed_leader_applies_its_last_commit() {
     let results = both(VoterSource::Log, voters(3), |given| {
-        let mut node = leader(given);
-        append(&mut node);
-        change(&mut node, MemberChange::Remove, 0).expect("it is a voter");
-        fetch_from(&mut node, 1, 1, 5);
-        fetch_from(&mut node, 2, 1, 5);
-        (node.role(), node.replica().listener().next_offset())
+        let mut local = leader(given);
+        append(&mut local);
+        change(&mut local, MemberChange::Remove, 0).expect("it is a voter");
+        fetch_from(&mut local, 1, 1, 5);
+        fetch_from(&mut local, 2, 1, 5);
+        (local.role(), local.replica().listener().next_offset())
     });
     assert_eq!(results, [(RoleKind::Resigned, 3), (RoleKind::Resigned, 5)]);
 }
@@ -184,10 +184,10 @@ fn a_removed_leader_applies_its_last_commit() {
 #[test]
 fn an_update_takes_priority_over_a_bootstrap_fetch() {
     let requests = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut node = follower_at_end_of_period(given);
-        node.take_sent();
-        node.sleep(1_000);
-        sent(&mut node)
+        let mut local = follower_at_end_of_period(given);
+        local.take_sent();
+        local.sleep(1_000);
+        sent(&mut local)
     });
     assert_eq!(requests, [[(0, FETCH)], [(1, UPDATE)]]);
 }
@@ -196,9 +196,9 @@ fn an_update_takes_priority_over_a_bootstrap_fetch() {
 fn an_observer_does_not_join_before_it_has_read_the_version() {
     let observer = Given::observer(2, Form::SeparateEvents).set(|it| it.auto_join = true);
     let requests = both(VoterSource::Log, observer, |given| {
-        let mut node = follower_at_end_of_period(given);
-        answer_fetch(&mut node);
-        sent(&mut node)
+        let mut local = follower_at_end_of_period(given);
+        answer_fetch(&mut local);
+        sent(&mut local)
     });
     assert_eq!(requests, [[(1, JOIN)], [(1, FETCH)]]);
 }
@@ -212,9 +212,9 @@ fn a_joining_observer_keeps_asking_a_silent_leader() {
         .disk(disk)
         .set(|it| (it.auto_join, it.fetch_timeout_ms, it.bootstrap) = (true, 5_000, Bootstrap::Voters));
     let [old, new] = both(VoterSource::Log, observer, |given| {
-        let mut node = given.start();
-        node.sleep(10_000);
-        sent(&mut node)
+        let mut local = given.start();
+        local.sleep(10_000);
+        sent(&mut local)
     });
     assert_eq!(old, [(1, FETCH), (0, FETCH), (1, JOIN)]);
     assert_eq!(new, [(1, FETCH), (1, JOIN), (1, JOIN)]);
@@ -223,10 +223,10 @@ fn a_joining_observer_keeps_asking_a_silent_leader() {
 #[test]
 fn a_new_leader_starts_a_new_period() {
     let requests = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut node = follower_at_end_of_period(given);
-        node.take_sent();
-        node.request(2, begin_quorum(5, 2));
-        sent(&mut node)
+        let mut local = follower_at_end_of_period(given);
+        local.take_sent();
+        local.request(2, begin_quorum(5, 2));
+        sent(&mut local)
     });
     assert_eq!(requests, [[(2, UPDATE)], [(2, FETCH)]]);
 }
@@ -234,13 +234,13 @@ fn a_new_leader_starts_a_new_period() {
 #[test]
 fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
     let after_failure = |given| {
-        let mut node = follower_at_end_of_period(given);
-        answer_fetch(&mut node);
-        let update = last_request(&mut node);
+        let mut local = follower_at_end_of_period(given);
+        answer_fetch(&mut local);
+        let update = last_request(&mut local);
         assert_eq!(update.summary().kind, UPDATE);
         let answer = Answer { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
-        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
-        sent(&mut node)
+        local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+        sent(&mut local)
     };
     assert_eq!(both(VoterSource::Upgradable, voters(3), after_failure), [[(1, FETCH)], [(0, FETCH)]]);
     // In a dynamic quorum, the leader is still available as a bootstrap server.
@@ -251,11 +251,11 @@ fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
 #[test]
 fn a_follower_notices_the_end_of_the_period_at_its_next_message() {
     let remaining = both(VoterSource::Log, voters(3), |given| {
-        let mut node = follower_at_end_of_period(given);
-        node.sleep(300);
-        let before = node.left_ms(TimerKind::UpdateVoter);
-        node.request(1, begin_quorum(4, 1));
-        (before, node.left_ms(TimerKind::UpdateVoter))
+        let mut local = follower_at_end_of_period(given);
+        local.sleep(300);
+        let before = local.left_ms(TimerKind::UpdateVoter);
+        local.request(1, begin_quorum(4, 1));
+        (before, local.left_ms(TimerKind::UpdateVoter))
     });
     assert_eq!(remaining, [(None, None), (None, Some(8_000))]);
 }
@@ -263,10 +263,10 @@ fn a_follower_notices_the_end_of_the_period_at_its_next_message() {
 #[test]
 fn an_update_counts_as_contact_in_a_static_quorum() {
     let remaining = both(VoterSource::Upgradable, voters(3), |given| {
-        let mut node = leader(given);
-        node.sleep(1_000);
-        update_from(&mut node, 1);
-        node.left_ms(TimerKind::CheckQuorum)
+        let mut local = leader(given);
+        local.sleep(1_000);
+        update_from(&mut local, 1);
+        local.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(74_000), Some(75_000)]);
 }
@@ -274,12 +274,12 @@ fn an_update_counts_as_contact_in_a_static_quorum() {
 #[test]
 fn a_second_voter_inherits_the_deadline_of_the_last_fetch() {
     let remaining = both(VoterSource::Log, voters(1).beside_an_observer(), |given| {
-        let mut node = leader(given);
-        node.sleep(5_000);
-        fetch_from(&mut node, 1, 1, 3);
-        node.sleep(1_000);
-        add(&mut node, 1);
-        node.left_ms(TimerKind::CheckQuorum)
+        let mut local = leader(given);
+        local.sleep(5_000);
+        fetch_from(&mut local, 1, 1, 3);
+        local.sleep(1_000);
+        add(&mut local, 1);
+        local.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(75_000), Some(74_000)]);
 }
@@ -287,12 +287,12 @@ fn a_second_voter_inherits_the_deadline_of_the_last_fetch() {
 #[test]
 fn a_fetch_still_counts_after_its_sender_was_removed() {
     let remaining = both(VoterSource::Log, voters(5), |given| {
-        let mut node = leader(given);
-        fetch_from(&mut node, 4, 1, 3);
-        change(&mut node, MemberChange::Remove, 4).expect("it is a voter");
-        node.sleep(1_000);
-        fetch_from(&mut node, 1, 1, 3);
-        node.left_ms(TimerKind::CheckQuorum)
+        let mut local = leader(given);
+        fetch_from(&mut local, 4, 1, 3);
+        change(&mut local, MemberChange::Remove, 4).expect("it is a voter");
+        local.sleep(1_000);
+        fetch_from(&mut local, 1, 1, 3);
+        local.left_ms(TimerKind::CheckQuorum)
     });
     assert_eq!(remaining, [Some(74_000), Some(75_000)]);
 }
@@ -312,15 +312,15 @@ fn the_bootstrap_checkpoint_is_the_oldest_snapshot() {
 #[test]
 fn only_a_committed_removal_makes_a_removed_leader_resign() {
     let roles = both(VoterSource::Log, voters(2).beside_an_observer(), |given| {
-        let mut node = leader(given);
-        change(&mut node, MemberChange::Remove, 0).expect("it is a voter");
-        node.sleep(5_000);
-        fetch_from(&mut node, 1, 1, 4);
-        fetch_from(&mut node, 2, 1, 4);
-        add(&mut node, 2);
-        fetch_from(&mut node, 1, 1, 5);
-        fetch_from(&mut node, 2, 1, 5);
-        node.role()
+        let mut local = leader(given);
+        change(&mut local, MemberChange::Remove, 0).expect("it is a voter");
+        local.sleep(5_000);
+        fetch_from(&mut local, 1, 1, 4);
+        fetch_from(&mut local, 2, 1, 4);
+        add(&mut local, 2);
+        fetch_from(&mut local, 1, 1, 5);
+        fetch_from(&mut local, 2, 1, 5);
+        local.role()
     });
     assert_eq!(roles, [RoleKind::Resigned, RoleKind::Leader]);
 }

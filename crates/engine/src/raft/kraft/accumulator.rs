@@ -45,7 +45,7 @@ impl Accumulator {
     pub(super) fn append_control(&mut self, epoch: u32, payloads: &[Payload]) {
         self.complete += usize::from(self.open > 0) + 1;
         self.open = 0;
-        let entry = |(place, &payload)| Entry { epoch, starts_batch: place == 0, payload };
+        let entry = |(index, &payload)| Entry { epoch, starts_batch: index == 0, payload };
         self.entries.extend(payloads.iter().enumerate().map(entry));
     }
 

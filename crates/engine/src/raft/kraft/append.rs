@@ -69,8 +69,8 @@ impl KRaftReplica {
             return;
         };
         let (is_first, granting) = (std::mem::take(is_first_record_due), *granting);
-        let is_over = self.timers.is_expired(LINGER, cx.now_us);
-        let drains = !self.accumulator.is_empty() && (is_over || self.accumulator.has_complete());
+        let is_expired = self.timers.is_expired(LINGER, cx.now_us);
+        let drains = !self.accumulator.is_empty() && (is_expired || self.accumulator.has_complete());
         if !is_first && !drains {
             return;
         }
@@ -89,7 +89,7 @@ impl KRaftReplica {
             cx.disarm(&mut self.timers, LINGER);
         }
         self.read_voters(before, cx);
-        let (end_offset, directory) = (self.log.end_offset(), self.sender());
+        let (end_offset, directory) = (self.log.end_offset(), self.sender_directory());
         if let Role::Leader { followers, .. } = &mut self.role
             && let Some(own) = followers.get_mut(self.id)
         {

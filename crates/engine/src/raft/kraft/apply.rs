@@ -16,7 +16,7 @@ impl KRaftReplica {
                 applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied]);
             }
             // After a restart, the state machine starts from the latest snapshot.
-            if let Some(snapshot) = self.snapshots.last().filter(|it| it.id.end_offset <= high_watermark) {
+            if let Some(snapshot) = self.snapshots.last().filter(|latest| latest.id.end_offset <= high_watermark) {
                 self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
             }
             self.listener.feed(&self.log, high_watermark);

@@ -38,8 +38,8 @@ impl KRaftReplica {
         let id = EpochEnd { epoch: last.epoch, end_offset };
         self.snapshots.push(Arc::new(Snapshot { id, map: self.listener.map().to_vec(), voters }));
         let kept = if keeps_previous { 2 } else { 1 };
-        let gone = self.snapshots.len().saturating_sub(kept);
-        self.snapshots.drain(..gone);
+        let deleted = self.snapshots.len().saturating_sub(kept);
+        self.snapshots.drain(..deleted);
         // The first automatic snapshot deletes no records, because there is no previous snapshot to start the log at.
         if self.snapshots.len() == kept {
             cx.forget(&self.log);
@@ -135,7 +135,7 @@ impl KRaftReplica {
     /// Accepts a chunk, and installs the snapshot after the last one. Returns true, as the connection never backs off.
     ///
     /// Follows `KafkaRaftClient.handleFetchSnapshotResponse`.
-    pub(super) fn on_snapshot_answer(
+    pub(super) fn on_snapshot_response(
         &mut self,
         from: ReplicaId,
         answer: Answer,
@@ -160,8 +160,8 @@ impl KRaftReplica {
             cx.note(Note::SnapshotGone);
             return true;
         }
-        let piece = snapshot.filter(|it| it.id == known.id && u32::try_from(position) == Ok(known.position));
-        let Some(snapshot) = piece else {
+        let chunk = snapshot.filter(|sent| sent.id == known.id && u32::try_from(position) == Ok(known.position));
+        let Some(snapshot) = chunk else {
             cx.fail(Fault::SnapshotMismatch);
             return true;
         };

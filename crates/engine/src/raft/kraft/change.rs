@@ -6,7 +6,7 @@
 
 use super::message::{Address, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
 use super::note::Note;
-use super::pending::{Pending, Stage};
+use super::pending::{PendingChange, Stage};
 use super::replica::{Cx, KRaftReplica, VOTER_CHANGE};
 use super::rulebook;
 use super::settings::Behaviour;
@@ -23,7 +23,7 @@ use crate::raft::voters::Voters;
 const CAUGHT_UP_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
 /// The error code of the response to a failed voter change.
-const fn code(why: ChangeError) -> ErrorCode {
+const fn error_code(why: ChangeError) -> ErrorCode {
     match why {
         ChangeError::NotLeader => ErrorCode::NotLeaderOrFollower,
         ChangeError::ShuttingDown => ErrorCode::BrokerNotAvailable,
@@ -73,14 +73,14 @@ impl KRaftReplica {
     }
 
     /// The directory id in this replica's requests; 0 for a static quorum that cannot be upgraded.
-    pub(super) fn sender(&self) -> u16 {
+    pub(super) fn sender_directory(&self) -> u16 {
         if self.membership.is_some() { self.directory } else { 0 }
     }
 
     /// The identifiers for a request to `peer`, with the peer's directory id from the latest voter set.
     pub(super) fn address_of(&self, peer: ReplicaId) -> Address {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(peer));
-        Address { directory: info.map_or(0, |info| info.directory), sender: self.sender(), ..Address::of(peer) }
+        Address { directory: info.map_or(0, |info| info.directory), sender: self.sender_directory(), ..Address::of(peer) }
     }
 
     /// Reads the voters records from offset `from` on.
@@ -180,7 +180,7 @@ impl KRaftReplica {
             Ok(true) => ErrorCode::None,
             Err(why) => {
                 cx.note(Note::ChangeRefused { why });
-                code(why)
+                error_code(why)
             }
         };
         Some(Body::ChangeResponse { kind, answer: self.answer(error) })
@@ -220,7 +220,7 @@ impl KRaftReplica {
     /// Validates a change in Kafka's order and starts it. Returns true if the leader can respond immediately.
     fn begin_change(
         &mut self,
-        asked_by: Option<(ReplicaId, u32)>,
+        requester: Option<(ReplicaId, u32)>,
         change: Change,
         cx: &mut Cx<'_>,
     ) -> Result<bool, ChangeError> {
@@ -278,8 +278,8 @@ impl KRaftReplica {
                 }
                 applied!(rulebook::ASK_VERSIONS, ["voterId" = voter]);
                 self.send_request(voter, Body::ApiVersionsRequest, cx);
-                let stage = Stage::Asked { directory, acks_when_committed };
-                self.change = Some(Pending { asked_by, kind: ChangeKind::Add, voter, stage });
+                let stage = Stage::AwaitingApiVersions { directory, acks_when_committed };
+                self.change = Some(PendingChange { requester, kind: ChangeKind::Add, voter, stage });
             }
             Change::Remove { .. } => {
                 let is_removable = self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory)
@@ -287,8 +287,8 @@ impl KRaftReplica {
                 let info = known.filter(|_| is_removable).ok_or(ChangeError::NoSuchVoter)?;
                 applied!(rulebook::REMOVE_VOTER, ["voterId" = voter]);
                 let offset = self.prepare_voter(without, voter, info);
-                let stage = Stage::Written { offset };
-                self.change = Some(Pending { asked_by, kind: ChangeKind::Remove, voter, stage });
+                let stage = Stage::AwaitingCommit { offset };
+                self.change = Some(PendingChange { requester, kind: ChangeKind::Remove, voter, stage });
             }
             Change::Update { supports, .. } if supports < SUPPORTED_VERSION => return Err(ChangeError::NotSupported),
             Change::Update { listeners, .. } => {
@@ -319,7 +319,7 @@ impl KRaftReplica {
         cx: &mut Cx<'_>,
     ) -> bool {
         let Some(pending) = self.change.filter(|pending| pending.voter == from) else { return true };
-        let Stage::Asked { directory, acks_when_committed } = pending.stage else { return true };
+        let Stage::AwaitingApiVersions { directory, acks_when_committed } = pending.stage else { return true };
         let is_caught_up = self.disks_of(from).any(|replica| {
             let seen_us = if self.behaviour < Behaviour::V2 {
                 replica.caught_up_us
@@ -343,16 +343,16 @@ impl KRaftReplica {
             applied!(rulebook::ADD_VOTER, ["voters" = members]);
             let offset = self.prepare_voter(members, from, VoterInfo { directory, listeners: 0 });
             if !acks_when_committed {
-                self.answer_change(&pending, ErrorCode::None, cx);
+                self.respond_to_change(&pending, ErrorCode::None, cx);
             }
-            let asked_by = pending.asked_by.filter(|_| acks_when_committed);
-            self.change = Some(Pending { asked_by, stage: Stage::Written { offset }, ..pending });
+            let requester = pending.requester.filter(|_| acks_when_committed);
+            self.change = Some(PendingChange { requester, stage: Stage::AwaitingCommit { offset }, ..pending });
         }
         true
     }
 
-    fn answer_change(&self, pending: &Pending, error: ErrorCode, cx: &mut Cx<'_>) {
-        if let Some((to, correlation)) = pending.asked_by {
+    fn respond_to_change(&self, pending: &PendingChange, error: ErrorCode, cx: &mut Cx<'_>) {
+        if let Some((to, correlation)) = pending.requester {
             let body = Body::ChangeResponse { kind: pending.kind, answer: self.answer(error) };
             cx.send(to, KRaftMessage { address: Address::default(), correlation, body });
         }
@@ -362,8 +362,8 @@ impl KRaftReplica {
     pub(super) fn end_change(&mut self, result: Result<(), ChangeError>, cx: &mut Cx<'_>) {
         let Some(pending) = self.change.take() else { return };
         cx.disarm(&mut self.timers, VOTER_CHANGE);
-        self.answer_change(&pending, result.map_or_else(code, |()| ErrorCode::None), cx);
-        let is_in_log = matches!(pending.stage, Stage::Written { offset } if offset < self.log.end_offset());
+        self.respond_to_change(&pending, result.map_or_else(error_code, |()| ErrorCode::None), cx);
+        let is_in_log = matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < self.log.end_offset());
         cx.note(match result {
             Ok(()) => Note::ChangeCommitted { voter: pending.voter },
             Err(why) if is_in_log => Note::ChangeUncommitted { why },
@@ -374,8 +374,8 @@ impl KRaftReplica {
     /// Completes the pending change if its record is committed. A leader that has removed itself then resigns.
     pub(super) fn commit_change(&mut self, high_watermark: u64, cx: &mut Cx<'_>) {
         let is_committed =
-            |pending: &Pending| matches!(pending.stage, Stage::Written { offset } if offset < high_watermark);
-        if let Some(Pending { kind, .. }) = self.change.filter(is_committed) {
+            |pending: &PendingChange| matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < high_watermark);
+        if let Some(PendingChange { kind, .. }) = self.change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
             let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);

@@ -36,7 +36,7 @@ impl Replica for KRaftReplica {
         let KRaftMessage { address, correlation, body } = message;
         self.notice_update_period();
         if address.cluster == ClusterId::Other
-            && let Some(body) = self.refuse_foreign(&body)
+            && let Some(body) = self.reject_other_cluster(&body)
         {
             cx.send(from, KRaftMessage { address: Address::default(), correlation, body });
             return;
@@ -75,7 +75,7 @@ impl Replica for KRaftReplica {
             | Body::FetchSnapshotResponse { .. }
             | Body::ChangeResponse { .. }
             | Body::ApiVersionsResponse { .. } => {
-                self.on_answer(from, correlation, body, cx);
+                self.on_response(from, correlation, body, cx);
                 return;
             }
         };
@@ -96,7 +96,7 @@ impl Replica for KRaftReplica {
 
     fn request(&mut self, request: UserRequest, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         match request {
-            UserRequest::Resign { epoch } => self.ask_to_resign(epoch, cx).map(|()| None),
+            UserRequest::Resign { epoch } => self.request_resignation(epoch, cx).map(|()| None),
             UserRequest::Append { epoch, key, value, count } => {
                 Ok(Some(self.prepare_append(epoch, key, value, count, cx)?))
             }
@@ -119,7 +119,7 @@ impl Replica for KRaftReplica {
             UserRequest::Shutdown { timeout_us } => {
                 // A second request restarts the shutdown timeout.
                 if !matches!(self.shutdown, Some(Shutdown::Ended(_))) {
-                    self.shutdown = Some(Shutdown::Waits);
+                    self.shutdown = Some(Shutdown::InProgress);
                     cx.disarm(&mut self.timers, ELECTION);
                     cx.arm(&mut self.timers, SHUTDOWN, timeout_us);
                     let timeout_ms = u32::try_from(timeout_us / MICROS_PER_MILLI).unwrap_or(u32::MAX);
@@ -134,7 +134,7 @@ impl Replica for KRaftReplica {
     fn ended(&self) -> Option<ShutdownOutcome> {
         match self.shutdown {
             Some(Shutdown::Ended(ended)) => Some(ended),
-            Some(Shutdown::Waits) | None => None,
+            Some(Shutdown::InProgress) | None => None,
         }
     }
 
@@ -186,11 +186,11 @@ impl Replica for KRaftReplica {
     }
 
     fn fields(&self, put: &mut Fields<'_>) {
-        self.own_fields(put);
+        self.put_fields(put);
     }
 
     fn peers(&self) -> Option<Vec<PeerView>> {
-        self.followers_seen()
+        self.peer_views()
     }
 
     fn may_campaign(&self) -> bool {
@@ -242,7 +242,7 @@ impl Replica for KRaftReplica {
         self.timers.encode(out);
         out.u8(match self.shutdown {
             None => 0,
-            Some(Shutdown::Waits) => 1,
+            Some(Shutdown::InProgress) => 1,
             Some(Shutdown::Ended(ShutdownOutcome::Completed)) => 2,
             Some(Shutdown::Ended(ShutdownOutcome::TimedOut)) => 3,
         });

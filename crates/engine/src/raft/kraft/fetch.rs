@@ -203,7 +203,7 @@ impl KRaftReplica {
         }
     }
 
-    fn answer_parked(&mut self, fetch: &ParkedFetch, body: Body, cx: &mut Cx<'_>) {
+    fn respond_to_parked(&mut self, fetch: &ParkedFetch, body: Body, cx: &mut Cx<'_>) {
         cx.send(fetch.from, KRaftMessage { address: Address::default(), correlation: fetch.correlation, body });
     }
 
@@ -211,17 +211,17 @@ impl KRaftReplica {
     #[inline]
     pub(super) fn expire_parked(&mut self, cx: &mut Cx<'_>) {
         if self.timers.is_expired(LONG_POLL, cx.now_us) {
-            self.answer_expired(cx);
+            self.respond_to_expired(cx);
         }
     }
 
-    fn answer_expired(&mut self, cx: &mut Cx<'_>) {
+    fn respond_to_expired(&mut self, cx: &mut Cx<'_>) {
         // If the user fired the timer early, the earliest deadline counts as expired.
-        let hurried_us = self.parked.iter().map(|fetch| fetch.until_us).min().unwrap_or(cx.now_us).max(cx.now_us);
-        let mut place = 0;
-        while place < self.parked.len() {
-            if self.parked[place].until_us <= hurried_us {
-                let fetch = self.parked.remove(place);
+        let cutoff_us = self.parked.iter().map(|fetch| fetch.until_us).min().unwrap_or(cx.now_us).max(cx.now_us);
+        let mut index = 0;
+        while index < self.parked.len() {
+            if self.parked[index].until_us <= cutoff_us {
+                let fetch = self.parked.remove(index);
                 let body = Body::FetchResponse {
                     // This replica was the leader of the request's epoch when it parked the request.
                     answer: super::Answer { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
@@ -230,9 +230,9 @@ impl KRaftReplica {
                 };
                 applied!(rulebook::LONG_POLL_END, ["replicaId" = fetch.from]);
                 cx.note(Note::WaitOver { to: fetch.from });
-                self.answer_parked(&fetch, body, cx);
+                self.respond_to_parked(&fetch, body, cx);
             } else {
-                place += 1;
+                index += 1;
             }
         }
         cx.disarm(&mut self.timers, LONG_POLL);
@@ -245,7 +245,7 @@ impl KRaftReplica {
             let fetch = self.parked.remove(0);
             let body = reevaluate(|| self.serve_fetch(&fetch, cx));
             report_response(fetch.from, &body);
-            self.answer_parked(&fetch, body, cx);
+            self.respond_to_parked(&fetch, body, cx);
         }
         self.arm_long_poll(cx);
     }
@@ -256,7 +256,7 @@ impl KRaftReplica {
             let fetch = self.parked.remove(0);
             applied!(rulebook::ABORT_REQUESTS);
             let body = self.fetch_error(ErrorCode::NotLeaderOrFollower);
-            self.answer_parked(&fetch, body, cx);
+            self.respond_to_parked(&fetch, body, cx);
         }
         self.arm_long_poll(cx);
     }
@@ -265,7 +265,7 @@ impl KRaftReplica {
     /// connection never backs off.
     ///
     /// Follows `KafkaRaftClient.handleFetchResponse`.
-    pub(super) fn on_fetch_answer(
+    pub(super) fn on_fetch_response(
         &mut self,
         from: ReplicaId,
         high_watermark: i64,

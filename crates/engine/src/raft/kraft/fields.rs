@@ -7,7 +7,7 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::projection::{Fields, PeerView, Value};
 
 impl KRaftReplica {
-    pub(super) fn own_fields(&self, put: &mut Fields<'_>) {
+    pub(super) fn put_fields(&self, put: &mut Fields<'_>) {
         let is_voter = self.is_voter();
         put("membership", Value::Word(if is_voter { "voter" } else { "observer" }));
         if self.membership.is_some() {
@@ -41,7 +41,7 @@ impl KRaftReplica {
         }
     }
 
-    pub(super) fn followers_seen(&self) -> Option<Vec<PeerView>> {
+    pub(super) fn peer_views(&self) -> Option<Vec<PeerView>> {
         let Role::Leader { followers, fetched, .. } = &self.role else { return None };
         let seen = followers.iter().map(|(id, follower)| PeerView {
             id,
@@ -80,10 +80,10 @@ const fn error_name(error: ErrorCode) -> &'static str {
     }
 }
 
-fn answer(it: &Answer, put: &mut Fields<'_>) {
-    put("errorCode", Value::Word(error_name(it.error)));
-    put("leaderId", Value::Node(it.leader));
-    put("leaderEpoch", Value::Signed(it.epoch.into()));
+fn put_common_fields(common: &Answer, put: &mut Fields<'_>) {
+    put("errorCode", Value::Word(error_name(common.error)));
+    put("leaderId", Value::Node(common.leader));
+    put("leaderEpoch", Value::Signed(common.epoch.into()));
 }
 
 impl KRaftMessage {
@@ -101,7 +101,7 @@ impl KRaftMessage {
                 put("preVote", Value::Yes(*pre_vote));
             }
             Body::VoteResponse { answer: common, granted } => {
-                answer(common, put);
+                put_common_fields(common, put);
                 put("voteGranted", Value::Yes(*granted));
             }
             Body::BeginQuorumEpochRequest { leader, epoch } => leadership(*leader, *epoch, put),
@@ -110,7 +110,7 @@ impl KRaftMessage {
                 put("preferredCandidates", Value::Ranked(successors.iter().collect()));
             }
             Body::BeginQuorumEpochResponse { answer: common } | Body::EndQuorumEpochResponse { answer: common } => {
-                answer(common, put);
+                put_common_fields(common, put);
             }
             Body::FetchRequest { epoch, offset, last_epoch, high_watermark, max_wait_ms } => {
                 put("replicaId", Value::Node(Some(from)));
@@ -121,7 +121,7 @@ impl KRaftMessage {
                 put("maxWaitMs", Value::Signed((*max_wait_ms).into()));
             }
             Body::FetchResponse { answer: common, high_watermark, outcome } => {
-                answer(common, put);
+                put_common_fields(common, put);
                 put("highWatermark", Value::Signed(*high_watermark));
                 match outcome {
                     FetchOutcome::Diverging(known) => put("divergingEpoch", Value::EpochEnd(*known)),
@@ -136,7 +136,7 @@ impl KRaftMessage {
                 put("position", Value::Signed((*position).into()));
             }
             Body::FetchSnapshotResponse { answer: common, position, snapshot } => {
-                answer(common, put);
+                put_common_fields(common, put);
                 put("position", Value::Signed((*position).into()));
                 if let Some(snapshot) = snapshot {
                     put("snapshotId", Value::EpochEnd(snapshot.id));
@@ -155,7 +155,7 @@ impl KRaftMessage {
                     Change::Update { epoch, .. } => put("currentLeaderEpoch", Value::Signed(epoch.into())),
                 }
             }
-            Body::ChangeResponse { kind: ChangeKind::Update, answer: common } => answer(common, put),
+            Body::ChangeResponse { kind: ChangeKind::Update, answer: common } => put_common_fields(common, put),
             Body::ChangeResponse { answer: Answer { error, .. }, .. } | Body::ApiVersionsResponse { error, .. } => {
                 put("errorCode", Value::Word(error_name(*error)));
             }

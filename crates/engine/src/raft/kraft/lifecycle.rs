@@ -116,7 +116,7 @@ impl KRaftReplica {
     }
 
     /// Makes the leader of `epoch` resign at its next poll. A lower epoch is ignored, and a higher one is an error.
-    pub(super) fn ask_to_resign(&mut self, epoch: u32, cx: &mut Cx<'_>) -> Result<(), RequestError> {
+    pub(super) fn request_resignation(&mut self, epoch: u32, cx: &mut Cx<'_>) -> Result<(), RequestError> {
         let current = self.epoch;
         if epoch > current {
             return Err(RequestError::ResignAhead { epoch, current });
@@ -139,7 +139,7 @@ impl KRaftReplica {
     /// voter (spec 1.5). Returns true if the shutdown has ended.
     ///
     /// Follows `KafkaRaftClient.maybeCompleteShutdown`.
-    pub(super) fn end_shutdown(&mut self, cx: &mut Cx<'_>) -> bool {
+    pub(super) fn maybe_complete_shutdown(&mut self, cx: &mut Cx<'_>) -> bool {
         if matches!(self.shutdown, Some(Shutdown::Ended(_))) {
             return true;
         }

@@ -314,7 +314,7 @@ pub enum MessageKind {
     Client,
 }
 
-fn shown(epoch: i32) -> u32 {
+fn displayed_epoch(epoch: i32) -> u32 {
     u32::try_from(epoch).unwrap_or(0)
 }
 
@@ -502,7 +502,7 @@ impl KRaftMessage {
     /// The properties that the cluster view displays.
     #[must_use]
     pub fn summary(&self) -> MessageSummary<MessageKind> {
-        let summary = |kind, epoch, verdict| MessageSummary { kind, epoch: shown(epoch), verdict, entries: 0 };
+        let summary = |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
         match &self.body {
             Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Asks),
             Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Asks),

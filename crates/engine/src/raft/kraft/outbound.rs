@@ -30,19 +30,19 @@ impl KRaftReplica {
 
     /// Whether the role abandons timed-out requests at every poll. A leader abandons one only when it has another
     /// request for that peer, and a candidate that has lost abandons none. Both therefore still accept a late response.
-    const fn looks_at_connections(&self) -> bool {
+    const fn abandons_overdue_requests(&self) -> bool {
         !matches!(self.role, Role::Leader { .. } | Role::Candidate { is_lost: true, .. })
     }
 
     /// Handles expired request timeouts and retry backoffs.
-    pub(super) fn sweep_connections(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn expire_connection_timers(&mut self, cx: &mut Cx<'_>) {
         for peer in self.connections.waiting.iter() {
             let timer = Timer::of(TimerKind::Request, peer);
             if self.timers.is_expired(timer, cx.now_us) {
                 cx.disarm(&mut self.timers, timer);
                 self.connections.overdue.insert(peer);
             }
-            if self.looks_at_connections() {
+            if self.abandons_overdue_requests() {
                 self.release_connection(peer, cx);
             }
         }
@@ -58,7 +58,7 @@ impl KRaftReplica {
 
     /// Ends the request to `peer` after its response. The connection becomes ready if `is_handled`, and otherwise backs
     /// off.
-    pub(super) fn settle_connection(&mut self, peer: ReplicaId, is_handled: bool, cx: &mut Cx<'_>) {
+    pub(super) fn complete_request(&mut self, peer: ReplicaId, is_handled: bool, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, Timer::of(TimerKind::Request, peer));
         self.connections.waiting.remove(peer);
         self.connections.overdue.remove(peer);

@@ -6,9 +6,9 @@ use crate::raft::ids::ReplicaId;
 
 /// An AddRaftVoter or RemoveRaftVoter in progress.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Pending {
+pub(super) struct PendingChange {
     /// The requester and the request's correlation id; `None` for a user's request, or once the response has been sent.
-    pub(super) asked_by: Option<(ReplicaId, u32)>,
+    pub(super) requester: Option<(ReplicaId, u32)>,
     pub(super) kind: ChangeKind,
     pub(super) voter: ReplicaId,
     pub(super) stage: Stage,
@@ -17,27 +17,27 @@ pub(super) struct Pending {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stage {
     /// The leader has sent ApiVersions to the new voter.
-    Asked {
+    AwaitingApiVersions {
         directory: u16,
         /// Whether the leader responds only after the change is committed.
         acks_when_committed: bool,
     },
     /// The leader has accepted the change, whose voters record has this offset.
-    Written { offset: u64 },
+    AwaitingCommit { offset: u64 },
 }
 
-impl Pending {
+impl PendingChange {
     pub(super) fn encode(&self, out: &mut Encoder) {
-        out.u8(self.asked_by.map_or(u8::MAX, |(id, _)| id.0));
-        out.u32(self.asked_by.map_or(0, |(_, correlation)| correlation));
+        out.u8(self.requester.map_or(u8::MAX, |(id, _)| id.0));
+        out.u32(self.requester.map_or(0, |(_, correlation)| correlation));
         out.u8(self.kind as u8);
         out.u8(self.voter.0);
         match self.stage {
-            Stage::Asked { directory, acks_when_committed } => {
+            Stage::AwaitingApiVersions { directory, acks_when_committed } => {
                 out.u32(directory.into());
                 out.bool(acks_when_committed);
             }
-            Stage::Written { offset } => out.u64(offset),
+            Stage::AwaitingCommit { offset } => out.u64(offset),
         }
     }
 }

@@ -20,7 +20,7 @@ impl KRaftReplica {
     /// `pollCandidate`.
     #[inline]
     pub(super) fn poll_current_state(&mut self, cx: &mut Cx<'_>) -> bool {
-        if self.is_shutting_down() && self.end_shutdown(cx) {
+        if self.is_shutting_down() && self.maybe_complete_shutdown(cx) {
             return false;
         }
         match &self.role {
@@ -32,7 +32,7 @@ impl KRaftReplica {
                     }
                     cx.disarm(&mut self.timers, ELECTION);
                 }
-                self.sweep_connections(cx);
+                self.expire_connection_timers(cx);
                 if !self.is_shutting_down() {
                     self.fetch_from_bootstrap(cx);
                 }
@@ -44,8 +44,8 @@ impl KRaftReplica {
                     self.give_up_pre_vote(Cause::ElectionTimeout, cx);
                     return true;
                 }
-                self.sweep_connections(cx);
-                self.poll_nominee(true, cx);
+                self.expire_connection_timers(cx);
+                self.send_vote_requests(true, cx);
                 self.expire_parked(cx);
                 false
             }
@@ -55,19 +55,19 @@ impl KRaftReplica {
                     self.become_prospective(Cause::ElectionTimeout, cx);
                     return true;
                 }
-                self.sweep_connections(cx);
+                self.expire_connection_timers(cx);
                 if !is_lost {
-                    self.poll_nominee(false, cx);
+                    self.send_vote_requests(false, cx);
                 }
                 self.expire_parked(cx);
                 false
             }
             Role::Leader { .. } => {
-                self.sweep_connections(cx);
+                self.expire_connection_timers(cx);
                 self.poll_leader(cx)
             }
             Role::Resigned { .. } => {
-                self.sweep_connections(cx);
+                self.expire_connection_timers(cx);
                 self.poll_resigned(cx)
             }
             Role::Follower { leader, .. } => {
@@ -80,7 +80,7 @@ impl KRaftReplica {
     /// Sends Vote or PreVote to the voters that have not responded.
     ///
     /// Follows `KafkaRaftClient.maybeSendVoteRequests`.
-    fn poll_nominee(&mut self, pre_vote: bool, cx: &mut Cx<'_>) {
+    fn send_vote_requests(&mut self, pre_vote: bool, cx: &mut Cx<'_>) {
         let (Role::Prospective { tally, .. } | Role::Candidate { tally, .. }) = &self.role else {
             return;
         };
@@ -136,12 +136,12 @@ impl KRaftReplica {
     /// Follows `KafkaRaftClient.pollResigned`.
     fn poll_resigned(&mut self, cx: &mut Cx<'_>) -> bool {
         self.end_quorum_round(cx);
-        let is_over = self.timers.is_expired(ELECTION, cx.now_us);
-        if is_over {
+        let is_expired = self.timers.is_expired(ELECTION, cx.now_us);
+        if is_expired {
             applied!(rulebook::RESIGNED_TIMEOUT, ["epoch" = self.epoch + 1]);
             self.become_unattached(self.epoch + 1, Cause::ElectionTimeout, cx);
         }
-        is_over
+        is_expired
     }
 
     /// Follows `KafkaRaftClient.pollFollower`, for both voters and observers.
@@ -163,7 +163,7 @@ impl KRaftReplica {
             && self.timers.is_expired(Timer::of(TimerKind::Request, leader), cx.now_us);
         let leader_backs_off = self.connections.backing_off.contains(leader)
             && !self.timers.is_expired(Timer::of(TimerKind::RetryBackoff, leader), cx.now_us);
-        self.sweep_connections(cx);
+        self.expire_connection_timers(cx);
         if (leader_timed_out || leader_backs_off) && cx.settings.bootstrap != Bootstrap::Nobody {
             self.fetch_from_bootstrap(cx);
         } else if self.connections.waiting.is_empty() && self.connections.is_ready(leader) {

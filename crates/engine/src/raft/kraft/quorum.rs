@@ -25,7 +25,7 @@ impl KRaftReplica {
 
     /// Builds the response to a request with a different cluster id. Returns `None` for ApiVersions and for responses,
     /// whose cluster id is not checked.
-    pub(super) fn refuse_foreign(&self, body: &Body) -> Option<Body> {
+    pub(super) fn reject_other_cluster(&self, body: &Body) -> Option<Body> {
         let answer = self.answer(ErrorCode::InconsistentClusterId);
         match body {
             Body::VoteRequest { .. } => Some(Body::VoteResponse { answer, granted: false }),
@@ -48,7 +48,7 @@ impl KRaftReplica {
     }
 
     /// Checks that the request's voter key matches this replica. Missing parts of the key are not compared (KIP-853).
-    pub(super) fn is_meant(&self, address: Address) -> bool {
+    pub(super) fn check_voter_key(&self, address: Address) -> bool {
         let Address { voter, directory, .. } = address;
         let has_id = voter.is_none_or(|voter| voter == self.id);
         if directory == 0 {
@@ -72,10 +72,10 @@ impl KRaftReplica {
     ) -> Body {
         let error = match self.check_leadership_request(leader, epoch, cx) {
             Ok(epoch) => {
-                self.adopt(epoch, Some(leader), cx);
+                self.maybe_transition(epoch, Some(leader), cx);
                 cx.note(Note::HeardLeader { leader, epoch });
                 // The voter key is checked only after the transition to Follower (spec 2.2).
-                if self.is_meant(address) { ErrorCode::None } else { ErrorCode::InvalidVoterKey }
+                if self.check_voter_key(address) { ErrorCode::None } else { ErrorCode::InvalidVoterKey }
             }
             Err(error) => error,
         };
@@ -94,7 +94,7 @@ impl KRaftReplica {
     ) -> Body {
         let error = match self.check_leadership_request(leader, epoch, cx) {
             Ok(epoch) => {
-                self.adopt(epoch, Some(leader), cx);
+                self.maybe_transition(epoch, Some(leader), cx);
                 if matches!(self.role, Role::Follower { leader: known, .. } if known == leader) {
                     let wait_ms = successor_wait_ms(cx.settings.election_backoff_max_ms, self.id, &successors);
                     cx.arm(&mut self.timers, FETCH, u64::from(wait_ms) * MICROS_PER_MILLI);
@@ -127,7 +127,7 @@ impl KRaftReplica {
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
             // Fetches from a new disk do not count for the voter's old key.
-            let counts = |it: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, it.directory);
+            let counts = |follower: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, follower.directory);
             let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
             let is_silent = last_fetch_us.is_none_or(|at| cx.now_us.saturating_sub(at) >= period_us);
             if is_silent {
@@ -166,7 +166,7 @@ impl KRaftReplica {
     ///
     /// Follows `KafkaRaftClient.handleResponse`, and includes `handleBeginQuorumEpochResponse` and
     /// `handleEndQuorumEpochResponse`.
-    pub(super) fn on_answer(&mut self, from: ReplicaId, correlation: u32, body: Body, cx: &mut Cx<'_>) {
+    pub(super) fn on_response(&mut self, from: ReplicaId, correlation: u32, body: Body, cx: &mut Cx<'_>) {
         if !check!(
             rulebook::EXPECTED_RESPONSE,
             self.connections.expects(from, correlation),
@@ -201,20 +201,20 @@ impl KRaftReplica {
         }
         // These responses carry no epoch. UNSUPPORTED_VERSION must reach the UpdateRaftVoter handler, which then stops
         // sending updates to this leader.
-        let is_plain = match body {
+        let skips_common_handling = match body {
             Body::ApiVersionsResponse { .. } => true,
             Body::ChangeResponse { kind, .. } => {
                 kind != ChangeKind::Update || answer.error == ErrorCode::UnsupportedVersion
             }
             _ => false,
         };
-        let common = if is_plain { None } else { self.on_common_answer(from, answer, cx) };
+        let common = if skips_common_handling { None } else { self.on_common_response(from, answer, cx) };
         let is_handled = match common {
             Some(is_handled) => is_handled,
             None => match body {
-                Body::VoteResponse { granted, .. } => self.on_vote_answer(from, granted, cx),
+                Body::VoteResponse { granted, .. } => self.on_vote_response(from, granted, cx),
                 Body::FetchResponse { high_watermark, outcome, .. } => {
-                    self.on_fetch_answer(from, high_watermark, outcome, cx)
+                    self.on_fetch_response(from, high_watermark, outcome, cx)
                 }
                 Body::EndQuorumEpochResponse { .. } => {
                     if let Role::Resigned { unacked, .. } = &mut self.role {
@@ -228,7 +228,7 @@ impl KRaftReplica {
                     true
                 }
                 Body::FetchSnapshotResponse { answer, position, snapshot } => {
-                    self.on_snapshot_answer(from, answer, position, snapshot, cx)
+                    self.on_snapshot_response(from, answer, position, snapshot, cx)
                 }
                 Body::ChangeResponse { kind, answer } => self.on_change_response(kind, answer, cx),
                 Body::ApiVersionsResponse { error, supports } => self.on_versions_response(from, error, supports, cx),
@@ -243,7 +243,7 @@ impl KRaftReplica {
         };
         // If the handler changed the role, the connections have already been reset.
         if self.connections.expects(from, correlation) {
-            self.settle_connection(from, is_handled, cx);
+            self.complete_request(from, is_handled, cx);
         }
     }
 
@@ -252,7 +252,7 @@ impl KRaftReplica {
     /// Returns `None` if the response's own handler must run, and `Some(false)` if the connection must back off.
     ///
     /// Follows `KafkaRaftClient.maybeHandleCommonResponse`.
-    fn on_common_answer(&mut self, from: ReplicaId, answer: Answer, cx: &mut Cx<'_>) -> Option<bool> {
+    fn on_common_response(&mut self, from: ReplicaId, answer: Answer, cx: &mut Cx<'_>) -> Option<bool> {
         let Ok(epoch) = u32::try_from(answer.epoch) else {
             return Some(true);
         };
@@ -269,12 +269,12 @@ impl KRaftReplica {
             if answer.error == ErrorCode::NotLeaderOrFollower {
                 cx.note(Note::NotLeader { from, leader: answer.leader });
             }
-            self.adopt(epoch, answer.leader, cx);
+            self.maybe_transition(epoch, answer.leader, cx);
             return Some(true);
         }
         let seeks_leader = self.lacks_leader_endpoints() && matches!(self.role, Role::Unattached { .. });
         if answer.leader.is_some() && (self.leader().is_none() || seeks_leader) {
-            self.adopt(epoch, answer.leader, cx);
+            self.maybe_transition(epoch, answer.leader, cx);
             if answer.error != ErrorCode::None {
                 return Some(true);
             }
@@ -343,13 +343,13 @@ impl KRaftReplica {
                 continue;
             }
             let own = (peer == id).then_some(now_us);
-            let line = ReplicaDescription {
+            let replica = ReplicaDescription {
                 id: peer,
                 log_end_offset: follower.end_offset,
                 last_fetch_us: own.or(follower.last_fetch_us),
                 last_caught_up_us: own.or(follower.caught_up_us),
             };
-            if is_voter { description.voters.push(line) } else { description.observers.push(line) }
+            if is_voter { description.voters.push(replica) } else { description.observers.push(replica) }
         }
         self.other_disks.retain(|(_, disk)| {
             disk.last_fetch_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < OBSERVER_SESSION_US)
@@ -375,10 +375,10 @@ fn successor_wait_ms(max_ms: u32, me: ReplicaId, successors: &Successors) -> u32
     match successors.iter().position(|id| id == me) {
         None => max_ms,
         Some(0) => 0,
-        Some(place) => {
-            let place = u32::try_from(place).unwrap_or(u32::MAX);
+        Some(rank) => {
+            let rank = u32::try_from(rank).unwrap_or(u32::MAX);
             let first = max_ms.checked_shr(len - 1).unwrap_or(0);
-            u32::try_from(u64::from(first) << (place - 1).min(31)).map_or(max_ms, |wait| wait.min(max_ms))
+            u32::try_from(u64::from(first) << (rank - 1).min(31)).map_or(max_ms, |wait| wait.min(max_ms))
         }
     }
 }

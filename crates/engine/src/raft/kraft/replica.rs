@@ -4,7 +4,7 @@ use super::accumulator::Accumulator;
 use super::connections::Connections;
 use super::message::{Answer, ErrorCode};
 use super::parked::ParkedFetch;
-use super::pending::Pending;
+use super::pending::PendingChange;
 use super::settings::{Behaviour, KRaftSettings};
 use super::snapshot::Snapshot;
 use super::state::{Follower, QuorumRecord, Role};
@@ -61,7 +61,7 @@ pub struct KRaftReplica {
     /// Oldest first.
     pub(super) snapshots: Vec<Arc<Snapshot>>,
     /// The voter change that a leader has in progress.
-    pub(super) change: Option<Pending>,
+    pub(super) change: Option<PendingChange>,
     /// Whether this leader has accepted the upgrade to kraft.version 1. The records may still be in the accumulator.
     pub(super) has_upgraded: bool,
     pub(super) connections: Connections,
@@ -81,7 +81,7 @@ pub struct KRaftReplica {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shutdown {
     /// The replica is waiting for another leader to be elected.
-    Waits,
+    InProgress,
     Ended(ShutdownOutcome),
 }
 

@@ -53,71 +53,71 @@ fn leader(disk: Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) {
 }
 
 #[test]
-fn q10_q12_from_unattached() {
+fn illegal_transitions_panic_from_unattached() {
     let unattached = disk(5, None, None);
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_unattached(5, CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_candidate(CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_leader(CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_resigned(CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_unattached(4, CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.become_follower(4, ReplicaId(1), CAUSE, cx)));
-    assert!(is_illegal(0, &unattached, |it, cx| it.add_vote(ReplicaId(0), 0, cx)));
-    assert!(!is_illegal(0, &unattached, |it, cx| it.add_vote(ReplicaId(1), 0, cx)));
-    assert!(!is_illegal(0, &unattached, |it, cx| it.become_prospective(CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_unattached(5, CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_candidate(CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_leader(CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_resigned(CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_unattached(4, CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.become_follower(4, ReplicaId(1), CAUSE, cx)));
+    assert!(is_illegal(0, &unattached, |replica, cx| replica.add_vote(ReplicaId(0), 0, cx)));
+    assert!(!is_illegal(0, &unattached, |replica, cx| replica.add_vote(ReplicaId(1), 0, cx)));
+    assert!(!is_illegal(0, &unattached, |replica, cx| replica.become_prospective(CAUSE, cx)));
 }
 
 #[test]
-fn q18_q20_from_candidate() {
+fn illegal_transitions_panic_from_candidate() {
     let candidate = disk(1, None, Some(0));
-    assert!(is_illegal(0, &candidate, |it, cx| it.become_unattached(1, CAUSE, cx)));
-    assert!(is_illegal(0, &candidate, |it, cx| it.become_leader(CAUSE, cx)), "without a majority");
-    assert!(is_illegal(0, &candidate, |it, cx| it.become_resigned(CAUSE, cx)));
-    assert!(is_illegal(0, &candidate, |it, cx| it.add_vote(ReplicaId(1), 0, cx)));
-    assert!(!is_illegal(0, &candidate, |it, cx| it.become_unattached(5, CAUSE, cx)));
-    assert!(!is_illegal(0, &candidate, |it, cx| it.become_follower(1, ReplicaId(1), CAUSE, cx)));
+    assert!(is_illegal(0, &candidate, |replica, cx| replica.become_unattached(1, CAUSE, cx)));
+    assert!(is_illegal(0, &candidate, |replica, cx| replica.become_leader(CAUSE, cx)), "without a majority");
+    assert!(is_illegal(0, &candidate, |replica, cx| replica.become_resigned(CAUSE, cx)));
+    assert!(is_illegal(0, &candidate, |replica, cx| replica.add_vote(ReplicaId(1), 0, cx)));
+    assert!(!is_illegal(0, &candidate, |replica, cx| replica.become_unattached(5, CAUSE, cx)));
+    assert!(!is_illegal(0, &candidate, |replica, cx| replica.become_follower(1, ReplicaId(1), CAUSE, cx)));
 }
 
 #[test]
-fn q21_from_leader() {
+fn illegal_transitions_panic_from_leader() {
     let illegal = |transition: fn(&mut KRaftReplica, &mut Cx<'_>)| {
         catch_unwind(AssertUnwindSafe(|| leader(disk(0, None, None), transition))).is_err()
     };
-    assert!(illegal(|it, cx| it.become_unattached(1, CAUSE, cx)));
-    assert!(illegal(|it, cx| it.become_follower(1, ReplicaId(1), CAUSE, cx)));
-    assert!(illegal(|it, cx| it.become_prospective(CAUSE, cx)));
-    assert!(illegal(|it, cx| it.become_candidate(CAUSE, cx)));
-    assert!(illegal(|it, cx| it.become_leader(CAUSE, cx)));
-    assert!(!illegal(|it, cx| it.become_unattached(5, CAUSE, cx)));
-    assert!(!illegal(|it, cx| it.become_follower(5, ReplicaId(1), CAUSE, cx)));
-    assert!(!illegal(|it, cx| it.become_resigned(CAUSE, cx)));
+    assert!(illegal(|replica, cx| replica.become_unattached(1, CAUSE, cx)));
+    assert!(illegal(|replica, cx| replica.become_follower(1, ReplicaId(1), CAUSE, cx)));
+    assert!(illegal(|replica, cx| replica.become_prospective(CAUSE, cx)));
+    assert!(illegal(|replica, cx| replica.become_candidate(CAUSE, cx)));
+    assert!(illegal(|replica, cx| replica.become_leader(CAUSE, cx)));
+    assert!(!illegal(|replica, cx| replica.become_unattached(5, CAUSE, cx)));
+    assert!(!illegal(|replica, cx| replica.become_follower(5, ReplicaId(1), CAUSE, cx)));
+    assert!(!illegal(|replica, cx| replica.become_resigned(CAUSE, cx)));
 }
 
 #[test]
-fn q22_q24_from_follower() {
+fn illegal_transitions_panic_from_follower() {
     let follower = disk(8, Some(2), None);
-    assert!(is_illegal(0, &follower, |it, cx| it.become_follower(8, ReplicaId(1), CAUSE, cx)));
-    assert!(is_illegal(0, &follower, |it, cx| it.become_follower(8, ReplicaId(2), CAUSE, cx)));
-    assert!(is_illegal(0, &follower, |it, cx| it.become_unattached(8, CAUSE, cx)));
-    assert!(is_illegal(0, &follower, |it, cx| it.add_vote(ReplicaId(1), 0, cx)));
-    assert!(is_illegal(0, &follower, |it, cx| it.become_follower(9, ReplicaId(0), CAUSE, cx)), "of itself");
+    assert!(is_illegal(0, &follower, |replica, cx| replica.become_follower(8, ReplicaId(1), CAUSE, cx)));
+    assert!(is_illegal(0, &follower, |replica, cx| replica.become_follower(8, ReplicaId(2), CAUSE, cx)));
+    assert!(is_illegal(0, &follower, |replica, cx| replica.become_unattached(8, CAUSE, cx)));
+    assert!(is_illegal(0, &follower, |replica, cx| replica.add_vote(ReplicaId(1), 0, cx)));
+    assert!(is_illegal(0, &follower, |replica, cx| replica.become_follower(9, ReplicaId(0), CAUSE, cx)), "of itself");
 }
 
 #[test]
-fn q25_from_observer() {
+fn illegal_transitions_panic_from_observer() {
     let observer = disk(5, Some(1), None);
-    assert!(is_illegal(3, &observer, |it, cx| it.become_prospective(CAUSE, cx)));
-    assert!(is_illegal(3, &observer, |it, cx| it.become_candidate(CAUSE, cx)));
-    assert!(is_illegal(3, &observer, |it, cx| it.become_leader(CAUSE, cx)));
-    assert!(is_illegal(3, &observer, |it, cx| it.become_resigned(CAUSE, cx)));
-    assert!(!is_illegal(3, &observer, |it, cx| it.become_unattached(6, CAUSE, cx)));
+    assert!(is_illegal(3, &observer, |replica, cx| replica.become_prospective(CAUSE, cx)));
+    assert!(is_illegal(3, &observer, |replica, cx| replica.become_candidate(CAUSE, cx)));
+    assert!(is_illegal(3, &observer, |replica, cx| replica.become_leader(CAUSE, cx)));
+    assert!(is_illegal(3, &observer, |replica, cx| replica.become_resigned(CAUSE, cx)));
+    assert!(!is_illegal(3, &observer, |replica, cx| replica.become_unattached(6, CAUSE, cx)));
 }
 
 #[test]
-fn q26_from_resigned() {
+fn illegal_transitions_panic_from_resigned() {
     let resigned = disk(5, Some(0), None);
-    with(0, resigned.clone(), |it, _| assert_eq!(it.role().kind(), RoleKind::Resigned));
-    assert!(!is_illegal(0, &resigned, |it, cx| it.become_unattached(6, CAUSE, cx)));
-    assert!(is_illegal(0, &resigned, |it, cx| it.become_follower(5, ReplicaId(0), CAUSE, cx)));
+    with(0, resigned.clone(), |replica, _| assert_eq!(replica.role().kind(), RoleKind::Resigned));
+    assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_unattached(6, CAUSE, cx)));
+    assert!(is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(0), CAUSE, cx)));
     // This transition is allowed, although it should not be (KAFKA-18379). No message can trigger it.
-    assert!(!is_illegal(0, &resigned, |it, cx| it.become_follower(5, ReplicaId(1), CAUSE, cx)));
+    assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(1), CAUSE, cx)));
 }

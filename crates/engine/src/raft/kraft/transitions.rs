@@ -165,7 +165,7 @@ impl KRaftReplica {
         let from = self.role.kind();
         assert_eq!(from, RoleKind::Prospective, "Candidate from {from:?}");
         self.epoch += 1;
-        (self.voted, self.voted_directory) = (Some(self.id), self.sender());
+        (self.voted, self.voted_directory) = (Some(self.id), self.sender_directory());
         applied!(rulebook::START_ELECTION, ["epoch" = self.epoch], ["votedId" = self.voted]);
         self.role = Role::Candidate {
             tally: Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() },
@@ -278,7 +278,7 @@ impl KRaftReplica {
     /// Adopts the epoch and leader in a message, which may change the role (spec 2.1).
     ///
     /// Follows `KafkaRaftClient.maybeTransition`.
-    pub(super) fn adopt(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
+    pub(super) fn maybe_transition(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
         let contradicts = match leader {
             Some(leader) if leader == self.id => {
                 epoch > self.epoch || !matches!(self.role, Role::Leader { .. } | Role::Resigned { .. })

@@ -63,7 +63,7 @@ impl KRaftReplica {
             }
             return false;
         };
-        self.sweep_connections(cx);
+        self.expire_connection_timers(cx);
         if self.connections.is_ready(leader) {
             self.restart_update_period(cx);
             self.request_change(leader, change, cx);

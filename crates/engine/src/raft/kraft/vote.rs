@@ -23,7 +23,7 @@ impl KRaftReplica {
         cx: &mut Cx<'_>,
     ) -> Body {
         let legal_last = if pre_vote { last.0 <= epoch } else { last.0 < epoch };
-        let (Ok(asked_epoch), Ok(last_epoch), Ok(last_offset)) =
+        let (Ok(request_epoch), Ok(last_epoch), Ok(last_offset)) =
             (u32::try_from(epoch), u32::try_from(last.0), u64::try_from(last.1))
         else {
             let none = LogEnd { epoch: 0, end: 0 };
@@ -34,14 +34,14 @@ impl KRaftReplica {
         if !legal_last || from == self.id {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
-        if !check!(rulebook::CURRENT_EPOCH, asked_epoch >= self.epoch, ["epoch" = asked_epoch, "own" = self.epoch]) {
+        if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch]) {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
-        if asked_epoch > self.epoch {
+        if request_epoch > self.epoch {
             // A Vote or PreVote request names no leader, so the replica becomes Unattached (spec 1.3).
-            self.adopt(asked_epoch, None, cx);
+            self.maybe_transition(request_epoch, None, cx);
         }
-        if !self.is_meant(address) {
+        if !self.check_voter_key(address) {
             return self.refuse_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
         }
         if let Some(why) = self.refusal(from, address.sender, theirs, pre_vote, cx) {
@@ -146,7 +146,7 @@ impl KRaftReplica {
     /// Counts a Vote or PreVote response. Returns true, as the connection never backs off.
     ///
     /// Follows `KafkaRaftClient.handleVoteResponse`.
-    pub(super) fn on_vote_answer(&mut self, from: ReplicaId, granted: bool, cx: &mut Cx<'_>) -> bool {
+    pub(super) fn on_vote_response(&mut self, from: ReplicaId, granted: bool, cx: &mut Cx<'_>) -> bool {
         let voters = self.voters;
         let (tally, pre_vote) = match &mut self.role {
             Role::Prospective { tally, .. } => (tally, true),

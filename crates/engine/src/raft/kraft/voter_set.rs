@@ -202,9 +202,9 @@ impl Membership {
     /// Discards the voters records from offset `end` on, after a log truncation. Returns true if there were any.
     pub(super) fn truncate(&mut self, end: u64) -> bool {
         let kept = self.changes.partition_point(|&(offset, _)| offset < end);
-        let is_cut = kept < self.changes.len();
+        let is_truncated = kept < self.changes.len();
         self.changes.truncate(kept);
-        is_cut
+        is_truncated
     }
 
     pub(super) fn encode(&self, out: &mut Encoder) {
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn each_record_changes_one_voter_and_a_cut_takes_it_back() {
+    fn each_record_changes_one_voter_and_truncation_reverts_it() {
         let mut log = Log::default();
         let record = |members: &[u8], changed, directory| Payload::Voters {
             members: ids(members),

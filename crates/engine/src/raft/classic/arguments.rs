@@ -1,10 +1,20 @@
-//! The arguments and results of the RPCs as their receivers see them, with the names of Figures 2 and 13.
+//! The arguments and results of the RPCs, with the names of Figures 2 and 13.
+//!
+//! The network carries them as a [`ClassicMessage`], whose released names cannot change.
 
 use super::entry_id::EntryId;
+use super::message::{AppendOutcome, ClassicMessage, Round};
 use super::snapshot::Snapshot;
 use crate::raft::ids::ReplicaId;
-use crate::raft::log::Entry;
+use crate::raft::log::{Entry, Records};
 use std::sync::Arc;
+
+/// The kind of vote that a node is collecting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    PreVote,
+    Vote,
+}
 
 /// Also the arguments of PreVote, whose term is the one that the sender would start.
 #[derive(Clone, Copy)]
@@ -17,9 +27,16 @@ pub(super) struct RequestVote {
     pub is_transfer: bool,
 }
 
+impl RequestVote {
+    pub fn into_message(self, phase: Phase) -> ClassicMessage {
+        let Self { term, last_log, is_transfer: transfer, .. } = self;
+        ClassicMessage::RequestVote { term, last: last_log.into(), pre_vote: phase == Phase::PreVote, transfer }
+    }
+}
+
 /// The result of RequestVote or PreVote.
 #[derive(Clone, Copy)]
-pub(super) struct VoteResponse {
+pub(super) struct RequestVoteResponse {
     pub term: u32,
     pub vote_granted: bool,
     pub voter_id: ReplicaId,
@@ -39,6 +56,40 @@ pub(super) struct AppendEntries<'a> {
     pub round: u32,
 }
 
+/// [`AppendEntries`] as the leader sends it, which owns its entries.
+pub(super) struct OutgoingAppendEntries {
+    pub term: u32,
+    pub prev_log: EntryId,
+    /// `None` in a heartbeat.
+    pub entries: Option<Records>,
+    pub leader_commit: u64,
+    pub round: Round,
+}
+
+impl From<OutgoingAppendEntries> for ClassicMessage {
+    #[inline]
+    fn from(request: OutgoingAppendEntries) -> Self {
+        Self::AppendEntries {
+            term: request.term,
+            prev_term: request.prev_log.term,
+            prev_index: request.prev_log.index,
+            records: request.entries,
+            commit: request.leader_commit,
+            round: request.round.into(),
+        }
+    }
+}
+
+/// The result of AppendEntries, and of an InstallSnapshot after which the follower needs no further chunk.
+#[derive(Clone, Copy)]
+pub(super) struct AppendEntriesResponse {
+    pub term: u32,
+    /// success, with the indexes that the paper's leader remembers from its request.
+    pub outcome: AppendOutcome,
+    pub follower_id: ReplicaId,
+    pub round: Round,
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct InstallSnapshot<'a> {
     pub term: u32,
@@ -47,5 +98,19 @@ pub(super) struct InstallSnapshot<'a> {
     /// The number of this chunk, from 0, and the number of all chunks.
     pub chunk: u8,
     pub chunks: u8,
+    pub round: u32,
+}
+
+/// The result of InstallSnapshot while the follower lacks chunks.
+#[derive(Clone, Copy)]
+pub(super) struct InstallSnapshotResponse {
+    pub term: u32,
+    pub follower_id: ReplicaId,
+    /// lastIncludedTerm and lastIncludedIndex of the request.
+    pub last_included: EntryId,
+    /// The chunk of the request.
+    pub chunk: u8,
+    /// The number of chunks that the follower has stored, which is also the next chunk to send.
+    pub stored: u8,
     pub round: u32,
 }

@@ -1,5 +1,6 @@
 //! Applies a [`StateEdit`].
 
+use super::arguments::Phase;
 use super::note::Cause;
 use super::replica::{ClassicReplica, Cx};
 use super::state::{Progress, Role, Tally};
@@ -27,7 +28,7 @@ impl ClassicReplica {
             StateEdit::Candidate => {
                 self.role = Role::Candidate(Tally::own_vote(self.id));
                 self.note_role(Some(RoleKind::Follower), Cause::Edited, cx);
-                self.request_votes(Cause::Edited, cx);
+                self.request_votes(Phase::Vote, self.current_term, Cause::Edited, cx);
             }
             StateEdit::Leader => {
                 let first = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;

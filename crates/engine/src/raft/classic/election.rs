@@ -1,7 +1,8 @@
 //! The rules for candidates (Figure 2, §5.2): starting an election, counting its votes, and becoming the leader.
+//!
+//! The rules come first. The functions below them filter late responses, keep the tally, and contain the variants.
 
-use super::arguments::VoteResponse;
-use super::message::ClassicMessage;
+use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, small};
 use super::rulebook;
@@ -13,19 +14,11 @@ use crate::raft::ids::{ById, ReplicaSet};
 use crate::raft::log::Payload;
 use crate::raft::projection::RoleKind;
 
-/// What a node is collecting.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Phase {
-    PreVote,
-    Vote,
-}
-
 impl ClassicReplica {
+    /// A follower or candidate starts an election when its election timeout elapses.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
         if !self.members.may_campaign(self.id, self.commit_index) {
-            applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
-            cx.note(Note::NoVote);
-            self.reset_election_timer(cx);
+            self.skip_election(cx);
         } else if cx.settings.rules.pre_vote && !self.wins_alone() {
             self.start_pre_vote(cx);
         } else {
@@ -33,51 +26,106 @@ impl ClassicReplica {
         }
     }
 
-    fn wins_alone(&self) -> bool {
-        self.voters.is_majority(ReplicaSet::only(self.id))
-    }
-
-    /// Increments currentTerm, votes for itself, resets the election timer and sends RequestVote.
     pub(super) fn start_election(&mut self, cause: Cause, cx: &mut Cx<'_>) {
-        let (from, tally) = (self.role.kind(), Tally::own_vote(self.id));
-        assert_ne!(from, RoleKind::Leader, "a leader starts no election");
+        let (old_role, tally) = (self.role.kind(), Tally::own_vote(self.id));
+        assert_ne!(old_role, RoleKind::Leader, "a leader starts no election");
+
+        // Increment currentTerm, and vote for self.
         self.enter_term(self.current_term + 1, Some(self.id), cx);
         applied!(rulebook::START_ELECTION, ["currentTerm" = self.current_term], ["votedFor" = self.voted_for]);
         self.role = Role::Candidate(tally);
+
         self.reset_election_timer(cx);
-        self.note_role(Some(from), cause, cx);
+        self.note_role(Some(old_role), cause, cx);
         self.abort_requests(cx);
+
+        // Send RequestVote to the other voters, unless the candidate's own vote is a majority.
         if self.wins_alone() {
             check_votes(self.options.stated(&rulebook::MAJORITY_VOTES), [tally.granted, tally.refused], self.voters);
             self.become_leader(Cause::OnlyServer, cx);
         } else {
-            self.request_votes(cause, cx);
+            self.request_votes(Phase::Vote, self.current_term, cause, cx);
         }
     }
 
-    pub(super) fn request_votes(&self, cause: Cause, cx: &mut Cx<'_>) {
-        let (term, last, transfer) = (self.current_term, self.last(), cause == Cause::Told);
-        for peer in self.voters.others(self.id).iter() {
-            cx.send(peer, ClassicMessage::RequestVote { term, last, pre_vote: false, transfer });
+    /// Sends RequestVote or PreVote for `term` to the other voters.
+    pub(super) fn request_votes(&self, phase: Phase, term: u32, cause: Cause, cx: &mut Cx<'_>) {
+        let request =
+            RequestVote { term, candidate_id: self.id, last_log: self.last_entry(), is_transfer: cause == Cause::Told };
+        for voter in self.voters.others(self.id).iter() {
+            cx.send(voter, request.into_message(phase));
         }
     }
 
-    pub(super) fn on_vote_response(&mut self, response: VoteResponse, cx: &mut Cx<'_>) {
+    pub(super) fn on_request_vote_response(&mut self, response: RequestVoteResponse, cx: &mut Cx<'_>) {
+        // All servers: adopt a higher term, as a follower (§5.1).
         if response.term > self.current_term {
             return self.become_follower(response.term, None, Cause::HigherTerm, cx);
         }
-        if !self.counts_stale_vote(response) {
-            if !self.check_current_election(response.requested_term) {
-                return cx.note(Note::Late { from: response.voter_id });
-            }
-            if !matches!(self.role, Role::Candidate(_)) || response.term != self.current_term {
-                applied!(*if self.is_leader() { &rulebook::ALREADY_WON } else { &rulebook::LEFT_ELECTION });
-                return cx.note(Note::Late { from: response.voter_id });
-            }
+        if !self.check_election_in_progress(response) {
+            return cx.note(Note::Late { from: response.voter_id });
         }
+
+        // With the votes of a majority, become the leader.
         if self.count_vote(response, Phase::Vote, cx) {
             self.become_leader(Cause::MajorityGranted, cx);
         }
+    }
+
+    fn become_leader(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+        assert_eq!(self.role.kind(), RoleKind::Candidate, "only a candidate becomes the leader");
+        self.enter_leader_role(self.last_index() + 1, cause, cx);
+        if cx.settings.rules.no_op {
+            self.append_no_op(cx);
+        }
+        self.advance_commit(cx);
+    }
+
+    /// Initialises nextIndex and matchIndex. `first_index` is the first index of this term.
+    pub(super) fn enter_leader_role(&mut self, first_index: u64, cause: Cause, cx: &mut Cx<'_>) {
+        let (old_role, next_index) = (self.role.kind(), self.last_index() + 1);
+        applied!(rulebook::BECOME_LEADER, ["nextIndex" = next_index]);
+        let progress = ById::of_each(self.receivers.union(ReplicaSet::only(self.id)), &Progress::unknown(next_index));
+        self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first: first_index };
+        cx.disarm(&mut self.timers, ELECTION);
+        // The next poll sends the first heartbeat.
+        cx.arm(&mut self.timers, HEARTBEAT, 0);
+        self.watch_quorum(cx);
+        self.note_role(Some(old_role), cause, cx);
+    }
+
+    /// Committing this entry also commits those of earlier terms (§8).
+    fn append_no_op(&mut self, cx: &mut Cx<'_>) {
+        self.log.append_batch(self.current_term, &[Payload::NoOp]);
+        cx.persist();
+        applied!(rulebook::NO_OP, ["index" = self.last_index()]);
+        cx.note(Note::NoOp { index: self.last_index() });
+    }
+
+    /// A node that is not a voter only restarts its timer (dissertation §4.2.2).
+    fn skip_election(&mut self, cx: &mut Cx<'_>) {
+        applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
+        cx.note(Note::NoVote);
+        self.reset_election_timer(cx);
+    }
+
+    fn wins_alone(&self) -> bool {
+        self.voters.is_majority(ReplicaSet::only(self.id))
+    }
+
+    /// Whether this node is still a candidate in the election that a response belongs to.
+    fn check_election_in_progress(&self, response: RequestVoteResponse) -> bool {
+        if self.counts_stale_vote(response) {
+            return true;
+        }
+        if !self.check_current_election(response.requested_term) {
+            return false;
+        }
+        let is_in_progress = matches!(self.role, Role::Candidate(_)) && response.term == self.current_term;
+        if !is_in_progress {
+            applied!(*if self.is_leader() { &rulebook::ALREADY_WON } else { &rulebook::LEFT_ELECTION });
+        }
+        is_in_progress
     }
 
     pub(super) fn check_current_election(&self, term: u32) -> bool {
@@ -89,7 +137,7 @@ impl ClassicReplica {
     }
 
     /// Whether a vote counts although it is from an earlier election. In Figure 2 it never does.
-    fn counts_stale_vote(&self, response: VoteResponse) -> bool {
+    fn counts_stale_vote(&self, response: RequestVoteResponse) -> bool {
         let counts = self.options.has_variant(Variant::CountStaleVotes)
             && response.vote_granted
             && response.requested_term < self.current_term
@@ -104,7 +152,7 @@ impl ClassicReplica {
     }
 
     /// Adds a response to the tally. Returns whether the node now has a majority.
-    pub(super) fn count_vote(&mut self, response: VoteResponse, phase: Phase, cx: &mut Cx<'_>) -> bool {
+    pub(super) fn count_vote(&mut self, response: RequestVoteResponse, phase: Phase, cx: &mut Cx<'_>) -> bool {
         let (Role::PreCandidate(tally) | Role::Candidate(tally)) = &mut self.role else { return false };
         let (from, granted, pre_vote) = (response.voter_id, response.vote_granted, phase == Phase::PreVote);
         let (voters, could_win) = (self.voters, tally.can_win(self.voters));
@@ -132,30 +180,5 @@ impl ClassicReplica {
                 self.become_follower(self.current_term, None, Cause::MajorityRefused, cx);
             }
         }
-    }
-
-    fn become_leader(&mut self, cause: Cause, cx: &mut Cx<'_>) {
-        assert_eq!(self.role.kind(), RoleKind::Candidate, "only a candidate becomes the leader");
-        self.enter_leader_role(self.last_index() + 1, cause, cx);
-        if cx.settings.rules.no_op {
-            self.log.append_batch(self.current_term, &[Payload::NoOp]);
-            cx.persist();
-            applied!(rulebook::NO_OP, ["index" = self.last_index()]);
-            cx.note(Note::NoOp { index: self.last_index() });
-        }
-        self.advance_commit(cx);
-    }
-
-    /// Initialises nextIndex and matchIndex. `first` is the first index of this term.
-    pub(super) fn enter_leader_role(&mut self, first: u64, cause: Cause, cx: &mut Cx<'_>) {
-        let (from, next) = (self.role.kind(), self.last_index() + 1);
-        applied!(rulebook::BECOME_LEADER, ["nextIndex" = next]);
-        let progress = ById::of_each(self.receivers.union(ReplicaSet::only(self.id)), &Progress::unknown(next));
-        self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first };
-        cx.disarm(&mut self.timers, ELECTION);
-        // The next poll sends the first heartbeat.
-        cx.arm(&mut self.timers, HEARTBEAT, 0);
-        self.watch_quorum(cx);
-        self.note_role(Some(from), cause, cx);
     }
 }

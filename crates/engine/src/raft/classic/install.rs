@@ -3,7 +3,7 @@
 //! Each server takes its own and tells nobody. A leader whose log no longer has what a follower lacks sends its snapshot, one
 //! chunk after the other.
 
-use super::arguments::InstallSnapshot;
+use super::arguments::{InstallSnapshot, InstallSnapshotResponse};
 use super::entry_id::EntryId;
 use super::members::Members;
 use super::message::{AppendOutcome, ClassicMessage};
@@ -68,17 +68,21 @@ impl ClassicReplica {
         cx.send(peer, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
     }
 
-    /// A follower says how many chunks it has stored: that is the next one to send.
-    pub(super) fn on_stored(&mut self, from: ReplicaId, last: EntryId, asked: u8, stored: u8, cx: &mut Cx<'_>) {
-        let sending = self.role.progress_mut(from).and_then(|it| it.sending.as_mut());
-        match sending.filter(|it| it.snapshot.last_included() == last && it.chunk == asked) {
-            Some(it) => {
-                it.chunk = stored;
-                self.on_joiner_progress(from, cx);
-                self.send_chunk(from, cx);
+    /// Sends the next chunk that the follower lacks.
+    pub(super) fn on_install_snapshot_response(&mut self, response: InstallSnapshotResponse, cx: &mut Cx<'_>) {
+        let InstallSnapshotResponse { term, follower_id, last_included, chunk, stored, round } = response;
+        if !self.accept_response(follower_id, term, round, cx) {
+            return;
+        }
+        let sending = self.role.progress_mut(follower_id).and_then(|progress| progress.sending.as_mut());
+        match sending.filter(|transfer| transfer.snapshot.last_included() == last_included && transfer.chunk == chunk) {
+            Some(transfer) => {
+                transfer.chunk = stored;
+                self.on_joiner_progress(follower_id, cx);
+                self.send_chunk(follower_id, cx);
             }
-            // The answer to another chunk than the last one proves only that the follower lives.
-            None => cx.note(Note::NothingNew { by: from }),
+            // A response to any chunk but the latest one proves only that the follower is reachable.
+            None => cx.note(Note::NothingNew { by: follower_id }),
         }
     }
 

@@ -2,8 +2,7 @@
 //!
 //! A pre-vote changes neither the term, the vote nor the timer of the node that grants it.
 
-use super::arguments::{RequestVote, VoteResponse};
-use super::election::Phase;
+use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::message::ClassicMessage;
 use super::note::{Cause, Note, Refusal};
 use super::replica::{ClassicReplica, Cx};
@@ -19,9 +18,7 @@ impl ClassicReplica {
         self.role = Role::PreCandidate(Tally::own_vote(self.id));
         self.reset_election_timer(cx);
         self.note_role(Some(from), Cause::ElectionTimeout, cx);
-        for peer in self.voters.others(self.id).iter() {
-            cx.send(peer, ClassicMessage::RequestVote { term, last: self.last(), pre_vote: true, transfer: false });
-        }
+        self.request_votes(Phase::PreVote, term, Cause::ElectionTimeout, cx);
     }
 
     pub(super) fn on_pre_vote(&self, request: RequestVote, cx: &mut Cx<'_>) {
@@ -57,8 +54,8 @@ impl ClassicReplica {
         (!self.check_up_to_date(request.last_log)).then_some(Refusal::LogBehind)
     }
 
-    pub(super) fn on_pre_vote_response(&mut self, response: VoteResponse, cx: &mut Cx<'_>) {
-        let VoteResponse { term, vote_granted, requested_term, .. } = response;
+    pub(super) fn on_pre_vote_response(&mut self, response: RequestVoteResponse, cx: &mut Cx<'_>) {
+        let RequestVoteResponse { term, vote_granted, requested_term, .. } = response;
         let next_term = self.current_term + 1;
         // A granted pre-vote carries the next term. Any other higher term has really begun.
         let is_granted_for_next_term = vote_granted && term == next_term;

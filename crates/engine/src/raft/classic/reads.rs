@@ -43,13 +43,8 @@ impl ClassicReplica {
             self.answer(ticket, Answer::Transferring { to }, cx);
             return;
         }
-        self.log.append_batch(self.current_term, &[payload]);
-        let index = self.last_index();
-        self.waiting.push(Waiting { ticket, until: WaitCondition::Entry { index } });
-        cx.persist();
-        applied!(rulebook::CLIENT_COMMAND, ["index" = index], ["term" = self.current_term]);
-        cx.note(Note::Took { index, count: 1 });
-        self.advance_commit(cx);
+        self.waiting.push(Waiting { ticket, until: WaitCondition::Entry { index: self.last_index() + 1 } });
+        self.append_commands([payload], cx);
     }
 
     pub(super) fn answer(&self, ticket: u32, answer: Answer, cx: &mut Cx<'_>) {

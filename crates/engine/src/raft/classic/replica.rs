@@ -4,12 +4,14 @@
 //! commitIndex is at most the last index; matchIndex < nextIndex; a leader only appends to its log. Election timeouts are
 //! whole milliseconds in [shortest, longest).
 
-use super::arguments::{AppendEntries, InstallSnapshot, RequestVote, VoteResponse};
+use super::arguments::{
+    AppendEntries, AppendEntriesResponse, InstallSnapshot, InstallSnapshotResponse, RequestVote, RequestVoteResponse,
+};
 use super::duties::{Change, LeaderExtensions};
 use super::entry_id::EntryId;
 use super::leader_state::LeaderState;
 use super::members::Members;
-use super::message::{ClassicMessage, Round};
+use super::message::ClassicMessage;
 use super::note::{Cause, ChangeEnd, Note};
 use super::options::RuleOptions;
 use super::rule::Rule;
@@ -426,8 +428,13 @@ impl Replica for ClassicReplica {
                 if pre_vote { self.on_pre_vote(request, cx) } else { self.on_request_vote(request, cx) }
             }
             ClassicMessage::Vote { term, asked, granted, pre_vote } => {
-                let response = VoteResponse { term, vote_granted: granted, voter_id: from, requested_term: asked };
-                if pre_vote { self.on_pre_vote_response(response, cx) } else { self.on_vote_response(response, cx) }
+                let response =
+                    RequestVoteResponse { term, vote_granted: granted, voter_id: from, requested_term: asked };
+                if pre_vote {
+                    self.on_pre_vote_response(response, cx);
+                } else {
+                    self.on_request_vote_response(response, cx);
+                }
             }
             ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
                 let entries = records.as_ref().map_or(&[][..], |records| records.entries());
@@ -436,19 +443,17 @@ impl Replica for ClassicReplica {
                 self.on_append_entries(request, cx);
             }
             ClassicMessage::Appended { term, outcome, round, .. } => {
-                let Round { number, is_acknowledged } = round.into();
-                if self.hear_follower(from, term, number, cx) {
-                    self.on_appended(from, outcome, is_acknowledged, cx);
-                }
+                let response = AppendEntriesResponse { term, outcome, follower_id: from, round: round.into() };
+                self.on_append_entries_response(response, cx);
             }
             ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
                 let request = InstallSnapshot { term, leader_id: from, snapshot: &snapshot, chunk, chunks, round };
                 self.on_install_snapshot(request, cx);
             }
             ClassicMessage::Stored { term, round, last, chunk, stored } => {
-                if self.hear_follower(from, term, round, cx) {
-                    self.on_stored(from, last.into(), chunk, stored, cx);
-                }
+                let last_included = last.into();
+                let response = InstallSnapshotResponse { term, follower_id: from, last_included, chunk, stored, round };
+                self.on_install_snapshot_response(response, cx);
             }
             ClassicMessage::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
             ClassicMessage::Transfer { to } => {
@@ -524,13 +529,8 @@ impl Replica for ClassicReplica {
                 if usize::from(count) > BATCH_ENTRIES {
                     return Err(AppendError::TooLarge { count }.into());
                 }
-                for value in (0..count).map(|more| value.wrapping_add(more.into())) {
-                    self.log.append_batch(self.current_term, &[Payload::Set { key, value }]);
-                }
-                cx.persist();
-                applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.current_term]);
-                cx.note(Note::Took { index: self.last_index(), count });
-                self.advance_commit(cx);
+                let commands = (0..count).map(|i| Payload::Set { key, value: value.wrapping_add(i.into()) });
+                self.append_commands(commands, cx);
                 Ok(Some(self.last_index() - 1))
             }
             // Nothing needs to be said to anybody: what is on disk is all that counts.

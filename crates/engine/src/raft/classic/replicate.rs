@@ -1,8 +1,11 @@
-//! Log replication on the leader: sending AppendEntries, handling the responses (§5.3), and committing (§5.4.2).
+//! The rules for leaders (Figure 2): sending AppendEntries, handling the responses (§5.3), and committing (§5.4.2).
+//!
+//! The rules come first. The functions below them contain pipelining, the handling of late responses, and the variants.
 //!
 //! The leader has one request with entries in flight per follower, and repeats it with each heartbeat. With pipelining,
 //! it sends further entries without waiting once it knows where the logs match.
 
+use super::arguments::{AppendEntriesResponse, OutgoingAppendEntries};
 use super::entry_id::EntryId;
 use super::leader_state::LeaderState;
 use super::message::{AppendOutcome, ClassicMessage, Round};
@@ -17,106 +20,149 @@ use super::variant::Variant;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
+use crate::raft::log::Payload;
 use crate::raft::voters::reached_by;
 
 /// With pipelining, the most unacknowledged AppendEntries with entries per follower.
 const WINDOW: u64 = 16;
 
-const fn is_pipelined(progress: &Progress, options: RuleOptions) -> bool {
-    progress.is_streaming && options.has_pipelining()
-}
-
-/// Whether a leader uses a response that was sent in `term`: only if that is its own.
-fn accepts_response(term: u32, current: u32, options: RuleOptions) -> bool {
-    if term < current && options.has_variant(Variant::UseStaleResponses) {
-        applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current]);
-        return true;
-    }
-    check!(rulebook::CURRENT_TERM, term >= current, ["term" = term, "currentTerm" = current])
-}
-
-/// In Figure 2, a late response never lowers matchIndex. Returns whether this one did.
-fn lower_match(progress: &mut Progress, follower: ReplicaId, index: u64, options: RuleOptions) -> bool {
-    let is_lowered = options.has_variant(Variant::MatchCanDecrease) && index < progress.matched;
-    if is_lowered {
-        applied!(
-            *Variant::MatchCanDecrease.rule(),
-            ["follower" = follower],
-            ["new" = index, "matchIndex" = progress.matched]
-        );
-        progress.matched = index;
-    }
-    is_lowered
+/// A response to an AppendEntries that failed the consistency check.
+#[derive(Clone, Copy)]
+struct Rejection {
+    follower: ReplicaId,
+    prev_log_index: u64,
+    /// The follower's backtracking hint.
+    hint: EntryId,
+    /// Whether the follower had acknowledged prevLogIndex before the request was sent.
+    is_acknowledged: bool,
 }
 
 impl ClassicReplica {
-    /// Sends entries to the followers that lack some, and heartbeats when they are due.
+    /// Appends a client's commands to the log (§5.3).
+    pub(super) fn append_commands(&mut self, commands: impl IntoIterator<Item = Payload>, cx: &mut Cx<'_>) {
+        let mut count = 0;
+        for command in commands {
+            self.log.append_batch(self.current_term, &[command]);
+            count += 1;
+        }
+        cx.persist();
+        applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.current_term]);
+        cx.note(Note::Took { index: self.last_index(), count });
+        self.advance_commit(cx);
+    }
+
+    /// Sends heartbeats when they are due, and entries to each follower whose nextIndex is within the log.
     pub(super) fn replicate(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
+        if self.timers.is_expired(HEARTBEAT, cx.now_us) {
+            return self.send_heartbeats(cx);
+        }
         // Usually no follower lacks an entry.
-        let lagging = leader.lagging();
-        let is_beat = self.timers.is_expired(HEARTBEAT, cx.now_us);
-        if is_beat {
-            applied!(rulebook::HEARTBEAT, ["term" = self.current_term], ["leaderCommit" = self.commit_index]);
-            self.begin_round(cx);
-        }
-        let mut told = 0;
-        let peers = if is_beat { self.receivers } else { self.receivers.intersection(lagging) };
-        for peer in peers.iter() {
-            let mut has_sent = false;
-            while self.has_more_for(peer, cx.settings) {
-                self.send_append(peer, cx);
-                has_sent = true;
-            }
-            if is_beat && !has_sent {
-                self.send_append(peer, cx);
-                told += 1;
-            }
-        }
-        if is_beat {
-            cx.arm(&mut self.timers, HEARTBEAT, u64::from(cx.settings.heartbeat_ms) * MICROS_PER_MILLI);
-            if told > 0 {
-                cx.note(Note::Heartbeats { told });
-            }
+        for follower in self.receivers.intersection(leader.lagging()).iter() {
+            self.send_new_entries(follower, cx);
         }
     }
 
-    /// Whether entries can be sent to a follower without waiting for a response.
-    fn has_more_for(&self, peer: ReplicaId, settings: &ClassicSettings) -> bool {
-        let window = WINDOW * u64::from(settings.batch);
-        let Some(it) = self.leader_state().and_then(|leader| leader.progress(peer)) else { return false };
-        let may_send = || if is_pipelined(it, self.options) { it.next - it.matched <= window } else { !it.is_waiting };
-        it.next <= self.last_index().min(self.sync_limit.end) && it.sending.is_none() && may_send()
+    /// Sends AppendEntries to every follower, to prevent election timeouts (§5.2).
+    fn send_heartbeats(&mut self, cx: &mut Cx<'_>) {
+        applied!(rulebook::HEARTBEAT, ["term" = self.current_term], ["leaderCommit" = self.commit_index]);
+        self.begin_round(cx);
+        let mut heartbeats = 0;
+        for follower in self.receivers.iter() {
+            if !self.send_new_entries(follower, cx) {
+                self.send_append_entries(follower, cx);
+                heartbeats += 1;
+            }
+        }
+        cx.arm(&mut self.timers, HEARTBEAT, u64::from(cx.settings.heartbeat_ms) * MICROS_PER_MILLI);
+        if heartbeats > 0 {
+            cx.note(Note::Heartbeats { told: heartbeats });
+        }
     }
 
-    /// Sends a follower its next entries, if any, or a snapshot if they are no longer in the log.
-    fn send_append(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
-        let Some(it) = self.role.progress_mut(peer) else { return };
-        let prev_index = it.next - 1;
-        if it.sending.is_some() || prev_index < self.log.start().end_offset {
-            self.send_chunk(peer, cx);
+    /// Sends a follower the entries from its nextIndex, if any (§5.3), or a snapshot if they are compacted (§7).
+    fn send_append_entries(&mut self, follower: ReplicaId, cx: &mut Cx<'_>) {
+        let Some(progress) = self.role.progress_mut(follower) else { return };
+        let Progress { next: next_index, matched: match_index, .. } = *progress;
+        let prev_log_index = next_index - 1;
+        if progress.sending.is_some() || prev_log_index < self.log.start().end_offset {
+            return self.send_chunk(follower, cx);
+        }
+
+        let synced = u8::try_from(self.sync_limit.end.saturating_sub(prev_log_index)).unwrap_or(u8::MAX);
+        let entries = self.log.read_at_most(prev_log_index, cx.settings.batch.min(synced));
+        let count = entries.as_ref().map_or(0, |records| records.entries().len() as u64);
+        if count > 0 {
+            applied!(rulebook::SEND_ENTRIES, ["follower" = follower], ["nextIndex" = next_index]);
+        }
+        mark_in_flight(progress, follower, count, self.options);
+
+        let is_acknowledged = prev_log_index <= match_index && self.options.revision() != Revision::Original;
+        let request = OutgoingAppendEntries {
+            term: self.current_term,
+            prev_log: EntryId { term: self.term_at(prev_log_index).unwrap_or(0), index: prev_log_index },
+            entries,
+            leader_commit: self.commit_index,
+            round: Round { number: self.duties.round, is_acknowledged },
+        };
+        cx.send(follower, ClassicMessage::from(request));
+    }
+
+    pub(super) fn on_append_entries_response(&mut self, response: AppendEntriesResponse, cx: &mut Cx<'_>) {
+        let AppendEntriesResponse { term, outcome, follower_id: follower, round } = response;
+        if !self.accept_response(follower, term, round.number, cx) {
             return;
         }
-        let synced = u8::try_from(self.sync_limit.end.saturating_sub(prev_index)).unwrap_or(u8::MAX);
-        let records = self.log.read_at_most(prev_index, cx.settings.batch.min(synced));
-        let count = records.as_ref().map_or(0, |records| records.entries().len() as u64);
-        if count > 0 {
-            applied!(rulebook::SEND_ENTRIES, ["follower" = peer], ["nextIndex" = it.next]);
-        }
-        if is_pipelined(it, self.options) {
-            if count > 0 {
-                applied!(rulebook::PIPELINE, ["follower" = peer], ["nextIndex" = it.next + count]);
+        match outcome {
+            AppendOutcome::Matches { index } => self.on_append_success(follower, index, cx),
+            AppendOutcome::Refused { prev: prev_log_index, hint } => {
+                let (hint, is_acknowledged) = (hint.into(), round.is_acknowledged);
+                self.on_append_failure(Rejection { follower, prev_log_index, hint, is_acknowledged }, cx);
             }
-            it.next += count;
-        } else {
-            // In Figure 2, a heartbeat in flight does not delay a new entry.
-            it.is_waiting = count > 0 || self.options.has_pipelining();
+            AppendOutcome::Stale => ignore_response(follower, cx),
         }
-        let is_acknowledged = prev_index <= it.matched && self.options.revision() != Revision::Original;
-        let round = Round { number: self.duties.round, is_acknowledged }.into();
-        let (term, commit) = (self.current_term, self.commit_index);
-        let prev_term = self.term_at(prev_index).unwrap_or(0);
-        cx.send(peer, ClassicMessage::AppendEntries { term, prev_term, prev_index, records, commit, round });
+    }
+
+    /// Updates the nextIndex and matchIndex of a follower that has acknowledged the entries up to `index` (§5.3).
+    fn on_append_success(&mut self, follower: ReplicaId, index: u64, cx: &mut Cx<'_>) {
+        let (last_index, log_start_index, options) = (self.last_index(), self.log_start_index(), self.options);
+        let Some(progress) = self.role.progress_mut(follower) else { return };
+        let Some(match_index) = higher_match_index(progress, follower, index, last_index, options, cx) else { return };
+        resume_sending(progress, match_index, log_start_index, options);
+
+        let next_index = progress.next.max(match_index + 1);
+        (progress.matched, progress.next) = (match_index, next_index);
+        applied!(
+            *options.stated(&rulebook::MATCH_INDEX),
+            ["follower" = follower],
+            ["matchIndex" = match_index],
+            ["nextIndex" = next_index]
+        );
+        cx.note(Note::Matched { by: follower, index: match_index });
+
+        self.advance_commit(cx);
+        self.on_joiner_progress(follower, cx);
+        self.send_timeout_now(cx);
+    }
+
+    /// Decrements nextIndex and retries (§5.3).
+    fn on_append_failure(&mut self, rejection: Rejection, cx: &mut Cx<'_>) {
+        let follower = rejection.follower;
+        let hinted_index = self.hinted_prev_index(rejection.hint, cx.settings.backtracking);
+        let Some(progress) = self.role.progress_mut(follower) else { return };
+        let Some(prev_log_index) = retry_prev_index(progress, rejection, hinted_index, self.options, cx) else {
+            return;
+        };
+
+        let next_index = prev_log_index + 1;
+        applied!(
+            *self.options.stated(&rulebook::NEXT_INDEX),
+            ["follower" = follower],
+            ["new" = next_index, "nextIndex" = progress.next]
+        );
+        (progress.next, progress.is_streaming, progress.is_waiting) = (next_index, false, false);
+        cx.note(Note::Back { by: follower, next: next_index });
+        self.send_append_entries(follower, cx);
     }
 
     /// Commits the highest index N that a majority stores, if that entry is from the current term (§5.3, §5.4.2).
@@ -183,126 +229,172 @@ impl ClassicReplica {
         }
     }
 
-    /// Handles the term and the round of any response from a follower. False if the rest must be ignored.
-    pub(super) fn hear_follower(&mut self, from: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
+    /// Sends as many new entries as flow control allows. Returns whether it sent anything.
+    fn send_new_entries(&mut self, follower: ReplicaId, cx: &mut Cx<'_>) -> bool {
+        let mut has_sent = false;
+        while self.can_send_entries(follower, cx.settings) {
+            self.send_append_entries(follower, cx);
+            has_sent = true;
+        }
+        has_sent
+    }
+
+    /// Whether a follower lacks entries that can be sent without waiting for a response.
+    fn can_send_entries(&self, follower: ReplicaId, settings: &ClassicSettings) -> bool {
+        let Some(progress) = self.leader_state().and_then(|leader| leader.progress(follower)) else { return false };
+        let Progress { next: next_index, matched: match_index, is_waiting, .. } = *progress;
+        let window = WINDOW * u64::from(settings.batch);
+        next_index <= self.last_index().min(self.sync_limit.end)
+            && progress.sending.is_none()
+            && if is_pipelined(progress, self.options) { next_index - match_index <= window } else { !is_waiting }
+    }
+
+    /// Handles the term and the round of any response from a follower. Returns false if the rest must be ignored.
+    pub(super) fn accept_response(&mut self, follower: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
+        // All servers: adopt a higher term, as a follower (§5.1).
         if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);
             return false;
         }
         let Role::Leader { progress, heard, .. } = &mut self.role else {
             self.check_leading();
-            cx.note(Note::Late { from });
+            cx.note(Note::Late { from: follower });
             return false;
         };
-        if !accepts_response(term, self.current_term, self.options) {
-            cx.note(Note::Late { from });
+        if !check_response_term(term, self.current_term, self.options) {
+            cx.note(Note::Late { from: follower });
             return false;
         }
-        heard.insert(from);
-        let Some(it) = progress.get_mut(from) else { return false };
-        it.heard_us = Some(cx.now_us);
-        if round > it.round {
-            it.round = round;
+        heard.insert(follower);
+        let Some(progress) = progress.get_mut(follower) else { return false };
+        progress.heard_us = Some(cx.now_us);
+        if round > progress.round {
+            progress.round = round;
             self.serve_reads(cx);
         }
         true
     }
+}
 
-    /// `is_acknowledged` says that the follower had acknowledged the request's prevLogIndex before it was sent.
-    pub(super) fn on_appended(
-        &mut self,
-        from: ReplicaId,
-        outcome: AppendOutcome,
-        is_acknowledged: bool,
-        cx: &mut Cx<'_>,
-    ) {
-        match outcome {
-            AppendOutcome::Matches { index } => self.on_match(from, index, cx),
-            AppendOutcome::Refused { prev, hint } => self.on_mismatch(from, prev, hint.into(), is_acknowledged, cx),
-            AppendOutcome::Stale => ignore_response(from, cx),
-        }
+/// In Figure 2, a leader uses only the responses from its own term.
+fn check_response_term(term: u32, current_term: u32, options: RuleOptions) -> bool {
+    if term < current_term && options.has_variant(Variant::UseStaleResponses) {
+        applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current_term]);
+        return true;
     }
+    check!(rulebook::CURRENT_TERM, term >= current_term, ["term" = term, "currentTerm" = current_term])
+}
 
-    fn on_match(&mut self, from: ReplicaId, index: u64, cx: &mut Cx<'_>) {
-        let (last, base) = (self.last_index(), self.log.start().end_offset);
-        let has_pipelining = self.options.has_pipelining();
-        let Some(it) = self.role.progress_mut(from) else { return };
-        let index = if self.options.has_variant(Variant::MatchFromLogEnd) { last } else { index };
-        if lower_match(it, from, index, self.options) {
-            cx.note(Note::Matched { by: from, index });
-            return;
-        }
-        if index <= it.matched {
-            if has_pipelining && it.sending.is_none() {
-                it.is_waiting = false;
-                it.is_streaming |= it.matched + 1 == it.next;
-            }
-            ignore_response(from, cx);
-            return;
-        }
-        let index = index.min(last);
-        // A response to an earlier heartbeat leaves the request with entries in flight.
-        let is_awaited = has_pipelining || index >= it.next;
-        (it.matched, it.next) = (index, it.next.max(index + 1));
-        if it.sending.as_ref().is_none_or(|sending| sending.snapshot.last_included().index <= index || base <= index) {
-            it.sending = None;
-            (it.is_streaming, it.is_waiting) = (true, it.is_waiting && !is_awaited);
-        }
-        applied!(
-            *self.options.stated(&rulebook::MATCH_INDEX),
-            ["follower" = from],
-            ["matchIndex" = index],
-            ["nextIndex" = it.next]
-        );
-        cx.note(Note::Matched { by: from, index });
-        self.advance_commit(cx);
-        self.on_joiner_progress(from, cx);
-        self.send_timeout_now(cx);
-    }
+const fn is_pipelined(progress: &Progress, options: RuleOptions) -> bool {
+    progress.is_streaming && options.has_pipelining()
+}
 
-    /// A follower rejected the request whose prevLogIndex was `prev`.
-    fn on_mismatch(&mut self, from: ReplicaId, prev: u64, hint: EntryId, is_acknowledged: bool, cx: &mut Cx<'_>) {
-        let hinted = self.hinted_prev_index(hint, cx.settings.backtracking);
-        let Some(it) = self.role.progress_mut(from) else { return };
-        if it.sending.is_some() {
-            // Only the snapshot's responses matter until it has arrived.
-            ignore_response(from, cx);
-            return;
+/// Records that a request with `count` entries is being sent. With pipelining, nextIndex advances past them.
+fn mark_in_flight(progress: &mut Progress, follower: ReplicaId, count: u64, options: RuleOptions) {
+    if is_pipelined(progress, options) {
+        let next_index = progress.next + count;
+        if count > 0 {
+            applied!(rulebook::PIPELINE, ["follower" = follower], ["nextIndex" = next_index]);
         }
-        let retry_after = if prev > it.matched {
-            if is_pipelined(it, self.options) {
-                it.matched
-            } else if prev + 1 == it.next {
-                hinted.min(prev - 1).max(it.matched)
-            } else {
-                // The response belongs to an earlier attempt.
-                ignore_response(from, cx);
-                return;
-            }
-        } else if is_acknowledged {
-            applied!(rulebook::LOST_ENTRIES, ["follower" = from], ["prevLogIndex" = prev, "matchIndex" = it.matched]);
-            it.matched = 0;
-            hinted.min(prev.saturating_sub(1))
-        } else {
-            // The rejection may be older than the acknowledgement.
-            it.is_waiting &= !self.options.has_pipelining();
-            applied!(rulebook::NO_PROGRESS, ["follower" = from]);
-            cx.note(Note::Contradicts { by: from, matched: it.matched });
-            return;
-        };
-        let next = retry_after + 1;
-        applied!(
-            *self.options.stated(&rulebook::NEXT_INDEX),
-            ["follower" = from],
-            ["new" = next, "nextIndex" = it.next]
-        );
-        (it.next, it.is_streaming, it.is_waiting) = (next, false, false);
-        cx.note(Note::Back { by: from, next });
-        self.send_append(from, cx);
+        progress.next = next_index;
+    } else {
+        // In Figure 2, a heartbeat in flight does not delay a new entry.
+        progress.is_waiting = count > 0 || options.has_pipelining();
     }
 }
 
-fn ignore_response(from: ReplicaId, cx: &mut Cx<'_>) {
-    applied!(rulebook::NO_PROGRESS, ["follower" = from]);
-    cx.note(Note::NothingNew { by: from });
+/// The new matchIndex, if an acknowledgement of `index` raises it. Any other acknowledgement is fully handled here.
+fn higher_match_index(
+    progress: &mut Progress,
+    follower: ReplicaId,
+    index: u64,
+    last_index: u64,
+    options: RuleOptions,
+    cx: &mut Cx<'_>,
+) -> Option<u64> {
+    let Progress { next: next_index, matched: match_index, .. } = *progress;
+    let index = if options.has_variant(Variant::MatchFromLogEnd) { last_index } else { index };
+    if index > match_index {
+        return Some(index.min(last_index));
+    }
+    // In Figure 2, a late response never lowers matchIndex.
+    if options.has_variant(Variant::MatchCanDecrease) && index < match_index {
+        applied!(
+            *Variant::MatchCanDecrease.rule(),
+            ["follower" = follower],
+            ["new" = index, "matchIndex" = match_index]
+        );
+        progress.matched = index;
+        cx.note(Note::Matched { by: follower, index });
+        return None;
+    }
+    if options.has_pipelining() && progress.sending.is_none() {
+        progress.is_waiting = false;
+        progress.is_streaming |= match_index + 1 == next_index;
+    }
+    ignore_response(follower, cx);
+    None
+}
+
+/// Updates flow control for a new matchIndex, and ends a snapshot transfer that the follower no longer needs.
+///
+/// It must be called before nextIndex is updated.
+fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u64, options: RuleOptions) {
+    // A response to an earlier heartbeat leaves the request with entries in flight.
+    let is_awaited = options.has_pipelining() || match_index >= progress.next;
+    let needs_snapshot = progress.sending.as_ref().is_some_and(|transfer| {
+        match_index < transfer.snapshot.last_included().index && match_index < log_start_index
+    });
+    if !needs_snapshot {
+        progress.sending = None;
+        progress.is_streaming = true;
+        progress.is_waiting &= !is_awaited;
+    }
+}
+
+/// The prevLogIndex with which to retry after a rejection. A rejection that needs no retry is fully handled here.
+fn retry_prev_index(
+    progress: &mut Progress,
+    rejection: Rejection,
+    hinted_index: u64,
+    options: RuleOptions,
+    cx: &mut Cx<'_>,
+) -> Option<u64> {
+    let Rejection { follower, prev_log_index, is_acknowledged, .. } = rejection;
+    let Progress { next: next_index, matched: match_index, .. } = *progress;
+    if progress.sending.is_some() {
+        // Only the snapshot's responses matter until it has arrived.
+        ignore_response(follower, cx);
+        None
+    } else if prev_log_index > match_index {
+        if is_pipelined(progress, options) {
+            Some(match_index)
+        } else if prev_log_index + 1 == next_index {
+            Some(hinted_index.min(prev_log_index - 1).max(match_index))
+        } else {
+            // The response belongs to an earlier attempt.
+            ignore_response(follower, cx);
+            None
+        }
+    } else if is_acknowledged {
+        // The follower has lost entries that it had acknowledged.
+        applied!(
+            rulebook::LOST_ENTRIES,
+            ["follower" = follower],
+            ["prevLogIndex" = prev_log_index, "matchIndex" = match_index]
+        );
+        progress.matched = 0;
+        Some(hinted_index.min(prev_log_index.saturating_sub(1)))
+    } else {
+        // The rejection may be older than the acknowledgement.
+        progress.is_waiting &= !options.has_pipelining();
+        applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
+        cx.note(Note::Contradicts { by: follower, matched: match_index });
+        None
+    }
+}
+
+fn ignore_response(follower: ReplicaId, cx: &mut Cx<'_>) {
+    applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
+    cx.note(Note::NothingNew { by: follower });
 }

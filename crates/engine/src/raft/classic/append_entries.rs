@@ -87,7 +87,7 @@ impl ClassicReplica {
         if self.options.has_variant(Variant::ClearVoteOnAppend) && self.voted_for.take().is_some() {
             cx.persist();
         }
-        (self.heard_us, self.is_contact_assumed) = (Some(cx.now_us), false);
+        (self.leader_contact_us, self.is_contact_assumed) = (Some(cx.now_us), false);
         if !self.options.has_variant(Variant::NoResetOnAppend)
             && !self.options.has_variant(Variant::NoResetOnRejectedAppend)
         {

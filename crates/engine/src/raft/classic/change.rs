@@ -1,7 +1,7 @@
-//! Changes of the members: one voter at a time, or any set of them through a joint configuration (dissertation §4; the
+//! Membership changes: one voter at a time, or any set of voters through joint consensus (dissertation §4, and its
 //! erratum of 2015).
 
-use super::duties::{CatchUpProgress, Change};
+use super::extensions::{CatchUpProgress, Change};
 use super::leader_state::LeaderState;
 use super::members::Configuration;
 use super::note::{Cause, ChangeEnd, Note};
@@ -16,20 +16,20 @@ use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 use crate::raft::request::{ChangeError, MemberChange, RequestError};
 use crate::raft::voters::Voters;
 
-/// The configuration that a change makes of another.
-fn changed(now: Configuration, how: MemberChange, who: ReplicaSet) -> Configuration {
-    let Configuration { voters, learners, .. } = now;
+/// The configuration that results from applying a change to `current`.
+fn changed_configuration(current: Configuration, how: MemberChange, nodes: ReplicaSet) -> Configuration {
+    let Configuration { voters, learners, .. } = current;
     match how {
         MemberChange::Add => {
-            Configuration { voters: voters.union(who), learners: learners.without(who), ..Configuration::default() }
+            Configuration { voters: voters.union(nodes), learners: learners.without(nodes), ..Configuration::default() }
         }
         MemberChange::Remove => {
-            Configuration { voters: voters.without(who), learners: learners.without(who), ..Configuration::default() }
+            Configuration { voters: voters.without(nodes), learners: learners.without(nodes), ..Configuration::default() }
         }
         MemberChange::Learn => {
-            Configuration { voters: voters.without(who), learners: learners.union(who), ..Configuration::default() }
+            Configuration { voters: voters.without(nodes), learners: learners.union(nodes), ..Configuration::default() }
         }
-        MemberChange::Replace => Configuration { voters: who, old: voters, learners: learners.without(who) },
+        MemberChange::Replace => Configuration { voters: nodes, old: voters, learners: learners.without(nodes) },
     }
 }
 
@@ -41,7 +41,7 @@ impl ClassicReplica {
 
     /// The new members that are catching up.
     fn joining(&self) -> ReplicaSet {
-        match &self.duties.change {
+        match &self.extensions.change {
             Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
             Some(Change::Appended) | None => ReplicaSet::default(),
         }
@@ -49,21 +49,21 @@ impl ClassicReplica {
 
     /// Derives the voters and the receivers from the configuration. A leader drops the progress of removed nodes.
     pub(super) fn apply_configuration(&mut self, cx: &mut Cx<'_>) {
-        let it = self.current_configuration();
+        let configuration = self.current_configuration();
         let voters =
-            if self.options.enforces(Rule::BothMajorities) { it.deciders() } else { Voters::new(it.with_a_vote()) };
+            if self.options.enforces(Rule::BothMajorities) { configuration.deciders() } else { Voters::new(configuration.with_a_vote()) };
         self.voters = self.options.electors(voters);
-        let me = ReplicaSet::only(self.id);
-        self.receivers = it.all().union(self.members.latest_configuration().all()).union(self.joining()).without(me);
-        let next = self.last_index() + 1;
+        let own_id = ReplicaSet::only(self.id);
+        self.receivers = configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
+        let next_index = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
-        let new = Progress::unknown(next);
-        let line = |id| (id, progress.get(id).cloned().unwrap_or_else(|| new.clone()));
-        *progress = self.receivers.union(me).iter().map(line).collect();
-        self.watch_quorum(cx);
+        let new = Progress::unknown(next_index);
+        let entry = |id| (id, progress.get(id).cloned().unwrap_or_else(|| new.clone()));
+        *progress = self.receivers.union(own_id).iter().map(entry).collect();
+        self.ensure_quorum_timer(cx);
     }
 
-    /// Without the rule that the latest configuration in the log counts, a commit can change the configuration.
+    /// If [`Rule::ConfigFromLog`] is disabled, a configuration takes effect only when it is committed.
     pub(super) fn apply_committed_configuration(&mut self, cx: &mut Cx<'_>) {
         if !self.options.enforces(Rule::ConfigFromLog) {
             let before = self.voters;
@@ -78,7 +78,7 @@ impl ClassicReplica {
     pub(super) fn change_members(
         &mut self,
         how: MemberChange,
-        who: ReplicaSet,
+        nodes: ReplicaSet,
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
         self.check_leading();
@@ -89,16 +89,16 @@ impl ClassicReplica {
             check!(FIXED_MEMBERSHIP, false, ["election" = quorum.election], ["commit" = quorum.commit]);
             return Err(RequestError::NoSuchThing);
         }
-        let (index, now) = self.members.latest();
-        let next = changed(now, how, who);
+        let (index, current) = self.members.latest();
+        let next = changed_configuration(current, how, nodes);
         if let Some(to) = self.blocking_transfer(|to| next.with_a_vote().contains(to)) {
             return Err(RequestError::Transferring { to });
         }
         let is_settled = check!(
             rulebook::ONE_CHANGE,
-            index <= self.commit_index && !now.is_joint(),
+            index <= self.commit_index && !current.is_joint(),
             ["index" = index, "commitIndex" = self.commit_index],
-            ["joint" = now.is_joint()]
+            ["joint" = current.is_joint()]
         );
         let joining = self.joining();
         if !is_settled && self.options.enforces(Rule::OneChange)
@@ -114,54 +114,54 @@ impl ClassicReplica {
         {
             return Err(ChangeError::NothingCommitted.into());
         }
-        let changes = next.voters.without(now.voters).union(now.voters.without(next.voters));
-        let is_same = (next.voters, next.learners) == (now.voters, now.learners);
+        let changes = next.voters.without(current.voters).union(current.voters.without(next.voters));
+        let is_same = (next.voters, next.learners) == (current.voters, current.learners);
         let is_joint = how == MemberChange::Replace;
         if !check!(
             rulebook::VALID_CHANGE,
             !is_same && !next.voters.is_empty() && (is_joint || changes.len() <= 1),
-            ["voters" = now.voters, "newVoters" = next.voters],
-            ["learners" = now.learners, "newLearners" = next.learners],
+            ["voters" = current.voters, "newVoters" = next.voters],
+            ["learners" = current.learners, "newLearners" = next.learners],
             ["joint" = is_joint]
         ) {
             return Err(ChangeError::Invalid.into());
         }
-        if self.duties.transfer.is_some() {
-            self.end_transfer(cx);
+        if self.extensions.transfer.is_some() {
+            self.abort_transfer(cx);
         }
-        let new = next.voters.without(now.voters);
+        let new = next.voters.without(current.voters);
         if new.is_empty() || !self.options.enforces(Rule::CatchUp) {
             self.append_change(next, cx);
             return Ok(None);
         }
         let joiner = CatchUpProgress {
-            long_rounds: 0,
+            slow_rounds: 0,
             goal: self.last_index(),
-            since_us: cx.now_us,
-            moved_us: cx.now_us,
-            is_ready: false,
+            round_start_us: cx.now_us,
+            last_progress_us: cx.now_us,
+            is_caught_up: false,
         };
-        self.duties.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new, &joiner) });
+        self.extensions.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new, &joiner) });
         applied!(rulebook::CATCH_UP, ["new" = new], ["index" = joiner.goal]);
         cx.note(Note::CatchingUp { whom: new, goal: joiner.goal });
         self.apply_configuration(cx);
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         cx.arm(&mut self.timers, CATCH_UP, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
         for id in new.iter() {
-            self.end_rounds(id, cx);
+            self.end_catch_up_rounds(id, cx);
         }
         Ok(None)
     }
 
-    /// Appends the configuration that a change leads to: at first a joint one, if several voters change.
+    /// Appends the first configuration of a change, which is a joint one if the change replaces the voters.
     fn append_change(&mut self, next: Configuration, cx: &mut Cx<'_>) {
-        self.duties.change = Some(Change::Appended);
+        self.extensions.change = Some(Change::Appended);
         cx.disarm(&mut self.timers, CATCH_UP);
         let old = if self.options.enforces(Rule::Joint) { next.old } else { ReplicaSet::default() };
-        self.append_members(Configuration { old, ..next }, cx);
+        self.append_configuration(Configuration { old, ..next }, cx);
     }
 
-    fn append_members(&mut self, configuration: Configuration, cx: &mut Cx<'_>) {
+    fn append_configuration(&mut self, configuration: Configuration, cx: &mut Cx<'_>) {
         self.log.append_batch(self.current_term, &[configuration.payload()]);
         let index = self.last_index();
         self.members.push(index, configuration);
@@ -176,71 +176,71 @@ impl ClassicReplica {
 
     /// A joining node has acknowledged an entry or a chunk.
     pub(super) fn on_joiner_progress(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
-        let Some(Change::CatchingUp { joiners, .. }) = &mut self.duties.change else { return };
+        let Some(Change::CatchingUp { joiners, .. }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
-        joiner.moved_us = cx.now_us;
+        joiner.last_progress_us = cx.now_us;
         applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.goal]);
-        let waits = joiners.iter().filter(|(_, joiner)| !joiner.is_ready).map(|(_, joiner)| joiner.moved_us);
+        let progress_times_us = joiners.iter().filter(|(_, joiner)| !joiner.is_caught_up).map(|(_, joiner)| joiner.last_progress_us);
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
-        let left_us = (waits.min().unwrap_or(cx.now_us) + timeout_us).saturating_sub(cx.now_us);
-        cx.arm(&mut self.timers, CATCH_UP, left_us);
-        self.end_rounds(id, cx);
+        let remaining_us = (progress_times_us.min().unwrap_or(cx.now_us) + timeout_us).saturating_sub(cx.now_us);
+        cx.arm(&mut self.timers, CATCH_UP, remaining_us);
+        self.end_catch_up_rounds(id, cx);
     }
 
-    /// Ends the rounds of a server that has come as far as their goals. One that was short enough is the last.
-    fn end_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
+    /// Ends each catch-up round whose goal the node has reached. The node has caught up once a round takes less than
+    /// the minimum election timeout (dissertation §4.2.1).
+    fn end_catch_up_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let last = self.last_index();
-        let Some(matched) = self.leader_state().map(|leader| leader.progress(id).map_or(0, |it| it.matched)) else {
-            return;
-        };
-        let Some(Change::CatchingUp { next, joiners }) = &mut self.duties.change else { return };
+        let Some(leader) = self.leader_state() else { return };
+        let match_index = leader.progress(id).map_or(0, |progress| progress.matched);
+        let Some(Change::CatchingUp { next, joiners }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
-        let short_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
-        while matched >= joiner.goal && !joiner.is_ready {
-            if cx.now_us - joiner.since_us < short_us {
-                joiner.is_ready = true;
+        let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
+        while match_index >= joiner.goal && !joiner.is_caught_up {
+            if cx.now_us - joiner.round_start_us < timeout_us {
+                joiner.is_caught_up = true;
                 continue;
             }
-            joiner.long_rounds += 1;
-            if joiner.long_rounds >= cx.settings.catch_up_rounds {
-                self.give_up_change(cx);
+            joiner.slow_rounds += 1;
+            if joiner.slow_rounds >= cx.settings.catch_up_rounds {
+                self.abort_change(cx);
                 return;
             }
-            (joiner.goal, joiner.since_us) = (last, cx.now_us);
+            (joiner.goal, joiner.round_start_us) = (last, cx.now_us);
             cx.note(Note::CatchingUp { whom: ReplicaSet::only(id), goal: last });
         }
         let next = *next;
-        if joiners.iter().all(|(_, joiner)| joiner.is_ready) {
+        if joiners.iter().all(|(_, joiner)| joiner.is_caught_up) {
             self.append_change(next, cx);
         }
     }
 
-    /// A new voter does not catch up: nothing was appended.
-    pub(super) fn give_up_change(&mut self, cx: &mut Cx<'_>) {
+    /// Aborts a change because a new voter has not caught up. No configuration has been appended yet.
+    pub(super) fn abort_change(&mut self, cx: &mut Cx<'_>) {
         applied!(rulebook::CATCH_UP_FAILED, ["catchingUp" = self.joining()]);
         cx.disarm(&mut self.timers, CATCH_UP);
-        self.duties.change = None;
+        self.extensions.change = None;
         cx.note(Note::ChangeEnded { how: ChangeEnd::TimedOut });
         self.apply_configuration(cx);
     }
 
-    /// Goes on with a change of the members once the latest configuration is committed: a joint one is followed by the new one
-    /// alone, and a leader that is in it no more steps down.
-    pub(super) fn follow_up_change(&mut self, cx: &mut Cx<'_>) {
+    /// Continues a membership change once the latest configuration is committed. C_old,new is followed by C_new, and a
+    /// leader that is not a voter in C_new steps down (§6).
+    pub(super) fn continue_change(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
         let (index, latest) = self.members.latest();
         if index > self.commit_index || self.commit_index < leader.first_index {
             return;
         }
         if latest.is_joint() {
-            if self.duties.transfer.is_none() {
+            if self.extensions.transfer.is_none() {
                 applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
-                self.append_members(Configuration { old: ReplicaSet::default(), ..latest }, cx);
+                self.append_configuration(Configuration { old: ReplicaSet::default(), ..latest }, cx);
             }
             return;
         }
-        if self.duties.change == Some(Change::Appended) {
-            self.duties.change = None;
+        if self.extensions.change == Some(Change::Appended) {
+            self.extensions.change = None;
             cx.note(Note::ChangeEnded { how: ChangeEnd::Committed { index } });
         }
         if !latest.voters.contains(self.id) {

@@ -31,13 +31,13 @@ impl ClassicReplica {
                 self.request_votes(Phase::Vote, self.current_term, Cause::Edited, cx);
             }
             StateEdit::Leader => {
-                let first = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;
-                self.enter_leader_role(first, Cause::Edited, cx);
+                let first_index = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;
+                self.enter_leader_role(first_index, Cause::Edited, cx);
             }
             StateEdit::Progress { follower, next_index, match_index } => {
-                if let Some(it) = self.role.progress_mut(follower) {
+                if let Some(progress) = self.role.progress_mut(follower) {
                     let is_streaming = next_index == match_index + 1;
-                    *it =
+                    *progress =
                         Progress { matched: match_index.into(), is_streaming, ..Progress::unknown(next_index.into()) };
                 }
                 self.advance_commit(cx);

@@ -4,7 +4,7 @@
 
 use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::note::{Cause, Note};
-use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, small};
+use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, saturating_u8};
 use super::rulebook;
 use super::settings::WhenRefused;
 use super::state::{Progress, Role, Tally};
@@ -90,7 +90,7 @@ impl ClassicReplica {
         cx.disarm(&mut self.timers, ELECTION);
         // The next poll sends the first heartbeat.
         cx.arm(&mut self.timers, HEARTBEAT, 0);
-        self.watch_quorum(cx);
+        self.ensure_quorum_timer(cx);
         self.note_role(Some(old_role), cause, cx);
     }
 
@@ -165,7 +165,7 @@ impl ClassicReplica {
         let has_won = check_votes(self.options.stated(rule), [tally.granted, tally.refused], voters);
         let have = tally.granted.intersection(voters.all()).len();
         let need = if has_won && voters.both().is_some() { have } else { voters.needed_with(tally.granted) };
-        cx.note(Note::Counted { from, granted, pre_vote, have: small(have), need: small(need) });
+        cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(have), need: saturating_u8(need) });
         if !has_won && could_win && !tally.can_win(voters) {
             self.on_election_lost(cx);
         }

@@ -1,7 +1,7 @@
-//! How snapshots are taken, sent and installed (§7; dissertation §5.1).
+//! Taking, sending and installing snapshots (§7; dissertation §5.1).
 //!
-//! Each server takes its own and tells nobody. A leader whose log no longer has what a follower lacks sends its snapshot, one
-//! chunk after the other.
+//! Each node takes its snapshots independently. If a follower needs entries that the leader has compacted, the leader
+//! sends its snapshot instead, one chunk at a time.
 
 use super::arguments::{InstallSnapshot, InstallSnapshotResponse};
 use super::entry_id::EntryId;
@@ -11,7 +11,7 @@ use super::note::Note;
 use super::replica::{ClassicReplica, Cx};
 use super::rule::Rule;
 use super::rulebook;
-use super::snapshot::{Partial, Snapshot, SnapshotTransfer};
+use super::snapshot::{IncomingSnapshot, Snapshot, SnapshotTransfer};
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
@@ -19,12 +19,12 @@ use crate::raft::request::RequestError;
 use std::sync::Arc;
 
 impl ClassicReplica {
-    /// The index of the last entry that its latest snapshot stands for; 0 without one.
+    /// lastIncludedIndex of the latest snapshot; 0 without one.
     pub(super) fn snapshot_index(&self) -> u64 {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index)
     }
 
-    /// Takes a snapshot of what the state machine has applied, and forgets the entries that led there but for the last few.
+    /// Takes a snapshot of the state machine, and discards the entries that it covers, except the last `snapshot_keep`.
     pub(super) fn take_snapshot(&mut self, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         let index = self.listener.next_offset();
         let last = self.snapshot_index();
@@ -52,20 +52,20 @@ impl ClassicReplica {
         Ok(Some(index - 1))
     }
 
-    /// Sends a follower the chunk that it lacks: of the snapshot that is on its way there, or of the latest one.
-    pub(super) fn send_chunk(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
-        let (term, round, chunks) = (self.current_term, self.duties.round, cx.settings.snapshot_chunks);
-        let (Some(it), Some(latest)) = (self.role.progress_mut(peer), &self.snapshot) else { return };
+    /// Sends a follower the current chunk of its snapshot transfer, or starts a transfer of the latest snapshot.
+    pub(super) fn send_chunk(&mut self, follower: ReplicaId, cx: &mut Cx<'_>) {
+        let (term, round, chunks) = (self.current_term, self.extensions.round, cx.settings.snapshot_chunks);
+        let (Some(progress), Some(latest)) = (self.role.progress_mut(follower), &self.snapshot) else { return };
         let SnapshotTransfer { snapshot, chunk } =
-            it.sending.get_or_insert_with(|| SnapshotTransfer { snapshot: Arc::clone(latest), chunk: 0 }).clone();
-        (it.is_streaming, it.is_waiting) = (false, true);
+            progress.sending.get_or_insert_with(|| SnapshotTransfer { snapshot: Arc::clone(latest), chunk: 0 }).clone();
+        (progress.is_streaming, progress.is_waiting) = (false, true);
         applied!(
             rulebook::SEND_SNAPSHOT,
-            ["follower" = peer],
-            ["nextIndex" = it.next, "lastIncludedIndex" = snapshot.last_included().index]
+            ["follower" = follower],
+            ["nextIndex" = progress.next, "lastIncludedIndex" = snapshot.last_included().index]
         );
-        cx.note(Note::ChunkSent { to: peer, last: snapshot.last_included().index, chunk, chunks });
-        cx.send(peer, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
+        cx.note(Note::ChunkSent { to: follower, last: snapshot.last_included().index, chunk, chunks });
+        cx.send(follower, ClassicMessage::InstallSnapshot { term, round, snapshot, chunk, chunks });
     }
 
     /// Sends the next chunk that the follower lacks.
@@ -106,7 +106,7 @@ impl ClassicReplica {
             }
             self.install(snapshot, cx);
         } else {
-            self.partial = None;
+            self.incoming_snapshot = None;
             applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.index]);
             cx.note(Note::SnapshotKnown { last: last.index });
             self.learn_commit(last.index, cx);
@@ -128,20 +128,20 @@ impl ClassicReplica {
     /// Stores a chunk if it is the next one. Returns the number of stored chunks of its snapshot.
     fn store_chunk(&mut self, request: InstallSnapshot<'_>) -> u8 {
         let (from, last) = (request.leader_id, request.snapshot.last_included());
-        let is_same = |it: &Partial| (it.from, it.last) == (from, last);
-        if request.chunk == 0 && !self.partial.as_ref().is_some_and(is_same) {
-            self.partial = Some(Partial { from, last, stored: 0 });
+        let is_same = |incoming: &IncomingSnapshot| (incoming.from, incoming.last) == (from, last);
+        if request.chunk == 0 && !self.incoming_snapshot.as_ref().is_some_and(is_same) {
+            self.incoming_snapshot = Some(IncomingSnapshot { from, last, stored: 0 });
         }
-        self.partial.as_mut().filter(|it| is_same(it)).map_or(0, |it| {
-            it.stored += u8::from(it.stored == request.chunk);
-            it.stored
+        self.incoming_snapshot.as_mut().filter(|incoming| is_same(incoming)).map_or(0, |incoming| {
+            incoming.stored += u8::from(incoming.stored == request.chunk);
+            incoming.stored
         })
     }
 
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
         let EntryId { term: epoch, index: end_offset } = snapshot.last_included();
         applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);
-        self.partial = None;
+        self.incoming_snapshot = None;
         self.log = Log::after(EpochEnd { epoch, end_offset });
         self.commit_index = end_offset;
         self.listener.load(end_offset, &snapshot.map, &snapshot.sessions);

@@ -29,7 +29,7 @@ impl<'a> LeaderState<'a> {
     /// matchIndex, which for the leader itself is the index of its last synced entry.
     #[inline]
     pub fn match_index(self, id: ReplicaId) -> u64 {
-        if id == self.id { self.last_index } else { self.progress(id).map_or(0, |it| it.matched) }
+        if id == self.id { self.last_index } else { self.progress(id).map_or(0, |progress| progress.matched) }
     }
 
     /// Whether every node in the leader's configuration is known to store an entry.
@@ -40,12 +40,12 @@ impl<'a> LeaderState<'a> {
     /// The nodes whose nextIndex is within the leader's log.
     #[inline]
     pub fn lagging(self) -> ReplicaSet {
-        self.progress.iter().filter(|(_, it)| it.next <= self.last_index).map(|(id, _)| id).collect()
+        self.progress.iter().filter(|(_, progress)| progress.next <= self.last_index).map(|(id, _)| id).collect()
     }
 
     /// The nodes that have responded to a round of heartbeats or to a later one, and the leader itself.
     pub fn confirming(self, round: u32) -> ReplicaSet {
-        self.progress.iter().filter(|(id, it)| *id == self.id || it.round >= round).map(|(id, _)| id).collect()
+        self.progress.iter().filter(|(id, progress)| *id == self.id || progress.round >= round).map(|(id, _)| id).collect()
     }
 }
 

@@ -1,8 +1,8 @@
-//! Who belongs to the cluster (dissertation §4).
+//! Cluster configurations (dissertation §4).
 //!
-//! A configuration is a log entry. The latest one in a server's log is in force from the moment it is there, committed or
-//! not; if its entry is cut, the one before is in force again. Without one in the log it is the snapshot's, and without that
-//! the initial one, which all servers are set to.
+//! A configuration is a log entry. A node uses the latest one in its log, whether or not it is committed. If that entry
+//! is truncated, the node reverts to the previous one. If the log has none, the node uses the snapshot's configuration,
+//! or else the initial one from the settings.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -10,48 +10,48 @@ use crate::raft::log::Payload;
 use crate::raft::voters::Voters;
 use serde::Serialize;
 
-/// Who votes, and who only learns.
+/// The voters and learners of a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Configuration {
     pub voters: ReplicaSet,
-    /// While the cluster goes from one set of voters to another: the voters before, of whom a majority is needed too.
+    /// During joint consensus, the voters of C_old, of which a majority is also required. Otherwise empty.
     pub old: ReplicaSet,
-    /// Servers that get the log and do not count.
+    /// Non-voting members, which receive the log but count towards no majority.
     pub learners: ReplicaSet,
 }
 
 impl Configuration {
-    /// One with these voters and nobody else.
+    /// A configuration with these voters and no learners.
     #[must_use]
     pub const fn of(voters: ReplicaSet) -> Self {
         Self { voters, old: ReplicaSet(0), learners: ReplicaSet(0) }
     }
 
-    /// Whether two sets of voters decide together.
+    /// Whether this is a joint configuration, C_old,new.
     #[must_use]
     pub const fn is_joint(self) -> bool {
         !self.old.is_empty()
     }
 
-    /// Everybody with a vote.
+    /// The voters of both C_old and C_new.
     #[must_use]
     pub const fn with_a_vote(self) -> ReplicaSet {
         self.voters.union(self.old)
     }
 
-    /// Everybody in it.
+    /// All voters and learners.
     #[must_use]
     pub const fn all(self) -> ReplicaSet {
         self.with_a_vote().union(self.learners)
     }
 
-    /// Who decides.
+    /// The voter sets whose majorities decide elections and commits.
     #[must_use]
     pub const fn deciders(self) -> Voters {
         if self.is_joint() { Voters::joint(self.old, self.voters) } else { Voters::new(self.voters) }
     }
 
-    /// The entry that brings it into force.
+    /// The payload of its log entry.
     #[must_use]
     pub const fn payload(self) -> Payload {
         let Self { voters, old, learners } = self;
@@ -75,28 +75,28 @@ impl Configuration {
 }
 
 /// A configuration with the index of its entry; 0 for the initial one.
-pub type Placed = (u64, Configuration);
+pub type IndexedConfiguration = (u64, Configuration);
 
-/// The configurations that a server knows, in the order of their entries; there is at least one.
+/// The configurations that a node knows, in log order. A running node has at least one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Members(Vec<Placed>);
+pub struct Members(Vec<IndexedConfiguration>);
 
 impl Members {
-    /// Nothing but a first one.
+    /// A history that contains only `first`.
     #[must_use]
-    pub fn since(first: Placed) -> Self {
+    pub fn since(first: IndexedConfiguration) -> Self {
         Self(vec![first])
     }
 
-    /// Whether nothing is known, as on an empty disk.
+    /// Whether no configuration is known, as on an empty disk.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The latest one in the log.
+    /// The latest configuration, whether or not it is committed.
     #[must_use]
-    pub fn latest(&self) -> Placed {
+    pub fn latest(&self) -> IndexedConfiguration {
         self.0.last().copied().unwrap_or_default()
     }
 
@@ -104,39 +104,39 @@ impl Members {
         self.latest().1
     }
 
-    /// The latest one up to an index.
+    /// The latest configuration at or before `index`, or else the oldest known one.
     #[must_use]
-    pub fn as_of(&self, index: u64) -> Placed {
-        self.0.iter().rev().find(|(at, _)| *at <= index).or(self.0.first()).copied().unwrap_or_default()
+    pub fn as_of(&self, index: u64) -> IndexedConfiguration {
+        self.0.iter().rev().find(|(entry_index, _)| *entry_index <= index).or(self.0.first()).copied().unwrap_or_default()
     }
 
-    /// Whether a server has a vote in the latest configuration that is committed, or in a later one: only then does it campaign
+    /// Whether a node may start an election: it must be a voter in the latest committed configuration or in a later one
     /// (dissertation §4.2.2).
     #[must_use]
     pub fn may_campaign(&self, id: ReplicaId, commit: u64) -> bool {
         let (committed, _) = self.as_of(commit);
-        self.0.iter().any(|&(at, it)| at >= committed && it.with_a_vote().contains(id))
+        self.0.iter().any(|&(index, configuration)| index >= committed && configuration.with_a_vote().contains(id))
     }
 
     pub(super) fn push(&mut self, index: u64, configuration: Configuration) {
         self.0.push((index, configuration));
     }
 
-    /// Forgets those whose entries were cut: everything after `last`.
+    /// Discards the configurations after index `last`, whose entries were truncated.
     pub(in crate::raft) fn truncate(&mut self, last: u64) {
-        self.0.retain(|&(at, _)| at <= last);
+        self.0.retain(|&(entry_index, _)| entry_index <= last);
     }
 
-    /// Forgets those that a snapshot up to `base` has made obsolete.
+    /// Discards the configurations that precede the one in effect at index `base`.
     pub(super) fn drop_before(&mut self, base: u64) {
         let (kept, _) = self.as_of(base);
-        self.0.retain(|&(at, _)| at >= kept);
+        self.0.retain(|&(entry_index, _)| entry_index >= kept);
     }
 
-    /// Writes those that are in the log, or in a snapshot of it; the initial one is a setting.
+    /// Writes the configurations for a digest, except the initial one, which is a setting.
     pub(super) fn encode(&self, out: &mut Encoder) {
-        for &(at, configuration) in self.0.iter().filter(|(at, _)| *at > 0) {
-            out.u64(at);
+        for &(entry_index, configuration) in self.0.iter().filter(|(entry_index, _)| *entry_index > 0) {
+            out.u64(entry_index);
             configuration.encode(out);
         }
     }
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_latest_is_in_force_and_goes_with_its_entry() {
+    fn the_latest_configuration_applies_until_its_entry_is_truncated() {
         let mut members = Members::since((0, Configuration::of(set(&[0, 1, 2]))));
         members.push(4, Configuration::of(set(&[0, 1])));
         assert_eq!(members.latest().1.voters, set(&[0, 1]));
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_was_removed_campaigns_until_it_knows_that() {
+    fn a_removed_node_may_start_elections_until_its_removal_is_committed() {
         let mut members = Members::since((0, Configuration::of(set(&[0, 1, 2]))));
         members.push(4, Configuration::of(set(&[0, 1])));
         assert!(members.may_campaign(ReplicaId(2), 3), "its removal is not committed, as far as it knows");

@@ -1,7 +1,7 @@
-//! What servers say to each other (figure 2).
+//! The messages that nodes exchange (Figures 2 and 13).
 //!
-//! Indexes are the paper's: the first entry has index 1, and 0 is before it. Answers carry what their request asked
-//! about, so that nobody needs to remember requests.
+//! Indexes are those of the paper: the first entry has index 1, and 0 precedes it. A response repeats what identifies
+//! its request, so that the sender does not have to remember requests.
 
 use super::snapshot::{LogPosition, Snapshot};
 use crate::raft::digest::Encoder;
@@ -16,27 +16,27 @@ use std::sync::Arc;
 pub enum ClassicMessage {
     /// RequestVote (§5.2).
     RequestVote {
-        /// The candidate's term; of a pre-vote the one to which it would raise.
+        /// The candidate's term. In a PreVote, the term that the sender would start.
         term: u32,
-        /// Where its log ends.
+        /// lastLogTerm and lastLogIndex.
         last: LogPosition,
-        /// Whether it only asks whether it could win (dissertation §9.6).
+        /// Whether this is a PreVote (dissertation §9.6).
         pre_vote: bool,
-        /// Whether the leader told it to stand (dissertation §4.2.3).
+        /// Whether the election is part of a leadership transfer (dissertation §4.2.3).
         transfer: bool,
     },
-    /// The answer to RequestVote.
+    /// The response to RequestVote or PreVote.
     Vote {
-        /// The voter's term; of a pre-vote that is granted the term that was asked for.
+        /// The voter's term. In a granted pre-vote, the requested term.
         term: u32,
-        /// The term of the request that this answers.
+        /// The term of the request.
         asked: u32,
-        /// Whether it grants.
+        /// voteGranted.
         granted: bool,
-        /// Which kind of request this answers.
+        /// Whether the request was a PreVote.
         pre_vote: bool,
     },
-    /// AppendEntries (§5.3); without entries a heartbeat.
+    /// AppendEntries (§5.3). Without entries, it is a heartbeat.
     AppendEntries {
         /// The leader's term.
         term: u32,
@@ -44,60 +44,60 @@ pub enum ClassicMessage {
         prev_term: u32,
         prev_index: u64,
         records: Option<Records>,
-        /// The leader's commit index.
+        /// leaderCommit.
         commit: u64,
-        /// The number of the latest heartbeat that has to prove something (dissertation §6.4); 0 before the first. From
-        /// behaviour 3 on, the highest bit says that the follower has acknowledged `prev_index`.
+        /// The latest round of heartbeats that confirms leadership for reads (dissertation §6.4); 0 before the first.
+        /// From behaviour 3 on, the highest bit says that the follower has acknowledged `prev_index`.
         round: u32,
     },
-    /// The answer to AppendEntries.
+    /// The response to AppendEntries.
     Appended {
         /// The follower's term.
         term: u32,
-        /// How many entries the request carried.
+        /// The number of entries in the request.
         count: u8,
-        /// What came of it.
         outcome: AppendOutcome,
         /// The round of the request.
         round: u32,
     },
-    /// InstallSnapshot (§7): a chunk of a snapshot. The snapshot itself is shared; the numbers say how much of it has come.
+    /// InstallSnapshot (§7), with one chunk. Every chunk shares the whole snapshot, and only the numbers model how much
+    /// of it has been sent.
     InstallSnapshot {
         term: u32,
         round: u32,
         snapshot: Arc<Snapshot>,
-        /// Which chunk, from 0.
+        /// The number of this chunk, from 0.
         chunk: u8,
-        /// How many there are.
+        /// The total number of chunks.
         chunks: u8,
     },
-    /// The answer to InstallSnapshot while chunks are missing; after the last one it is that to AppendEntries.
+    /// The response to InstallSnapshot while chunks are missing. The response to the last chunk is [`Self::Appended`].
     Stored {
         term: u32,
         round: u32,
-        /// The last entry that the snapshot stands for.
+        /// lastIncludedTerm and lastIncludedIndex.
         last: LogPosition,
-        /// Which chunk it answers.
+        /// The chunk of the request.
         chunk: u8,
-        /// How many chunks the follower has.
+        /// The number of chunks that the follower has stored.
         stored: u8,
     },
-    /// The leader hands over: the receiver stands at once (dissertation §3.10).
+    /// Tells the target of a leadership transfer to start an election immediately (dissertation §3.10).
     TimeoutNow { term: u32 },
-    /// Somebody wants the leader to hand over.
+    /// A request for a leadership transfer, which a follower forwards to the leader.
     Transfer {
-        /// To whom; to the best placed without one.
+        /// The target; `None` for the voter with the highest matchIndex.
         to: Option<ReplicaId>,
     },
-    /// A server that is to answer a read asks the leader what is committed (dissertation §6.4).
+    /// Asks the leader for a read index, so that a follower can serve a read (dissertation §6.4).
     ReadIndex {
-        /// By which it knows the answer.
+        /// Identifies the read. The response repeats it.
         ticket: u32,
     },
-    /// The answer to ReadIndex.
+    /// The response to ReadIndex.
     ReadIndexAnswer {
         ticket: u32,
-        /// Up to where the server must have applied its log; nothing if the asked one does not lead.
+        /// The index that the follower must apply before it serves the read; `None` if the responder is not the leader.
         index: Option<u64>,
     },
 }
@@ -137,63 +137,59 @@ fn encode_round(round: u32, out: &mut Encoder) {
     }
 }
 
-/// What came of an AppendEntries.
+/// The result of AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppendOutcome {
-    /// Everything up to there agrees with the leader's log.
+    /// Success: the follower's log matches the leader's up to `index`.
     Matches {
-        /// The last index that is known to agree.
         index: u64,
     },
-    /// The entry before the new ones is missing, or another.
+    /// The consistency check failed: the follower has no entry with prevLogTerm at prevLogIndex.
     Refused {
-        /// The index that was asked for.
+        /// prevLogIndex of the request.
         prev: u64,
-        /// The term and index that the follower names instead, by the backtracking that is set.
+        /// The term and index from which the leader chooses its next attempt. Their meaning depends on the backtracking
+        /// setting.
         hint: LogPosition,
     },
-    /// The sender's term is over, or it does not lead it.
+    /// The request's term is stale, or the receiver is itself the leader of that term.
     Stale,
 }
 
-/// Which message, for the catalogue.
+/// The type of a message, as it is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageKind {
-    /// RequestVote that only asks.
+    /// RequestVote in the PreVote phase.
     PreVote,
-    /// RequestVote.
     RequestVote,
-    /// The answer to either.
+    /// The response to RequestVote or PreVote.
     Vote,
     /// AppendEntries with entries.
     AppendEntries,
-    /// AppendEntries without.
+    /// AppendEntries without entries.
     Heartbeat,
-    /// The answer to either.
+    /// The response to AppendEntries.
     Appended,
-    /// InstallSnapshot.
     InstallSnapshot,
-    /// The answer while chunks are missing.
+    /// The response to InstallSnapshot while chunks are missing.
     Stored,
-    /// TimeoutNow.
     TimeoutNow,
-    /// Somebody wants the leader to hand over.
+    /// A request for a leadership transfer, which a follower forwards to the leader.
     Transfer,
-    /// ReadIndex.
     ReadIndex,
-    /// The answer to it.
+    /// The response to ReadIndex.
     ReadIndexAnswer,
-    /// What clients of the cluster ask, and the answer: not a message of the protocol.
+    /// A client request or its response, which is not part of the Raft protocol.
     Client,
 }
 
-fn place((term, index): LogPosition, out: &mut Encoder) {
+fn encode_position((term, index): LogPosition, out: &mut Encoder) {
     out.u32(term);
     out.u64(index);
 }
 
 impl MessageSummary<MessageKind> {
-    /// Which part of the traffic it belongs to.
+    /// The traffic category of the message.
     #[must_use]
     pub fn traffic(&self) -> Traffic {
         match self.kind {
@@ -213,7 +209,7 @@ impl MessageSummary<MessageKind> {
 }
 
 impl ClassicMessage {
-    /// A message that nobody has sent; the paper has no fetch.
+    /// Builds the hypothetical message that a probe describes. Returns `None` for Fetch, which only KRaft has.
     pub fn probe(probe: &Probe) -> Option<Self> {
         match *probe {
             Probe::Vote { epoch: term, last_epoch, last, is_pre_vote: pre_vote } => {
@@ -228,13 +224,13 @@ impl ClassicMessage {
         }
     }
 
-    /// Writes it for a digest. Links keep that: what came later is written only where it is there.
+    /// Writes the message for a digest. Links store digests, so an optional field is written only if it is set.
     pub fn encode(&self, out: &mut Encoder) {
         match self {
             Self::RequestVote { term, last, pre_vote, transfer } => {
                 out.u8(0);
                 out.u32(*term);
-                place(*last, out);
+                encode_position(*last, out);
                 out.bool(*pre_vote);
                 if *transfer {
                     out.u8(1);
@@ -252,7 +248,7 @@ impl ClassicMessage {
             Self::AppendEntries { term, prev_term, prev_index, records, commit, round } => {
                 out.u8(2);
                 out.u32(*term);
-                place((*prev_term, *prev_index), out);
+                encode_position((*prev_term, *prev_index), out);
                 out.u64(*commit);
                 out.u64(records.as_ref().map_or(0, |records| records.entries().len() as u64));
                 for &entry in records.iter().flat_map(Records::entries) {
@@ -272,7 +268,7 @@ impl ClassicMessage {
                     AppendOutcome::Refused { prev, hint } => {
                         out.u8(1);
                         out.u64(prev);
-                        place(hint, out);
+                        encode_position(hint, out);
                     }
                     AppendOutcome::Stale => out.u8(2),
                 }
@@ -290,7 +286,7 @@ impl ClassicMessage {
                 out.u8(5);
                 out.u32(*term);
                 out.u32(*round);
-                place(*last, out);
+                encode_position(*last, out);
                 out.u8(*chunk);
                 out.u8(*stored);
             }
@@ -314,7 +310,7 @@ impl ClassicMessage {
         }
     }
 
-    /// What is drawn of it.
+    /// The properties that are needed to draw the message.
     #[must_use]
     pub fn summary(&self) -> MessageSummary<MessageKind> {
         let summary = |kind, epoch: u32, verdict| MessageSummary { kind, epoch, verdict, entries: 0 };
@@ -348,7 +344,7 @@ impl ClassicMessage {
         }
     }
 
-    /// Its fields, by the paper's names; answers also carry what is beyond figure 2.
+    /// Lists the fields under the paper's names. Responses also have fields that Figure 2 lacks.
     pub fn fields(&self, put: &mut Fields<'_>) {
         match self {
             Self::RequestVote { term, last, pre_vote, transfer } => {
@@ -415,7 +411,7 @@ impl ClassicMessage {
     }
 }
 
-/// The round of a heartbeat, where there are any.
+/// Lists the heartbeat round, unless it is 0.
 fn put_round(round: u32, put: &mut Fields<'_>) {
     let Round { number, .. } = round.into();
     if number > 0 {

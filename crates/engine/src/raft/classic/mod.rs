@@ -1,7 +1,10 @@
 //! Raft as in the paper, in which the leader pushes entries to its followers.
 //!
-//! The names are those of Figure 2 of the extended paper. Section numbers refer to that paper unless the dissertation is
-//! named. Start with the two receivers.
+//! The rules and the private RPC types in `arguments` use the names of Figure 2 of the extended paper. Several public
+//! types have released names that differ, such as [`ClassicMessage::Appended`] for the AppendEntries response and
+//! [`Progress::matched`] for matchIndex. Their comments give the paper's terms.
+//!
+//! Section numbers refer to that paper unless the dissertation is named. Start with the two receivers.
 //!
 //! | Figure 2 | File |
 //! | --- | --- |
@@ -18,8 +21,8 @@
 //! | Membership changes | `members`, `change` |
 //! | Snapshots | `snapshot`, `install` |
 //! | Leadership transfer | `transfer` |
-//! | Reads, and waiting clients | `reads`, `waiting` |
-//! | A leader's state for changes, transfers and reads | `duties` |
+//! | Reads, and pending client requests | `reads`, `waiting` |
+//! | A leader's state for changes, transfers and reads | `extensions` |
 //! | Settings, disabled rules and variants | `settings`, `options`, `rule`, `variant` |
 //! | Reason codes, and the rules that are displayed | `note`, `rulebook` |
 //! | Edits of the state | `edit` |
@@ -30,10 +33,10 @@
 mod append_entries;
 mod arguments;
 mod change;
-mod duties;
 mod edit;
 mod election;
 mod entry_id;
+mod extensions;
 mod install;
 mod leader_state;
 mod members;

@@ -1,4 +1,4 @@
-//! Reason codes: why a server did what it did, with the numbers that decided it. No text.
+//! Reason codes: what a node did and why, with the values that decided it. This module contains no display text.
 
 use super::members::Configuration;
 use super::snapshot::LogPosition;
@@ -8,277 +8,269 @@ use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
 use crate::raft::request::Answer;
 use serde::Serialize;
 
-/// Why a server took on a role.
+/// The reason for a role change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// It started.
+    /// The node started or restarted.
     Restart,
-    /// It heard of no leader for its election timeout.
+    /// The election timeout elapsed.
     ElectionTimeout,
-    /// A majority would vote for it.
+    /// A majority granted pre-votes.
     MajorityWould,
-    /// A majority voted for it.
+    /// A majority granted votes.
     MajorityGranted,
-    /// It is alone.
+    /// The node's own vote is a majority.
     OnlyServer,
-    /// A majority refused it.
+    /// The node received too many rejections to win.
     MajorityRefused,
-    /// Somebody is in a later term.
+    /// A message carried a higher term.
     HigherTerm,
-    /// The leader of its term spoke.
+    /// A request arrived from the leader of the current term.
     LeaderSpoke,
-    /// A majority was not heard for an election timeout.
+    /// CheckQuorum failed: the leader did not hear from a majority within an election timeout.
     QuorumLost,
-    /// The leader told it to stand.
+    /// The node received TimeoutNow in a leadership transfer.
     Told,
-    /// It belongs to the cluster no more, or votes no more.
+    /// The leader committed a configuration in which it is not a voter.
     Removed,
     /// The user set the role.
     Edited,
 }
 
-/// How a change of the members ended for whoever asked for it.
+/// The outcome of a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeEnd {
-    /// It is committed, with the entry at that index.
+    /// The change is committed, and its final configuration is at `index`.
     Committed { index: u64 },
     /// A new voter did not catch up; nothing was appended.
     TimedOut,
-    /// The leader leads no more; nothing was appended.
+    /// The leader stepped down before it appended the configuration.
     NotLeader,
-    /// The leader leads no more; the entry may be committed yet or never.
+    /// The leader stepped down after it appended the configuration, which may or may not be committed later.
     Unknown,
 }
 
-/// Why a vote was refused.
+/// The reason for rejecting a vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// The candidate's term is over.
+    /// The candidate's term is stale.
     OldTerm,
-    /// It has voted for another in this term, or for itself.
+    /// The voter has already voted for another node in this term, possibly itself.
     VotedFor(ReplicaId),
-    /// The candidate's log is behind its own (§5.4.1).
+    /// The candidate's log is less up-to-date than the voter's (§5.4.1).
     LogBehind,
-    /// It heard from a live leader within the shortest election timeout (the lease rule).
+    /// The voter has heard from a leader within the minimum election timeout (leader stickiness).
     LeaderLives,
 }
 
-/// Why something happened.
+/// An action or decision of a node, with its reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Note {
-    /// It took on a role.
+    /// The node changed its role, its term or its leader.
     Became {
-        /// What it was; `None` at the start.
+        /// The previous role; `None` when the node starts.
         from: Option<RoleKind>,
-        /// What it is.
         to: RoleKind,
-        /// Its term now.
+        /// currentTerm after the change.
         term: u32,
         cause: Cause,
-        /// The leader it knows now.
+        /// The known leader after the change.
         leader: Option<ReplicaId>,
     },
-    /// It answered a RequestVote with yes.
+    /// The node granted a vote or a pre-vote.
     Granted {
         to: ReplicaId,
-        /// In which term.
         term: u32,
-        /// Whether it only says that it would.
         pre_vote: bool,
-        /// Where the candidate's log ends.
+        /// The end of the candidate's log.
         theirs: LogEnd,
-        /// Where its own ends.
+        /// The end of the voter's log.
         ours: LogEnd,
     },
-    /// It gave a second vote in one term: the rule against it is switched off.
+    /// The node granted a second vote in one term, because the rule against that is disabled.
     VotedAgain {
         to: ReplicaId,
-        /// For whom it had voted.
+        /// The candidate that received the first vote.
         before: ReplicaId,
         term: u32,
     },
-    /// It answered a RequestVote with no.
+    /// The node rejected a RequestVote or PreVote.
     Refused {
         to: ReplicaId,
-        /// Its own term.
+        /// The voter's term.
         term: u32,
-        /// Whether it was only asked whether it would.
         pre_vote: bool,
         why: Refusal,
-        /// Where the candidate's log ends.
+        /// The end of the candidate's log.
         theirs: LogEnd,
-        /// Where its own ends.
+        /// The end of the voter's log.
         ours: LogEnd,
     },
-    /// It ignored a RequestVote: a live leader was heard lately (the lease rule of CheckQuorum).
+    /// The node ignored a RequestVote because it recently heard from a leader (leader stickiness, with CheckQuorum).
     Ignored {
         from: ReplicaId,
-        /// In which term.
         term: u32,
     },
-    /// It counted an answer to its campaign.
+    /// A candidate or pre-candidate counted a response.
     Counted {
         from: ReplicaId,
         granted: bool,
-        /// Whether it was a PreVote.
         pre_vote: bool,
-        /// How many said yes, itself included.
+        /// The number of votes granted, including its own if it is a voter.
         have: u8,
-        /// How many it needs.
+        /// The number of votes required.
         need: u8,
     },
     /// A candidate can no longer win and waits for its timeout.
     Lost {
-        /// In which term.
         term: u32,
     },
-    /// An answer came that is of no use any more.
+    /// The node ignored a message that no longer applies to its term or role.
     Late { from: ReplicaId },
-    /// An AppendEntries of an older term was refused.
+    /// The node rejected an AppendEntries or InstallSnapshot from an earlier term.
     Stale {
-        /// Who sent it.
         from: ReplicaId,
         term: u32,
     },
-    /// Another server leads the same term: only a lost vote makes that possible.
+    /// Another node is the leader of the same term, which violates Election Safety.
     Rival { from: ReplicaId, term: u32 },
-    /// A leader appended what a client wants.
+    /// A leader appended a client's commands.
     Took {
         /// The index of the last entry.
         index: u64,
-        /// How many entries.
+        /// The number of entries.
         count: u8,
     },
-    /// A leader appended the first entry of its term.
+    /// A new leader appended a no-op as the first entry of its term (§8).
     NoOp { index: u64 },
-    /// A follower appended entries of the leader.
+    /// A follower appended the leader's entries.
     Appended {
-        /// How many were new.
+        /// The number of new entries.
         count: u8,
-        /// Its last index now.
+        /// The follower's new last index.
         last: u64,
     },
-    /// A follower cut entries that contradict the leader's (§5.3), and appended the leader's.
+    /// A follower truncated entries that conflict with the leader's (§5.3), and appended the leader's entries.
     Overwrote {
-        /// From which index on.
+        /// The first conflicting index.
         from: u64,
-        /// How many entries were cut.
+        /// The number of truncated entries.
         cut: u64,
-        /// How many were appended.
+        /// The number of appended entries.
         count: u8,
     },
-    /// A follower had everything that was sent.
+    /// A follower accepted an AppendEntries that contained no new entries.
     InStep {
-        /// Its last index.
+        /// The follower's last index.
         last: u64,
     },
-    /// A follower refused an AppendEntries: the entry before is missing, or another (§5.3).
+    /// A follower rejected an AppendEntries that failed the consistency check (§5.3).
     Mismatch {
-        /// The entry that was asked for.
+        /// prevLogTerm and prevLogIndex.
         prev: LogPosition,
-        /// The term that it has there; 0 if nothing.
+        /// The term of the follower's entry at prevLogIndex; 0 if it has none.
         has: u32,
     },
-    /// A leader learned up to where a follower's log agrees.
+    /// A leader updated a follower's matchIndex.
     Matched {
         by: ReplicaId,
-        /// Its matchIndex now.
+        /// The new matchIndex.
         index: u64,
     },
-    /// A leader goes back with a follower that refused.
+    /// A leader decremented a follower's nextIndex after a rejection (backtracking).
     Back {
         by: ReplicaId,
-        /// Its nextIndex now.
+        /// The new nextIndex.
         next: u64,
     },
-    /// A follower refused what it had acknowledged: an old answer, or it has lost its disk.
+    /// A follower rejected a prevLogIndex that it had acknowledged. The response is late, or the follower lost entries.
     Contradicts {
         by: ReplicaId,
-        /// Its matchIndex, which stays.
+        /// The follower's matchIndex, which does not change.
         matched: u64,
     },
-    /// An answer told a leader nothing new.
+    /// A response did not change the follower's nextIndex or matchIndex.
     NothingNew { by: ReplicaId },
-    /// The commit index moved (§5.3, §5.4.2).
+    /// commitIndex advanced (§5.3, §5.4.2).
     Committed {
         to: u64,
-        /// Whether a leader counted a majority; otherwise it was told.
+        /// True if a leader counted replicas, and false if a follower learned the index from its leader.
         by_counting: bool,
     },
-    /// A majority has an entry of an older term, which is not committed by counting (§5.4.2).
+    /// A majority stores an entry from an earlier term, which the leader must not commit by counting replicas (§5.4.2).
     OlderTerm {
         index: u64,
         term: u32,
         /// The leader's term.
         current: u32,
     },
-    /// A leader told the others that it leads.
+    /// A leader sent heartbeats to `told` followers.
     Heartbeats { told: u8 },
-    /// A leader still hears a majority (CheckQuorum).
+    /// CheckQuorum passed: a leader has heard from a majority.
     QuorumHeard {
-        /// How many, itself included.
+        /// The number of nodes heard from, including the leader.
         have: u8,
-        /// How many it needs.
+        /// The size of a majority.
         need: u8,
     },
-    /// The state machine was given committed entries.
+    /// The node applied committed entries to its state machine.
     Applied {
-        /// lastApplied now.
+        /// The new lastApplied.
         to: u64,
     },
-    /// It belongs to the cluster no more, or does not vote, and so does not campaign.
+    /// The node timed out but started no election, because it is not a voter.
     NoVote,
-    /// New voters get the log before they vote.
+    /// New voters began a catch-up round (dissertation §4.2.1).
     CatchingUp {
         whom: ReplicaSet,
-        /// What they have to reach in this round.
+        /// The index that they must reach in this round.
         goal: u64,
     },
-    /// A configuration is in the log, and in force from here on.
+    /// A leader appended a configuration, which takes effect immediately.
     Members { index: u64, configuration: Configuration },
-    /// Whoever asked for a change of the members hears how it ended.
+    /// A membership change ended.
     ChangeEnded { how: ChangeEnd },
-    /// It took a snapshot.
+    /// The node took a snapshot.
     SnapshotTaken {
-        /// The last entry that it stands for.
+        /// lastIncludedIndex.
         last: u64,
-        /// The last entry that is no longer in the log.
+        /// The index of the last entry that compaction has discarded.
         base: u64,
     },
     /// A leader sent a chunk of its snapshot.
     ChunkSent { to: ReplicaId, last: u64, chunk: u8, chunks: u8 },
-    /// A follower has some of a snapshot.
+    /// A follower has stored some of a snapshot's chunks.
     ChunkStored { last: u64, stored: u8, chunks: u8 },
-    /// A follower has everything that a snapshot stands for.
+    /// A follower skipped a snapshot, because it already has the entries that the snapshot covers.
     SnapshotKnown { last: u64 },
-    /// A snapshot took the place of the whole log.
+    /// A follower replaced its whole log with a snapshot.
     SnapshotInstalled { last: u64 },
-    /// A leader begins to hand over.
+    /// A leader started a leadership transfer.
     HandsOver {
         to: ReplicaId,
-        /// Whether the other lacks entries.
+        /// Whether the target lacks entries.
         is_behind: bool,
     },
-    /// A leader told another server to stand.
+    /// A leader sent TimeoutNow.
     ToldToStand { to: ReplicaId },
-    /// A leader hands over no more.
+    /// A leader aborted a leadership transfer.
     KeepsLeading { to: ReplicaId },
-    /// A server passed a request on to the leader.
+    /// A follower forwarded a leadership transfer request to the leader.
     PassedOn { to: ReplicaId },
-    /// A server asks the leader what is committed, to answer a read.
+    /// A follower sent ReadIndex to the leader, in order to serve a read.
     AsksForReadIndex { to: ReplicaId },
-    /// A read waits until this leader has committed an entry of its own term.
+    /// A read is waiting until this leader has committed an entry from its own term.
     ReadWaits,
-    /// A client was answered.
+    /// The node responded to a client.
     Answered { answer: Answer },
 }
 
 impl Note {
-    /// Up to where it says that entries are committed, exclusive, if it says so.
+    /// The new commitIndex, which is also an exclusive end offset, if the note reports one.
     #[must_use]
     pub const fn commit(&self) -> Option<u64> {
         match self {
@@ -287,7 +279,7 @@ impl Note {
         }
     }
 
-    /// The role that it says was taken on, if it says so.
+    /// The role change that the note reports, if any.
     #[must_use]
     pub const fn role_change(&self) -> Option<RoleChange> {
         match *self {
@@ -296,7 +288,7 @@ impl Note {
         }
     }
 
-    /// What it is about, and how telling it is.
+    /// The note's category and importance.
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
         let (theme, weight) = match self {

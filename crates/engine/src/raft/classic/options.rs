@@ -5,7 +5,7 @@ use super::variant::{QUORUM_RULES, Quorum, Variant};
 use crate::raft::checks::ProtocolRule;
 use crate::raft::voters::Voters;
 
-/// The revision of the rules, which is stored as `behaviour`. A stored run keeps the revision that it was recorded with.
+/// The revision of the rules, which is stored as `behaviour`. A stored run keeps the revision of its recording.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Revision {
@@ -19,8 +19,8 @@ pub enum Revision {
     Unspecified,
 }
 
-/// The disabled and changed rules, the replication mode and the revision of the rules. The default changes nothing, and is
-/// what a link without these options means.
+/// The disabled and changed rules, the replication mode and the revision of the rules. The default changes
+/// nothing, and is what a link without these options means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RuleOptions {
     disabled: u32,

@@ -1,9 +1,9 @@
-//! Reads without a log entry, and what clients wait for (§8; dissertation §6.4).
+//! Client requests, and reads that need no log entry (§8; dissertation §6.4).
 //!
-//! A leader may have been deposed without knowing it. So it remembers its commitIndex when it is asked, sends a heartbeat,
-//! and answers once a majority has answered that: then nobody else had committed anything before the read was asked. Such a
-//! heartbeat has a number, its *round*, which the answers repeat. With leases it answers at once as long as nobody else can
-//! have been elected by now.
+//! A leader may have been deposed without knowing it. It therefore records its commitIndex as the read index, and
+//! serves the read only after a majority has responded to a later heartbeat. Those responses prove that no newer leader
+//! had committed anything when the read arrived. Such a heartbeat has a number, its *round*, which the responses
+//! repeat. A leader that holds a lease serves reads immediately, because no other leader can have been elected.
 
 use super::message::ClassicMessage;
 use super::note::Note;
@@ -11,7 +11,7 @@ use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::waiting::{Read, Reader, WaitCondition, Waiting};
+use super::waiting::{Read, Reader, WaitCondition, PendingRequest};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -24,11 +24,11 @@ fn lease_us(settings: &ClassicSettings) -> u64 {
 }
 
 impl ClassicReplica {
-    /// Takes what a client asks. It is answered by its ticket, now or later.
-    pub(super) fn take_ask(&mut self, ticket: u32, ask: Ask, cx: &mut Cx<'_>) {
+    /// Handles a client request. The response, which may come later, carries `ticket`.
+    pub(super) fn on_client_request(&mut self, ticket: u32, ask: Ask, cx: &mut Cx<'_>) {
         let payload = match ask {
             Ask::Read { key } if cx.settings.reads != Reads::Log => {
-                self.take_read(ticket, key, cx);
+                self.on_read(ticket, key, cx);
                 return;
             }
             Ask::Read { key } => Payload::Read { key },
@@ -43,7 +43,8 @@ impl ClassicReplica {
             self.answer(ticket, Answer::Transferring { to }, cx);
             return;
         }
-        self.waiting.push(Waiting { ticket, until: WaitCondition::Entry { index: self.last_index() + 1 } });
+        let until = WaitCondition::Entry { index: self.last_index() + 1 };
+        self.pending_requests.push(PendingRequest { ticket, until });
         self.append_commands([payload], cx);
     }
 
@@ -57,19 +58,19 @@ impl ClassicReplica {
         cx.answer(ticket, answer);
     }
 
-    fn take_read(&mut self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
+    fn on_read(&mut self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
         if cx.settings.reads == Reads::Local {
             applied!(rulebook::LOCAL_READ);
             self.answer_read(ticket, key, cx);
         } else if self.is_leader() {
-            self.duties.reads.push(Read { reader: Reader::Client { ticket, key }, begun: None });
+            self.extensions.reads.push(Read { reader: Reader::Client { ticket, key }, index_and_round: None });
             self.serve_reads(cx);
-            if self.duties.reads.iter().any(|read| read.begun.is_none()) {
+            if self.extensions.reads.iter().any(|read| read.index_and_round.is_none()) {
                 cx.note(Note::ReadWaits);
             }
         } else if let Some(leader) = self.known_leader() {
             applied!(rulebook::ASK_READ_INDEX, ["leaderId" = leader]);
-            self.waiting.push(Waiting { ticket, until: WaitCondition::LeaderSays { key } });
+            self.pending_requests.push(PendingRequest { ticket, until: WaitCondition::ReadIndex { key } });
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
         } else {
@@ -86,7 +87,7 @@ impl ClassicReplica {
         self.leader_state().map_or_else(ReplicaSet::default, |leader| leader.confirming(round))
     }
 
-    fn is_answered(&self, round: u32) -> bool {
+    fn is_confirmed(&self, round: u32) -> bool {
         self.committers().is_majority(self.confirming(round))
     }
 
@@ -97,32 +98,32 @@ impl ClassicReplica {
         if settings.reads != Reads::Lease {
             return false;
         }
-        let sent_us = if self.may_hold_lease(settings) { self.latest_answered_us() } else { None };
+        let sent_us = if self.may_hold_lease(settings) { self.latest_confirmed_us() } else { None };
         let remaining_us = sent_us.map_or(0, |sent_us| (sent_us + lease_us(settings)).saturating_sub(cx.now_us));
         check!(rulebook::LEASE, remaining_us > 0, ["remainingMs" = remaining_us.div_ceil(MICROS_PER_MILLI)])
     }
 
     fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
-        settings.reads == Reads::Lease && !(self.duties.has_told && self.options.enforces(Rule::LeaseAndTransfer))
+        settings.reads == Reads::Lease && !(self.extensions.has_sent_timeout_now && self.options.enforces(Rule::LeaseAndTransfer))
     }
 
     /// When a leader's lease ends, by its own clock.
     pub(crate) fn lease_end_us(&self, settings: &ClassicSettings) -> Option<u64> {
-        let &(_, sent_us) = self.duties.sent_us.iter().rfind(|&&(round, _)| self.is_answered(round))?;
+        let &(_, sent_us) = self.extensions.round_times_us.iter().rfind(|&&(round, _)| self.is_confirmed(round))?;
         self.may_hold_lease(settings).then(|| sent_us + lease_us(settings))
     }
 
-    /// When the latest round was sent that a majority has answered. Those before it are forgotten.
-    fn latest_answered_us(&mut self) -> Option<u64> {
-        let place = self.duties.sent_us.iter().rposition(|&(round, _)| self.is_answered(round))?;
-        self.duties.sent_us.drain(..place);
-        self.duties.sent_us.first().map(|&(_, sent_us)| sent_us)
+    /// The send time of the latest round that a majority has confirmed. Discards the earlier rounds.
+    fn latest_confirmed_us(&mut self) -> Option<u64> {
+        let position = self.extensions.round_times_us.iter().rposition(|&(round, _)| self.is_confirmed(round))?;
+        self.extensions.round_times_us.drain(..position);
+        self.extensions.round_times_us.first().map(|&(_, sent_us)| sent_us)
     }
 
-    /// Answers the reads that can be answered, and begins what the others need.
+    /// Serves the reads for which leadership is confirmed, and schedules a heartbeat for new reads that need one.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
-        if self.duties.reads.is_empty()
+        if self.extensions.reads.is_empty()
             || !check!(
                 rulebook::READ_AFTER_COMMIT,
                 self.commit_index >= leader.first_index,
@@ -133,10 +134,10 @@ impl ClassicReplica {
         }
         let needs_round = self.options.enforces(Rule::RoundForReads);
         let has_lease = needs_round && self.has_lease(cx);
-        let mut reads = std::mem::take(&mut self.duties.reads);
+        let mut reads = std::mem::take(&mut self.extensions.reads);
         reads.retain_mut(|read| {
-            let is_new = read.begun.is_none();
-            let (index, round) = *read.begun.get_or_insert((self.commit_index, self.duties.round + 1));
+            let is_new = read.index_and_round.is_none();
+            let (index, round) = *read.index_and_round.get_or_insert((self.commit_index, self.extensions.round + 1));
             let is_ready = has_lease && is_new
                 || check_quorum(
                     self.options.stated(&rulebook::READ_QUORUM),
@@ -160,18 +161,18 @@ impl ClassicReplica {
             }
             false
         });
-        self.duties.reads = reads;
+        self.extensions.reads = reads;
     }
 
-    /// Begins a new round with the heartbeat that is about to be sent, if somebody waits for one.
+    /// Begins a new round with the next heartbeat, if a read is waiting for one or leases are enabled.
     pub(super) fn begin_round(&mut self, cx: &Cx<'_>) {
         let has_leases = cx.settings.reads == Reads::Lease;
-        let is_wanted = |read: &Read| read.begun.is_some_and(|(_, round)| round > self.duties.round);
-        if has_leases || self.duties.reads.iter().any(is_wanted) {
-            self.duties.round += 1;
+        let is_wanted = |read: &Read| read.index_and_round.is_some_and(|(_, round)| round > self.extensions.round);
+        if has_leases || self.extensions.reads.iter().any(is_wanted) {
+            self.extensions.round += 1;
             if has_leases {
-                self.latest_answered_us();
-                self.duties.sent_us.push((self.duties.round, cx.now_us));
+                self.latest_confirmed_us();
+                self.extensions.round_times_us.push((self.extensions.round, cx.now_us));
             }
         }
     }
@@ -180,26 +181,26 @@ impl ClassicReplica {
         if self.listener.next_offset() >= index {
             self.answer_read(ticket, key, cx);
         } else {
-            self.waiting.push(Waiting { ticket, until: WaitCondition::Applied { index, key } });
+            self.pending_requests.push(PendingRequest { ticket, until: WaitCondition::Applied { index, key } });
             cx.notify();
         }
     }
 
-    /// Another server wants to know what is committed, to answer a read itself.
+    /// Handles a follower's request for a read index.
     pub(super) fn on_read_index(&mut self, from: ReplicaId, ticket: u32, cx: &mut Cx<'_>) {
         if self.check_leading() {
-            self.duties.reads.push(Read { reader: Reader::Server { id: from, ticket }, begun: None });
+            self.extensions.reads.push(Read { reader: Reader::Server { id: from, ticket }, index_and_round: None });
             self.serve_reads(cx);
         } else {
             cx.send(from, ClassicMessage::ReadIndexAnswer { ticket, index: None });
         }
     }
 
-    /// The leader says what was committed when this server asked it, or that it leads no more.
+    /// Handles the response to ReadIndex. `index` is `None` if the responder is not the leader.
     pub(super) fn on_read_index_answer(&mut self, ticket: u32, index: Option<u64>, cx: &mut Cx<'_>) {
-        let asked = |it: &Waiting| it.ticket == ticket && matches!(it.until, WaitCondition::LeaderSays { .. });
-        let Some(place) = self.waiting.iter().position(asked) else { return };
-        let Waiting { until: WaitCondition::LeaderSays { key }, .. } = self.waiting.remove(place) else { return };
+        let is_match = |request: &PendingRequest| request.ticket == ticket && matches!(request.until, WaitCondition::ReadIndex { .. });
+        let Some(position) = self.pending_requests.iter().position(is_match) else { return };
+        let PendingRequest { until: WaitCondition::ReadIndex { key }, .. } = self.pending_requests.remove(position) else { return };
         match index {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
             None => {
@@ -209,29 +210,29 @@ impl ClassicReplica {
         }
     }
 
-    /// An entry was applied: whoever waits for it, or for a read up to there, is answered.
+    /// Responds to the requests that were waiting for the entry that has just been applied.
     pub(super) fn answer_applied(&mut self, applied: Applied, cx: &mut Cx<'_>) {
-        let now = self.listener.next_offset();
-        let waiting = std::mem::take(&mut self.waiting);
-        for it in waiting {
-            match it.until {
-                WaitCondition::Entry { index } if index == now => {
+        let last_applied = self.listener.next_offset();
+        let pending = std::mem::take(&mut self.pending_requests);
+        for request in pending {
+            match request.until {
+                WaitCondition::Entry { index } if index == last_applied => {
                     let answer = match applied {
                         Applied::Value(value) => Answer::Done { offset: index, value },
                         Applied::Expired => Answer::Expired,
                     };
-                    self.answer(it.ticket, answer, cx);
+                    self.answer(request.ticket, answer, cx);
                 }
-                WaitCondition::Applied { index, key } if index <= now => self.answer_read(it.ticket, key, cx),
-                _ => self.waiting.push(it),
+                WaitCondition::Applied { index, key } if index <= last_applied => self.answer_read(request.ticket, key, cx),
+                _ => self.pending_requests.push(request),
             }
         }
     }
 
-    /// The server follows somebody else from now on, or is in another term: it answers whoever waited for the leader.
+    /// Fails the requests that depend on the previous leader or term. Reads that only wait for lastApplied remain.
     pub(super) fn abort_requests(&mut self, cx: &mut Cx<'_>) {
-        let reads = std::mem::take(&mut self.duties.reads);
-        if !reads.is_empty() || self.waiting.iter().any(|it| !matches!(it.until, WaitCondition::Applied { .. })) {
+        let reads = std::mem::take(&mut self.extensions.reads);
+        if !reads.is_empty() || self.pending_requests.iter().any(|request| !matches!(request.until, WaitCondition::Applied { .. })) {
             applied!(rulebook::ABORT_REQUESTS);
         }
         for read in reads {
@@ -242,14 +243,14 @@ impl ClassicReplica {
                 }
             }
         }
-        let waiting = std::mem::take(&mut self.waiting);
-        for it in waiting {
-            match it.until {
-                WaitCondition::Entry { .. } => self.answer(it.ticket, Answer::Unknown, cx),
-                WaitCondition::LeaderSays { .. } => {
-                    self.answer(it.ticket, Answer::NotLeader { leader: self.leader() }, cx)
+        let pending = std::mem::take(&mut self.pending_requests);
+        for request in pending {
+            match request.until {
+                WaitCondition::Entry { .. } => self.answer(request.ticket, Answer::Unknown, cx),
+                WaitCondition::ReadIndex { .. } => {
+                    self.answer(request.ticket, Answer::NotLeader { leader: self.leader() }, cx)
                 }
-                WaitCondition::Applied { .. } => self.waiting.push(it),
+                WaitCondition::Applied { .. } => self.pending_requests.push(request),
             }
         }
     }

@@ -1,13 +1,17 @@
 //! A node's state, the rules for all servers, and the dispatch of messages, timers and requests.
 //!
-//! Invariants: currentTerm, votedFor and the log are persisted before any message that depends on them is sent;
-//! commitIndex is at most the last index; matchIndex < nextIndex; a leader only appends to its log. Election timeouts are
-//! whole milliseconds in [shortest, longest).
+//! # Invariants
+//!
+//! - currentTerm, votedFor and the log are persisted before any message that depends on them is sent.
+//! - commitIndex is at most the last index.
+//! - A follower's matchIndex is less than its nextIndex.
+//! - A leader only appends to its log.
+//! - Election timeouts are whole milliseconds in [minimum, maximum), or the minimum if the two are equal.
 
 use super::arguments::{
     AppendEntries, AppendEntriesResponse, InstallSnapshot, InstallSnapshotResponse, RequestVote, RequestVoteResponse,
 };
-use super::duties::{Change, LeaderExtensions};
+use super::extensions::{Change, LeaderExtensions};
 use super::entry_id::EntryId;
 use super::leader_state::LeaderState;
 use super::members::Members;
@@ -17,10 +21,10 @@ use super::options::RuleOptions;
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::snapshot::{LogPosition, Partial, Snapshot};
+use super::snapshot::{LogPosition, IncomingSnapshot, Snapshot};
 use super::state::{Disk, Progress, Role};
 use super::variant::Variant;
-use super::waiting::Waiting;
+use super::waiting::PendingRequest;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::context::{Context, Purpose};
@@ -61,29 +65,26 @@ pub struct ClassicReplica {
     pub(super) voted_for: Option<ReplicaId>,
     pub(super) log: Log,
     pub(super) commit_index: u64,
-    /// When the leader of this term was last heard, in local microseconds.
-    pub(super) heard_us: Option<u64>,
+    /// When the node last heard from a leader, in local microseconds.
+    pub(super) leader_contact_us: Option<u64>,
     /// Whether that time is only the node's restart. It explains a decision, and is not part of the digest.
     pub(super) is_contact_assumed: bool,
     pub(super) snapshot: Option<Arc<Snapshot>>,
-    /// A snapshot that is coming in.
-    pub(super) partial: Option<Partial>,
-    /// What it does as a leader beside replicating.
-    pub(super) duties: LeaderExtensions,
-    /// Clients that wait for an answer.
-    pub(super) waiting: Vec<Waiting>,
+    pub(super) incoming_snapshot: Option<IncomingSnapshot>,
+    /// A leader's state for membership changes, leadership transfers and reads.
+    pub(super) extensions: LeaderExtensions,
+    pub(super) pending_requests: Vec<PendingRequest>,
     pub(super) listener: Listener,
     pub(super) timers: TimerTable,
-    /// Without the rule that a vote is on disk before it is sent: whether the last one is not.
+    /// Whether votedFor has not been persisted. That requires [`Rule::VoteOnDisk`] to be disabled.
     pub(super) is_vote_unsaved: bool,
-    /// Without the rule that entries are on disk before they are acknowledged: after which entry they are not.
+    /// The index after which entries have not been persisted. That requires [`Rule::EntriesOnDisk`] to be disabled.
     pub(super) unsaved_from: Option<u64>,
     pub(in crate::raft) sync_limit: SyncLimit,
     has_ended: bool,
 }
 
-/// A count of servers.
-pub(super) fn small(count: u32) -> u8 {
+pub(super) fn saturating_u8(count: u32) -> u8 {
     u8::try_from(count).unwrap_or(u8::MAX)
 }
 
@@ -93,7 +94,7 @@ impl ClassicReplica {
         (self.options, self.voters) = (options, self.voters.with_quorum(0));
     }
 
-    /// Its role with what belongs to it.
+    /// The node's role, with the state that is specific to it.
     #[must_use]
     pub const fn role(&self) -> &Role {
         &self.role
@@ -121,7 +122,7 @@ impl ClassicReplica {
         self.is_leader() || self.options.enforces(Rule::EntriesOnDisk)
     }
 
-    /// The index of its last entry; 0 without one.
+    /// The index of the last log entry; 0 if there has never been one.
     #[must_use]
     pub const fn last_index(&self) -> u64 {
         self.log.end_offset()
@@ -133,8 +134,8 @@ impl ClassicReplica {
         self.commit_index
     }
 
-    /// The term of an entry; 0 before the first, `None` beyond the last. Of those that a snapshot stands for only the last is
-    /// known.
+    /// The term of the entry at `index`, or 0 for index 0. Returns `None` past the end of the log, and for every
+    /// compacted entry except the last.
     #[must_use]
     pub fn term_at(&self, index: u64) -> Option<u32> {
         let start = self.log.start();
@@ -144,25 +145,25 @@ impl ClassicReplica {
         self.log.get(index.checked_sub(1)?).map(|entry| entry.epoch)
     }
 
-    /// The configurations that it knows.
+    /// The configurations that the node knows.
     #[must_use]
     pub const fn members(&self) -> &Members {
         &self.members
     }
 
-    /// Its latest snapshot.
+    /// The latest snapshot.
     #[must_use]
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_deref()
     }
 
-    /// Where its log ends.
+    /// lastLogTerm and lastLogIndex.
     #[must_use]
     pub fn last(&self) -> LogPosition {
         self.last_entry().into()
     }
 
-    /// The leader it knows.
+    /// The leader of the current term, if the node knows it.
     #[must_use]
     pub const fn leader(&self) -> Option<ReplicaId> {
         match &self.role {
@@ -220,12 +221,12 @@ impl ClassicReplica {
         check!(rulebook::ONLY_LEADER, self.is_leader(), ["state" = state])
     }
 
-    /// Whether this server has heard a leader within the shortest election timeout, or leads itself. A candidate that was that leader
-    /// has come back from a crash, and does not count.
+    /// Whether this node is the leader, or has heard from one within the minimum election timeout. If the candidate is
+    /// that leader, it has since restarted or stepped down, so the contact does not count.
     pub(super) fn hears_another_leader(&self, candidate: ReplicaId, settings: &ClassicSettings, now_us: u64) -> bool {
         let window_us = u64::from(settings.election_min_ms) * MICROS_PER_MILLI;
         self.leader() != Some(candidate)
-            && (self.is_leader() || self.heard_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
+            && (self.is_leader() || self.leader_contact_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
     }
 
     // Transitions.
@@ -243,9 +244,9 @@ impl ClassicReplica {
     }
 
     /// Starts the CheckQuorum timer, unless the leader is a quorum by itself.
-    pub(super) fn watch_quorum(&mut self, cx: &mut Cx<'_>) {
-        let is_watching = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
-        if cx.settings.rules.check_quorum && !is_watching && !self.committers().is_majority(ReplicaSet::only(self.id)) {
+    pub(super) fn ensure_quorum_timer(&mut self, cx: &mut Cx<'_>) {
+        let is_armed = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
+        if cx.settings.rules.check_quorum && !is_armed && !self.committers().is_majority(ReplicaSet::only(self.id)) {
             self.arm_check_quorum(cx);
         }
     }
@@ -257,9 +258,9 @@ impl ClassicReplica {
 
     /// Persists a higher term and the vote in it.
     pub(super) fn enter_term(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
-        (self.current_term, self.voted_for, self.partial) = (term, voted, None);
+        (self.current_term, self.voted_for, self.incoming_snapshot) = (term, voted, None);
         if !self.remembers_leader(cx) {
-            self.heard_us = None;
+            self.leader_contact_us = None;
         }
         cx.persist();
     }
@@ -297,7 +298,7 @@ impl ClassicReplica {
         for timer in [HEARTBEAT, CHECK_QUORUM, TRANSFER, CATCH_UP] {
             cx.disarm(&mut self.timers, timer);
         }
-        if let Some(change) = self.duties.change.take() {
+        if let Some(change) = self.extensions.change.take() {
             let how = if change == Change::Appended { ChangeEnd::Unknown } else { ChangeEnd::NotLeader };
             cx.note(Note::ChangeEnded { how });
         }
@@ -312,28 +313,28 @@ impl ClassicReplica {
     /// Becomes a follower in `term`, whose leader may not be known yet. A leader steps down.
     pub(super) fn become_follower(&mut self, term: u32, leader: Option<ReplicaId>, cause: Cause, cx: &mut Cx<'_>) {
         assert!(term >= self.current_term, "term {term} after {}", self.current_term);
-        let (from, followed) = (self.role.kind(), self.leader());
+        let (from, old_leader) = (self.role.kind(), self.leader());
         if term > self.current_term {
             self.adopt_term(term, cx);
         }
         self.role = Role::Follower { leader };
-        if from != RoleKind::Follower || followed != leader || cause == Cause::HigherTerm {
+        if from != RoleKind::Follower || old_leader != leader || cause == Cause::HigherTerm {
             self.note_role(Some(from), cause, cx);
             self.abort_requests(cx);
         }
         if from == RoleKind::Leader {
             applied!(rulebook::STEP_DOWN, ["currentTerm" = self.current_term]);
             self.stop_leader_work(cx);
-            self.duties = LeaderExtensions::default();
+            self.extensions = LeaderExtensions::default();
             self.reset_election_timer(cx);
         }
     }
 
     fn check_quorum(&mut self, cx: &mut Cx<'_>) -> bool {
-        let (servers, need) = (self.committers(), small(self.committers().majority()));
+        let (voters, need) = (self.committers(), saturating_u8(self.committers().majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
-        let have = small(heard.len());
-        if !check_quorum(self.options.stated(&rulebook::CHECK_QUORUM), "heardFrom", *heard, servers) {
+        let have = saturating_u8(heard.len());
+        if !check_quorum(self.options.stated(&rulebook::CHECK_QUORUM), "heardFrom", *heard, voters) {
             self.become_follower(self.current_term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -353,28 +354,28 @@ impl Replica for ClassicReplica {
         let Disk { term, voted, log, commit, members, snapshot } = disk;
         let options = cx.settings.off;
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
-        // What a snapshot stands for is committed.
-        let known = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index);
-        // With leases a server that starts again may have promised a leader to wait.
+        // The entries that a snapshot covers are committed.
+        let snapshot_index = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index);
+        // Before it restarted, the node may have acknowledged a heartbeat on which a lease still depends.
         let may_have_heard = cx.settings.reads == Reads::Lease && options.enforces(Rule::LeaseAndRestart) && term > 0;
-        let mut me = Self {
+        let mut replica = Self {
             id,
             voters: Voters::default(),
             options,
             receivers: ReplicaSet::default(),
             members,
             role: Role::Follower { leader: None },
-            // An entry of a term says that the term was reached, whatever was written of it.
+            // An entry proves that its term was reached, even if the persisted term is lower.
             current_term: term.max(log.last_epoch()),
             voted_for: voted.filter(|_| term >= log.last_epoch()),
-            commit_index: commit.max(known).min(log.end_offset()),
+            commit_index: commit.max(snapshot_index).min(log.end_offset()),
             log,
-            heard_us: may_have_heard.then_some(cx.now_us),
+            leader_contact_us: may_have_heard.then_some(cx.now_us),
             is_contact_assumed: may_have_heard,
             snapshot,
-            partial: None,
-            duties: LeaderExtensions::default(),
-            waiting: Vec::new(),
+            incoming_snapshot: None,
+            extensions: LeaderExtensions::default(),
+            pending_requests: Vec::new(),
             listener: Listener::default(),
             timers: TimerTable::new(replicas),
             is_vote_unsaved: false,
@@ -382,19 +383,19 @@ impl Replica for ClassicReplica {
             sync_limit: SyncLimit::NONE,
             has_ended: false,
         };
-        if let Some(snapshot) = &me.snapshot {
-            me.listener.load(known, &snapshot.map, &snapshot.sessions);
+        if let Some(snapshot) = &replica.snapshot {
+            replica.listener.load(snapshot_index, &snapshot.map, &snapshot.sessions);
         }
         applied!(
-            *me.options.stated(&rulebook::RESTART),
-            ["currentTerm" = me.current_term],
-            ["votedFor" = me.voted_for],
-            ["commitIndex" = me.commit_index]
+            *replica.options.stated(&rulebook::RESTART),
+            ["currentTerm" = replica.current_term],
+            ["votedFor" = replica.voted_for],
+            ["commitIndex" = replica.commit_index]
         );
-        me.apply_configuration(cx);
-        me.reset_election_timer(cx);
-        me.note_role(None, Cause::Restart, cx);
-        me
+        replica.apply_configuration(cx);
+        replica.reset_election_timer(cx);
+        replica.note_role(None, Cause::Restart, cx);
+        replica
     }
 
     fn poll_state(&mut self, cx: &mut Cx<'_>) -> bool {
@@ -407,10 +408,10 @@ impl Replica for ClassicReplica {
             return true;
         }
         if self.timers.is_expired(TRANSFER, cx.now_us) {
-            self.end_transfer(cx);
+            self.abort_transfer(cx);
         }
         if self.timers.is_expired(CATCH_UP, cx.now_us) {
-            self.give_up_change(cx);
+            self.abort_change(cx);
         }
         if self.sync_limit.has_advanced {
             self.sync_limit.has_advanced = false;
@@ -457,7 +458,7 @@ impl Replica for ClassicReplica {
             }
             ClassicMessage::TimeoutNow { term } => self.on_timeout_now(from, term, cx),
             ClassicMessage::Transfer { to } => {
-                // Nobody waits for an answer.
+                // The follower that forwarded the request expects no response.
                 if self.transfer_leadership(to, cx).is_err() {
                     cx.note(Note::Late { from });
                 }
@@ -480,11 +481,11 @@ impl Replica for ClassicReplica {
             self.log.get(self.listener.next_offset()).filter(|_| self.listener.next_offset() < self.commit_index)
         {
             let applied = self.listener.apply(entry, rules);
-            if !self.waiting.is_empty() {
+            if !self.pending_requests.is_empty() {
                 self.answer_applied(applied, cx);
             }
             if every > 0 && self.listener.next_offset() - self.snapshot_index() >= every {
-                // There is something new to put into it.
+                // This cannot fail, because entries have been applied since the last snapshot.
                 let _ = self.take_snapshot(cx);
             }
         }
@@ -506,7 +507,7 @@ impl Replica for ClassicReplica {
             UserRequest::ChangeMembers { how, who } => self.change_members(how, who, cx),
             UserRequest::Transfer { to } => self.transfer_leadership(to, cx),
             UserRequest::Ask { ticket, ask } => {
-                self.take_ask(ticket, ask, cx);
+                self.on_client_request(ticket, ask, cx);
                 Ok(None)
             }
             UserRequest::Append { epoch, key, value, count } => {
@@ -533,7 +534,7 @@ impl Replica for ClassicReplica {
                 self.append_commands(commands, cx);
                 Ok(Some(self.last_index() - 1))
             }
-            // Nothing needs to be said to anybody: what is on disk is all that counts.
+            // Raft has no shutdown protocol. The persistent state is enough for a restart.
             UserRequest::Shutdown { .. } => {
                 self.has_ended = true;
                 Ok(None)
@@ -554,8 +555,8 @@ impl Replica for ClassicReplica {
     }
 
     fn campaigns_on(&self) -> Option<Timer> {
-        let waits = self.timers.deadline_us(ELECTION) != NEVER;
-        (waits && self.members.may_campaign(self.id, self.commit_index)).then_some(ELECTION)
+        let is_armed = self.timers.deadline_us(ELECTION) != NEVER;
+        (is_armed && self.members.may_campaign(self.id, self.commit_index)).then_some(ELECTION)
     }
 
     fn log(&self) -> &Log {
@@ -615,10 +616,10 @@ impl Replica for ClassicReplica {
         if !sessions.is_empty() {
             put("sessions", Value::Number(sessions.len() as u64));
         }
-        if let Some(transfer) = self.duties.transfer {
+        if let Some(transfer) = self.extensions.transfer {
             put("hands over to", Value::Node(Some(transfer.to)));
         }
-        if let Some(Change::CatchingUp { joiners, .. }) = &self.duties.change {
+        if let Some(Change::CatchingUp { joiners, .. }) = &self.extensions.change {
             put("catching up", Value::Nodes(joiners.iter().map(|(id, _)| id).collect()));
         }
         match &self.role {
@@ -636,15 +637,15 @@ impl Replica for ClassicReplica {
 
     fn peers(&self) -> Option<Vec<PeerView>> {
         let Role::Leader { progress, heard, .. } = &self.role else { return None };
-        let line = |(id, it): (ReplicaId, &Progress)| PeerView {
+        let view = |(id, progress): (ReplicaId, &Progress)| PeerView {
             id,
             is_voter: self.voters.contains(id),
-            matched: Some(if id == self.id { self.last_index() } else { it.matched }),
-            next: Some(it.next - 1),
-            heard_us: it.heard_us,
+            matched: Some(if id == self.id { self.last_index() } else { progress.matched }),
+            next: Some(progress.next - 1),
+            heard_us: progress.heard_us,
             is_counted: heard.contains(id),
         };
-        Some(progress.iter().map(line).collect())
+        Some(progress.iter().map(view).collect())
     }
 
     fn may_campaign(&self) -> bool {
@@ -661,7 +662,7 @@ impl Replica for ClassicReplica {
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Links keep this digest: a new field is written only where it is not at its default.
+        // Links store this digest, so a new field is written only if it differs from its default.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);
@@ -669,7 +670,7 @@ impl Replica for ClassicReplica {
         out.u8(self.voted_for.map_or(u8::MAX, |id| id.0));
         self.log.encode(out);
         out.u64(self.commit_index);
-        out.option(self.heard_us);
+        out.option(self.leader_contact_us);
         self.listener.encode(out);
         self.timers.encode(out);
         out.bool(self.has_ended);
@@ -677,15 +678,15 @@ impl Replica for ClassicReplica {
         if let Some(snapshot) = &self.snapshot {
             snapshot.encode(out);
         }
-        if let Some(Partial { from, last, stored }) = self.partial {
+        if let Some(IncomingSnapshot { from, last, stored }) = self.incoming_snapshot {
             out.u8(from.0);
             out.u32(last.term);
             out.u64(last.index);
             out.u8(stored);
         }
-        self.duties.encode(out);
-        for waiting in &self.waiting {
-            waiting.encode(out);
+        self.extensions.encode(out);
+        for request in &self.pending_requests {
+            request.encode(out);
         }
         out.later(1, u64::from(self.is_vote_unsaved), 0);
         out.later(2, self.unsaved_from.map_or(0, |last| last + 1), 0);

@@ -103,7 +103,7 @@ impl ClassicReplica {
             prev_log: EntryId { term: self.term_at(prev_log_index).unwrap_or(0), index: prev_log_index },
             entries,
             leader_commit: self.commit_index,
-            round: Round { number: self.duties.round, is_acknowledged },
+            round: Round { number: self.extensions.round, is_acknowledged },
         };
         cx.send(follower, ClassicMessage::from(request));
     }
@@ -182,7 +182,7 @@ impl ClassicReplica {
         cx.note(Note::Committed { to: index, by_counting: true });
         cx.notify();
         self.apply_committed_configuration(cx);
-        self.follow_up_change(cx);
+        self.continue_change(cx);
         self.serve_reads(cx);
     }
 

@@ -62,9 +62,9 @@ impl ClassicReplica {
         candidate: ReplicaId,
         cx: &Cx<'_>,
     ) -> bool {
-        let heard_us = if self.is_leader() { Some(cx.now_us) } else { self.heard_us };
-        let elapsed_ms = heard_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI);
-        let is_restart = self.is_contact_assumed && heard_us.is_some() && !self.is_leader();
+        let contact_us = if self.is_leader() { Some(cx.now_us) } else { self.leader_contact_us };
+        let elapsed_ms = contact_us.map(|at_us| cx.now_us.saturating_sub(at_us) / MICROS_PER_MILLI);
+        let is_restart = self.is_contact_assumed && contact_us.is_some() && !self.is_leader();
         let elapsed_name = if is_restart { "sinceRestartMs" } else { "sinceContactMs" };
         check!(
             *rule,

@@ -1,70 +1,71 @@
-//! Rules that can be switched off, to see what each of them is for.
+//! Rules that can be disabled, to show what each of them is for.
 //!
-//! All are on unless somebody says otherwise, and only then is it Raft. `docs/reference/raft.md` has a run for each that shows what
-//! breaks without it.
+//! All are enabled by default, and the protocol is Raft only if they all are. `docs/reference/raft.md` lists a run for
+//! each rule that shows what breaks without it.
 
-/// A rule of Raft that can be switched off.
+/// A rule of Raft that can be disabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Rule {
-    /// A server votes once in a term (§5.2).
+    /// A node votes for at most one candidate in a term (§5.2).
     OneVote = 0,
-    /// A vote is on disk before it is sent (dissertation §3.8).
+    /// A vote is persisted before it is sent (dissertation §3.8).
     VoteOnDisk = 1,
-    /// Entries are on disk before they are acknowledged (dissertation §3.8).
+    /// Entries are persisted before they are acknowledged (dissertation §3.8).
     EntriesOnDisk = 2,
-    /// Nobody votes for a candidate whose log is behind (§5.4.1).
+    /// The election restriction: a node rejects a candidate whose log is less up-to-date than its own (§5.4.1).
     CompareLogs = 3,
-    /// By counting, a leader commits only entries of its own term (§5.4.2).
+    /// A leader commits only entries from its own term by counting replicas (§5.4.2).
     CountOwnTerm = 4,
-    /// A follower appends entries only after the entry that comes before them (§5.3).
+    /// The consistency check: a follower's log must have an entry with prevLogTerm at prevLogIndex (§5.3).
     CheckPrev = 5,
-    /// A follower cuts its log only where it contradicts the leader's (§5.3).
+    /// A follower truncates its log only where it conflicts with the leader's (§5.3).
     CutAtConflict = 6,
-    /// A follower refuses the AppendEntries of an older term (§5.1).
+    /// A follower rejects AppendEntries from an earlier term (§5.1).
     RefuseOldTerm = 7,
-    /// A server does not install a snapshot that brings nothing new (dissertation §5.1).
+    /// A node does not install a snapshot whose entries it already has (dissertation §5.1).
     KeepKnown = 8,
-    /// A snapshot holds the sessions of clients (dissertation §5.1).
+    /// A snapshot includes the client sessions (dissertation §5.1).
     SessionsInSnapshot = 9,
-    /// The latest configuration in the log counts, committed or not (dissertation §4.1).
+    /// A node uses the latest configuration in its log, whether or not it is committed (dissertation §4.1).
     ConfigFromLog = 10,
-    /// A configuration goes when its entry is cut (dissertation §4.1).
+    /// A node reverts a configuration whose entry is truncated (dissertation §4.1).
     ConfigRollsBack = 11,
-    /// No change of the members begins before the last one is committed (dissertation §4.1).
+    /// A membership change starts only after the previous one is committed (dissertation §4.1).
     OneChange = 12,
-    /// A leader changes the members only once an entry of its own term is committed (the erratum of 2015).
+    /// A leader starts a membership change only after committing an entry from its own term (the erratum of 2015).
     ChangeAfterOwnEntry = 13,
-    /// Several voters are changed through a joint configuration (dissertation §4.3).
+    /// A change of several voters uses joint consensus (dissertation §4.3).
     Joint = 14,
-    /// While two configurations are joint, each needs a majority of its own (dissertation §4.3).
+    /// Joint consensus requires separate majorities of C_old and C_new (dissertation §4.3).
     BothMajorities = 15,
-    /// A leader that has removed itself does not count itself (dissertation §4.2.2).
+    /// A leader that is removing itself does not count itself towards a majority (dissertation §4.2.2).
     RemovedDoesNotCount = 16,
-    /// A leader asks a majority before it answers a read (dissertation §6.4).
+    /// A leader confirms its leadership with a round of heartbeats before it serves a read (dissertation §6.4).
     RoundForReads = 17,
-    /// A leader answers no read before an entry of its own term is committed (dissertation §6.4).
+    /// A leader serves reads only after committing an entry from its own term (dissertation §6.4).
     OwnEntryForReads = 18,
-    /// With leases, whoever has just heard a leader votes for nobody else (dissertation §6.4.1).
+    /// With CheckQuorum, a node that has recently heard from a leader ignores RequestVote. Leases depend on this
+    /// (dissertation §6.4.1).
     LeaseNeedsVotes = 19,
-    /// With leases, neither does a server that has just started.
+    /// With leases, a node that has just restarted assumes that it has recently heard from a leader.
     LeaseAndRestart = 20,
-    /// With leases, a server does not forget whom it heard when its term rises.
+    /// With leases, a node remembers its last contact with a leader when its term increases.
     LeaseAndTerms = 21,
-    /// A leader has no lease once it has told another server to stand (dissertation §6.4.1).
+    /// A leader gives up its lease when it sends TimeoutNow (dissertation §6.4.1).
     LeaseAndTransfer = 22,
-    /// With PreVote, whoever has just heard a leader refuses (dissertation §9.6).
+    /// A node that has recently heard from a leader rejects PreVote (dissertation §9.6).
     PreVoteLease = 23,
-    /// A command of a session runs once, however often it is in the log (dissertation §6.3).
+    /// A session's command is applied only once, even if the log has duplicates of it (dissertation §6.3).
     RunOnce = 24,
-    /// A new voter gets the log before it votes (dissertation §4.2.1).
+    /// A new voter catches up with the log before it joins the configuration (dissertation §4.2.1).
     CatchUp = 25,
-    /// A leader hands over only to a server that has all of its log (dissertation §3.10).
+    /// A leader sends TimeoutNow only once the target has its whole log (dissertation §3.10).
     TransferWhenCaughtUp = 26,
 }
 
 impl Rule {
-    /// All of them, in the order of their numbers.
+    /// All rules, in the order of their numbers.
     pub const ALL: [Self; 27] = [
         Self::OneVote,
         Self::VoteOnDisk,

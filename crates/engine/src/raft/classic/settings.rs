@@ -1,4 +1,4 @@
-//! The settings of the paper's Raft, and of what the dissertation and its followers add.
+//! The settings of Raft, including the extensions from the dissertation and from implementations such as etcd.
 
 use super::members::Configuration;
 use super::options::RuleOptions;
@@ -6,87 +6,85 @@ use super::rule::Rule;
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 
-/// How a leader finds where a follower's log agrees with its own (paper §5.3).
+/// How a leader finds the last index at which a follower's log matches its own (§5.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Backtracking {
-    /// One entry back after each refusal.
+    /// The leader decrements nextIndex by one after each rejection.
     #[default]
     OneByOne,
-    /// The follower names its last index, or the term it has there and the first index of that term.
+    /// The follower returns the conflicting term and its first index, or its last index if its log is too short.
     TermHint,
-    /// The follower names its last entry whose term is not above the leader's, and the leader does the same.
+    /// The follower returns its last entry whose term and index are at most prevLogTerm and prevLogIndex. The leader
+    /// then searches its own log in the same way.
     TwoSidedHint,
 }
 
-/// What a candidate does once a majority has refused it.
+/// What a candidate does once it has too many rejections to win.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum WhenRefused {
     /// It waits for its election timeout (the paper).
     #[default]
     Waits,
-    /// It becomes follower of the same term (etcd).
+    /// It becomes a follower in the same term (etcd).
     StepsDown,
 }
 
-/// How a read is answered (dissertation §6.4).
+/// How reads are served (dissertation §6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Reads {
-    /// As an entry, when it is applied.
+    /// The read is appended to the log, and served when its entry is applied.
     Log,
-    /// Once a majority has answered a heartbeat that was sent after the read was asked.
+    /// ReadIndex: the read is served once a majority has responded to a heartbeat that was sent after it arrived.
     #[default]
     Index,
-    /// At once, as long as nobody else can have been elected.
+    /// The leader serves the read immediately while it holds a lease, and otherwise uses ReadIndex.
     Lease,
-    /// At once, by whoever is asked: what it shows may be old.
+    /// Any node serves the read immediately from its own state machine, so the result may be stale.
     Local,
 }
 
-/// Rules beyond the plain paper.
+/// Optional extensions to Figure 2.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rules {
-    /// Ask before raising the term (dissertation §9.6), with the lease rule: whoever heard from a live leader within the
-    /// shortest election timeout refuses.
+    /// PreVote: a node asks whether it could win before it increments its term (dissertation §9.6). A voter that has
+    /// heard from a leader within the minimum election timeout rejects the request.
     pub pre_vote: bool,
-    /// A leader that has not heard from a majority for an election timeout steps down (dissertation §6.2), and the lease
-    /// rule holds for plain votes (dissertation §4.2.3; paper §6).
+    /// CheckQuorum: a leader that has not heard from a majority for an election timeout steps down (dissertation §6.2).
+    /// A node that has recently heard from a leader also ignores RequestVote (§6; dissertation §4.2.3).
     pub check_quorum: bool,
-    /// A new leader appends an entry of its own at once (paper §8).
+    /// A new leader immediately appends a no-op entry (§8).
     pub no_op: bool,
 }
 
-/// Timeouts in whole milliseconds.
+/// The settings that all nodes of a Raft cluster share. Timeouts are whole milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassicSettings {
-    /// The shortest election timeout.
+    /// The minimum election timeout.
     pub election_min_ms: u32,
-    /// The longest election timeout, exclusive unless it equals the shortest.
+    /// The maximum election timeout, which is exclusive unless it equals the minimum.
     pub election_max_ms: u32,
-    /// From one heartbeat to the next.
+    /// The heartbeat interval.
     pub heartbeat_ms: u32,
-    /// How many entries one AppendEntries carries at most.
+    /// The maximum number of entries in one AppendEntries.
     pub batch: u8,
-    /// How logs are brought together.
     pub backtracking: Backtracking,
-    /// What a candidate does once a majority has refused it.
+    /// What a candidate does once it has too many rejections to win.
     pub refused: WhenRefused,
-    /// Rules beyond the plain paper.
     pub rules: Rules,
-    /// Servers that belong to the cluster only once somebody adds them.
+    /// The nodes that are not in the initial configuration, and join only through a membership change.
     pub newcomers: ReplicaSet,
-    /// After how many applied entries a server takes a snapshot; 0: only when asked.
+    /// The number of applied entries between snapshots. With 0, a node takes a snapshot only on request.
     pub snapshot_every: u32,
-    /// How many entries before the end of its snapshot a server keeps.
+    /// The number of trailing entries that stay in the log although a snapshot covers them.
     pub snapshot_keep: u32,
-    /// In how many chunks a snapshot is sent.
+    /// The number of chunks in which a snapshot is sent.
     pub snapshot_chunks: u8,
-    /// After how many rounds of catching up that were too long a new voter is given up.
+    /// The number of slow catch-up rounds after which the leader aborts a membership change.
     pub catch_up_rounds: u8,
-    /// How reads are answered.
     pub reads: Reads,
-    /// By how much clocks may differ in their speed, in percent; leases are shorter by that.
+    /// The assumed bound on clock drift. A lease lasts the minimum election timeout divided by 1 + this percentage.
     pub lease_drift_percent: u8,
-    /// How many sessions of clients are kept.
+    /// The maximum number of client sessions.
     pub sessions_max: u8,
     /// The disabled rules and the other choices that change a rule.
     pub off: RuleOptions,
@@ -116,20 +114,20 @@ impl Default for ClassicSettings {
 }
 
 impl ClassicSettings {
-    /// Whether a rule of Raft is on.
+    /// Whether a rule is enabled.
     #[must_use]
     #[inline]
     pub const fn has(&self, rule: Rule) -> bool {
         !self.off.contains(rule)
     }
 
-    /// The configuration that all servers are set to, of so many.
+    /// The initial configuration of a cluster with `replicas` nodes.
     #[must_use]
     pub const fn initial(&self, replicas: u8) -> Configuration {
         Configuration::of(ReplicaSet::first(replicas).without(self.newcomers))
     }
 
-    /// The longest time for which a server waits before it seeks votes, in microseconds.
+    /// The maximum election timeout, in microseconds.
     #[must_use]
     pub fn longest_timeout_us(&self) -> u64 {
         u64::from(self.election_max_ms) * MICROS_PER_MILLI

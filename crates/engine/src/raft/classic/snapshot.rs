@@ -1,31 +1,30 @@
-//! What the state machine held at some entry, in the place of the entries that led there (§7).
+//! Snapshots, which replace a prefix of the log with the state that results from it (§7).
 
 use super::entry_id::EntryId;
-use super::members::Placed;
+use super::members::IndexedConfiguration;
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 use crate::raft::listener::{Session, encode_sessions};
 use crate::raft::log::{EpochEnd, SnapshotContents};
 use std::sync::Arc;
 
-/// Where a log ends, or an entry stands: (term, index).
+/// The term and index of a log entry.
 pub type LogPosition = (u32, u64);
 
-/// A snapshot. It is shared and never changed.
+/// An immutable snapshot, which nodes and messages share.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The last entry that it stands for.
+    /// lastIncludedTerm and lastIncludedIndex.
     pub last: LogPosition,
-    /// The configuration as of there.
-    pub members: Placed,
-    /// What the state machine held, rising by key.
+    /// The latest configuration as of lastIncludedIndex.
+    pub members: IndexedConfiguration,
+    /// The contents of the state machine, sorted by key.
     pub map: Vec<(u16, u64)>,
-    /// The sessions of clients.
+    /// The client sessions.
     pub sessions: Vec<Session>,
 }
 
 impl Snapshot {
-    /// lastIncludedTerm and lastIncludedIndex.
     pub(super) fn last_included(&self) -> EntryId {
         self.last.into()
     }
@@ -49,20 +48,20 @@ impl Snapshot {
     }
 }
 
-/// A snapshot that is on its way to a server.
+/// A snapshot that a leader is sending to a follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotTransfer {
     pub snapshot: Arc<Snapshot>,
-    /// The chunk that was sent last, from 0.
+    /// The most recently sent chunk, counted from 0.
     pub chunk: u8,
 }
 
-/// A snapshot that is coming in.
+/// A snapshot of which a follower has received some chunks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Partial {
+pub(super) struct IncomingSnapshot {
     pub from: ReplicaId,
-    /// The last entry that it includes.
+    /// lastIncludedTerm and lastIncludedIndex.
     pub last: EntryId,
-    /// How many of its chunks are stored.
+    /// The number of stored chunks.
     pub stored: u8,
 }

@@ -1,15 +1,16 @@
-//! Roles and what is kept across a restart (figure 2).
+//! Roles and persistent state (Figure 2).
 //!
-//! | from | to | when | term |
+//! | From | To | Trigger | Term |
 //! | --- | --- | --- | --- |
-//! | Follower, Candidate | Candidate | its election timeout | + 1 |
-//! | Follower, PreCandidate, Candidate | PreCandidate | its election timeout, with PreVote | same |
-//! | PreCandidate | Candidate | a majority would vote for it | + 1 |
-//! | Candidate | Leader | a majority voted for it | same |
-//! | PreCandidate, Candidate | Follower | a leader of its term speaks; or a majority refused it and the setting says so | same |
-//! | any | Follower | a message of a later term | the message's |
-//! | Leader | Follower | CheckQuorum: no majority heard for an election timeout; or it belongs to the cluster no more | same |
-//! | Follower, Candidate | Candidate | the leader hands over to it | + 1 |
+//! | Follower, Candidate | Candidate | Election timeout | + 1 |
+//! | Follower, PreCandidate, Candidate | PreCandidate | Election timeout, with PreVote | Same |
+//! | PreCandidate | Candidate | A majority grants pre-votes | + 1 |
+//! | Follower, PreCandidate, Candidate | Candidate | TimeoutNow | + 1 |
+//! | Candidate | Leader | A majority grants votes | Same |
+//! | PreCandidate, Candidate | Follower | A request from the leader of the term | Same |
+//! | PreCandidate, Candidate | Follower | Too many rejections to win, with `WhenRefused::StepsDown` | Same |
+//! | Leader | Follower | CheckQuorum fails, or the leader's removal is committed | Same |
+//! | Any | Follower | A message with a higher term | The message's |
 
 use super::members::Members;
 use super::snapshot::{Snapshot, SnapshotTransfer};
@@ -21,41 +22,41 @@ use crate::raft::replica::DiskContents;
 use crate::raft::voters::Voters;
 use std::sync::Arc;
 
-/// What a leader knows of a follower.
+/// A leader's replication state for one follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// nextIndex: the next entry to send.
     pub next: u64,
-    /// matchIndex: up to where its log is known to agree; 0 while unknown.
+    /// matchIndex: the highest index that is known to match the leader's log; 0 while unknown.
     pub matched: u64,
     /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting.
     pub is_streaming: bool,
     /// Whether the leader awaits a response before it sends more entries.
     pub is_waiting: bool,
-    /// When it was last heard, in local microseconds.
+    /// When the follower last responded, in local microseconds.
     pub heard_us: Option<u64>,
-    /// The latest round that it answered.
+    /// The latest round of heartbeats to which the follower has responded.
     pub round: u32,
-    /// The snapshot that is on its way there; until it has arrived no AppendEntries go.
+    /// The snapshot transfer in progress. The leader sends the follower no AppendEntries until it ends.
     pub sending: Option<SnapshotTransfer>,
 }
 
 impl Progress {
-    /// Of somebody whose log the leader does not know yet.
+    /// The initial progress of a follower, with `next` as its nextIndex.
     #[must_use]
     pub const fn unknown(next: u64) -> Self {
-        // Empty logs agree; nothing needs to be tried out.
+        // Every log matches at index 0, so no probing is needed.
         let is_streaming = next == 1;
         Self { next, matched: 0, is_streaming, is_waiting: false, heard_us: None, round: 0, sending: None }
     }
 }
 
-/// Answers to a campaign.
+/// The responses in an election or a PreVote phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// Those who said yes, itself included.
+    /// The nodes that granted their vote, including the candidate.
     pub granted: ReplicaSet,
-    /// Those who said no.
+    /// The nodes that rejected the candidate.
     pub refused: ReplicaSet,
 }
 
@@ -70,31 +71,28 @@ impl Tally {
     }
 }
 
-/// A role with what belongs to it. Its timers are in the timer table.
+/// A role, with the state that is specific to it. Its timers are in the timer table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Follows whoever leads.
     Follower {
-        /// The leader, once it has spoken in this term.
+        /// The leader of the current term, once the follower has heard from it.
         leader: Option<ReplicaId>,
     },
-    /// Asks whether it could win; the term stays (dissertation §9.6).
+    /// Is collecting pre-votes, and has not incremented its term (dissertation §9.6).
     PreCandidate(Tally),
-    /// Asks for votes.
     Candidate(Tally),
-    /// Leads.
     Leader {
-        /// What it knows of each server; its own line is not used.
+        /// The progress of each follower. The leader has an entry too, which replication does not use.
         progress: ById<Progress>,
-        /// Who was heard since CheckQuorum last looked, itself included.
+        /// The nodes that have responded since the last CheckQuorum, including the leader.
         heard: ReplicaSet,
-        /// The first index of its term: by counting it commits nothing before it (§5.4.2).
+        /// The first index of the leader's term. It commits no earlier entry by counting replicas (§5.4.2).
         first: u64,
     },
 }
 
 impl Role {
-    /// The shape under which it is drawn.
+    /// The role without its state, in the form that Raft and KRaft share.
     #[must_use]
     pub const fn kind(&self) -> RoleKind {
         match self {
@@ -121,20 +119,20 @@ impl Role {
                 out.u8(3);
                 out.u64(*first);
                 out.u32(heard.0);
-                for (id, it) in progress.iter() {
+                for (id, progress) in progress.iter() {
                     if !out.is_preview {
                         out.u8(id.0);
                     }
-                    out.u64(it.next);
-                    out.u64(it.matched);
-                    out.bool(it.is_streaming);
-                    out.bool(it.is_waiting);
-                    out.option(it.heard_us);
-                    if it.round > 0 {
+                    out.u64(progress.next);
+                    out.u64(progress.matched);
+                    out.bool(progress.is_streaming);
+                    out.bool(progress.is_waiting);
+                    out.option(progress.heard_us);
+                    if progress.round > 0 {
                         out.u8(2);
-                        out.u32(it.round);
+                        out.u32(progress.round);
                     }
-                    if let Some(SnapshotTransfer { snapshot, chunk }) = &it.sending {
+                    if let Some(SnapshotTransfer { snapshot, chunk }) = &progress.sending {
                         out.u8(3);
                         snapshot.encode(out);
                         out.u8(*chunk);
@@ -145,7 +143,7 @@ impl Role {
     }
 }
 
-/// What survives a crash: term, vote, log and snapshot. A server starts as a follower of that term.
+/// The persistent state: currentTerm, votedFor, the log and the snapshot. A node restarts from it as a follower.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// currentTerm.
@@ -154,16 +152,16 @@ pub struct Disk {
     pub voted: Option<ReplicaId>,
     /// log[].
     pub log: Log,
-    /// The commit index that it knows when it starts. A crash forgets it, as figure 2 has it (volatile); only a run that
-    /// begins in the middle sets it.
+    /// The initial commitIndex. It is volatile in Figure 2, so it is 0 after a crash. Only a run with a prepared
+    /// initial state, or the `PersistentCommit` variant, sets it.
     pub commit: u64,
-    /// The configurations that stand in the log, or in the snapshot.
+    /// The configurations in the log and in the snapshot.
     pub members: Members,
     pub snapshot: Option<Arc<Snapshot>>,
 }
 
 impl Disk {
-    /// A disk with these contents; by default it is empty.
+    /// A disk with these contents and no snapshot.
     #[must_use]
     pub fn of(contents: DiskContents) -> Self {
         let DiskContents { epoch, voted, committed, log, .. } = contents;

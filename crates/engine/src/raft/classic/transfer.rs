@@ -1,6 +1,6 @@
 //! Leadership transfer: a leader tells another node to start an election at once (dissertation §3.10).
 
-use super::duties::Transfer;
+use super::extensions::Transfer;
 use super::message::ClassicMessage;
 use super::note::{Cause, Note};
 use super::replica::{ClassicReplica, Cx, HEARTBEAT, TRANSFER};
@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 impl ClassicReplica {
     /// The target of the transfer in progress, if that prevents a request.
     pub(super) fn blocking_transfer(&self, is_affected: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
-        let target = self.duties.transfer.map(|transfer| transfer.to).filter(|&to| is_affected(to))?;
+        let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| is_affected(to))?;
         check!(rulebook::NO_TRANSFER, false, ["target" = target]);
         Some(target)
     }
@@ -45,10 +45,10 @@ impl ClassicReplica {
         let others = members.voters.iter().filter(|&id| id != self.id);
         // The lowest id breaks a tie.
         let best = || others.min_by_key(|&id| (Reverse(leader.match_index(id)), id));
-        let (target, pending) = (to.or_else(best), self.duties.transfer.map(|transfer| transfer.to));
+        let (target, pending) = (to.or_else(best), self.extensions.transfer.map(|transfer| transfer.to));
         // A transfer to the leader itself aborts the one in progress.
         if target == Some(self.id) && members.voters.contains(self.id) && pending.is_some() {
-            self.end_transfer(cx);
+            self.abort_transfer(cx);
             return Ok(None);
         }
         let valid = target.filter(|&to| to != self.id && members.voters.contains(to));
@@ -64,7 +64,7 @@ impl ClassicReplica {
             return Ok(None);
         }
         let is_behind = leader.match_index(to) < self.last_index();
-        self.duties.transfer = Some(Transfer { to, is_told: false });
+        self.extensions.transfer = Some(Transfer { to, is_timeout_now_sent: false });
         cx.arm(&mut self.timers, TRANSFER, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
         applied!(rulebook::START_TRANSFER, ["target" = to]);
         cx.note(Note::HandsOver { to, is_behind });
@@ -78,12 +78,13 @@ impl ClassicReplica {
     /// Sends TimeoutNow once the target has the whole log.
     pub(super) fn send_timeout_now(&mut self, cx: &mut Cx<'_>) {
         let last = self.last_index();
-        let Some(transfer) = self.duties.transfer.as_mut().filter(|transfer| !transfer.is_told) else { return };
-        let has_all = self.role.progress_mut(transfer.to).is_some_and(|it| {
-            check!(rulebook::TRANSFER, it.matched == last, ["matchIndex" = it.matched, "lastLogIndex" = last])
+        let Some(transfer) = self.extensions.transfer.as_mut().filter(|transfer| !transfer.is_timeout_now_sent) else { return };
+        let is_caught_up = self.role.progress_mut(transfer.to).is_some_and(|progress| {
+            let match_index = progress.matched;
+            check!(rulebook::TRANSFER, match_index == last, ["matchIndex" = match_index, "lastLogIndex" = last])
         });
-        if has_all || !self.options.enforces(Rule::TransferWhenCaughtUp) {
-            (transfer.is_told, self.duties.has_told) = (true, true);
+        if is_caught_up || !self.options.enforces(Rule::TransferWhenCaughtUp) {
+            (transfer.is_timeout_now_sent, self.extensions.has_sent_timeout_now) = (true, true);
             applied!(rulebook::TIMEOUT_NOW, ["target" = transfer.to]);
             cx.note(Note::ToldToStand { to: transfer.to });
             cx.send(transfer.to, ClassicMessage::TimeoutNow { term: self.current_term });
@@ -91,12 +92,12 @@ impl ClassicReplica {
     }
 
     /// Aborts the transfer, so that the leader accepts commands again.
-    pub(super) fn end_transfer(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn abort_transfer(&mut self, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, TRANSFER);
-        if let Some(Transfer { to, .. }) = self.duties.transfer.take() {
+        if let Some(Transfer { to, .. }) = self.extensions.transfer.take() {
             applied!(rulebook::ABORT_TRANSFER, ["target" = to]);
             cx.note(Note::KeepsLeading { to });
-            self.follow_up_change(cx);
+            self.continue_change(cx);
         }
     }
 

@@ -46,7 +46,12 @@ macro_rules! variants {
         pub enum Variant { $($variant,)* }
 
         static RULES: &[ProtocolRule] = &[$(
-            ProtocolRule { id: concat!("raft-variant-", $name), name: rulebook::$standard.name, source: "", switch: None },
+            ProtocolRule {
+                id: concat!("raft-variant-", $name),
+                name: rulebook::$standard.name,
+                source: "",
+                switch: None,
+            },
         )*];
 
         impl Variant {
@@ -127,8 +132,10 @@ impl Variant {
 macro_rules! quorum_rules {
     ($($standard:ident = $id:literal;)*) => {
         /// Each rule that mentions a majority, with its counterpart for separate quorum sizes.
-        pub(super) static QUORUM_RULES: &[(&ProtocolRule, ProtocolRule)] =
-            &[$((&rulebook::$standard, ProtocolRule { id: $id, name: rulebook::$standard.name, source: "", switch: None }),)*];
+        pub(super) static QUORUM_RULES: &[(&ProtocolRule, ProtocolRule)] = &[$((
+            &rulebook::$standard,
+            ProtocolRule { id: $id, name: rulebook::$standard.name, source: "", switch: None },
+        ),)*];
     };
 }
 

@@ -1,24 +1,24 @@
-//! Clients that wait for an answer of a server, and reads that wait at the leader.
+//! Pending client requests, and reads that are waiting at the leader.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 
-/// Who wants to read.
+/// The origin of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reader {
-    /// A client of this server.
+    /// A client of this node.
     Client { ticket: u32, key: u16 },
-    /// Another server, which answers its client itself.
+    /// A follower that sent ReadIndex, and responds to its client itself.
     Server { id: ReplicaId, ticket: u32 },
 }
 
-/// A read that waits at a leader.
+/// A read that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Read {
     pub reader: Reader,
-    /// What was committed when it was asked, and the round that a majority must answer; nothing before the leader has
-    /// committed an entry of its own term, because it does not know what is committed until then.
-    pub begun: Option<(u64, u32)>,
+    /// The read index, and the round that a majority must confirm. It is `None` until the leader has committed an entry
+    /// from its own term, because only then is its commitIndex up to date.
+    pub index_and_round: Option<(u64, u32)>,
 }
 
 impl Read {
@@ -35,30 +35,30 @@ impl Read {
                 out.u32(ticket);
             }
         }
-        out.option(self.begun.map(|(index, _)| index));
-        out.u32(self.begun.map_or(0, |(_, round)| round));
+        out.option(self.index_and_round.map(|(index, _)| index));
+        out.u32(self.index_and_round.map_or(0, |(_, round)| round));
     }
 }
 
-/// Until when a client of this server waits.
+/// The event that a pending request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WaitCondition {
-    /// Its entry is applied, while this server leads.
+    /// The request's entry is applied while this node is the leader.
     Entry { index: u64 },
-    /// The leader says what is committed.
-    LeaderSays { key: u16 },
-    /// Everything up to that index is applied.
+    /// The leader responds to ReadIndex.
+    ReadIndex { key: u16 },
+    /// lastApplied reaches the read index.
     Applied { index: u64, key: u16 },
 }
 
-/// A client that waits for an answer of this server.
+/// A client request to which this node has not yet responded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Waiting {
+pub struct PendingRequest {
     pub ticket: u32,
     pub until: WaitCondition,
 }
 
-impl Waiting {
+impl PendingRequest {
     pub(super) fn encode(&self, out: &mut Encoder) {
         out.u32(self.ticket);
         match self.until {
@@ -66,7 +66,7 @@ impl Waiting {
                 out.u8(0);
                 out.u64(index);
             }
-            WaitCondition::LeaderSays { key } => {
+            WaitCondition::ReadIndex { key } => {
                 out.u8(1);
                 out.u32(key.into());
             }

@@ -18,7 +18,6 @@ mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 
-mod questions;
 mod audit;
 mod branches;
 mod causes;
@@ -27,11 +26,11 @@ mod descriptions;
 mod determinism;
 mod disks;
 mod elections;
+mod executor_modes;
 mod executors;
 mod experiments;
 mod extensions;
 mod figures;
-mod executor_modes;
 mod histories;
 mod hunt;
 mod interventions;
@@ -42,6 +41,7 @@ mod partial_connectivity;
 mod periodic_sync;
 mod properties;
 mod protocols;
+mod questions;
 mod safe_changes;
 mod simulation;
 mod sweeps;

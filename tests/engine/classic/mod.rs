@@ -11,9 +11,9 @@
 //! | `lab` | servers as values, with a test in the place of network and clock |
 
 mod cases;
+mod extensions;
 mod lab;
 mod paper;
 mod random;
 mod scripts;
-mod extensions;
 mod switches;

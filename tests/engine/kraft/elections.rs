@@ -1,6 +1,8 @@
 //! Startup and elections.
 
-use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, fetch, fetched, fine, granted, records, vote};
+use super::single_node::{
+    ET, FORMS, Given, SingleNode, answer, begin_quorum, fetch, fetched, fine, granted, records, vote,
+};
 use raftwerk::executor::EventExecutor;
 use raftwerk::raft::kraft::{Address, Answer, Body, Bootstrap, ErrorCode, KRaftMessage};
 use raftwerk::raft::{

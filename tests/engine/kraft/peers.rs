@@ -1,6 +1,8 @@
 //! KRaft cases of other test suites and of Kafka's bug reports.
 
-use super::single_node::{ET, FORMS, Given, SingleNode, answer, end_quorum, fetch, fetched, fine, granted, pre_vote, vote};
+use super::single_node::{
+    ET, FORMS, Given, SingleNode, answer, end_quorum, fetch, fetched, fine, granted, pre_vote, vote,
+};
 use raftwerk::raft::kraft::{Address, Body, ErrorCode, FetchOutcome};
 use raftwerk::raft::{
     AppendError, EpochEnd, Form, Replica, ReplicaId, RequestError, RoleKind, TaskError, TimerKind, UserRequest,

@@ -1,6 +1,8 @@
 //! PreVote, and which records a follower appends.
 
-use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, fetched, fine, granted, pre_vote, records};
+use super::single_node::{
+    ET, FORMS, Given, SingleNode, answer, begin_quorum, fetched, fine, granted, pre_vote, records,
+};
 use raftwerk::raft::kraft::{Answer, Body, ErrorCode, KRaftMessage};
 use raftwerk::raft::{Form, ReplicaId, RoleKind, TimerKind};
 

@@ -1,6 +1,8 @@
 //! Replication and listeners.
 
-use super::single_node::{FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fetched, fine, granted, records, vote};
+use super::single_node::{
+    FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fetched, fine, granted, records, vote,
+};
 use raftwerk::raft::kraft::{Address, Answer, Body, Bootstrap, ClusterId, ErrorCode, FetchOutcome, KRaftMessage};
 use raftwerk::raft::{EpochEnd, Fault, Form, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
 

@@ -104,7 +104,9 @@ impl ProtocolSettings {
     pub(crate) fn for_preview(&self) -> Option<Self> {
         let preview = match self {
             Self::KRaft(settings)
-                if settings.behaviour == kraft::Behaviour::V1 && !self.changes_voters() && settings.snapshot_every == 0 =>
+                if settings.behaviour == kraft::Behaviour::V1
+                    && !self.changes_voters()
+                    && settings.snapshot_every == 0 =>
             {
                 Self::KRaft(KRaftSettings { behaviour: kraft::Behaviour::Preview, ..settings.clone() })
             }
@@ -255,7 +257,10 @@ impl ProtocolSettings {
     pub fn timing(&self) -> Timing {
         match self {
             Self::KRaft(settings) => Timing {
-                shortest_timeout_ms: settings.election_timeout_ms.min(settings.request_timeout_ms).min(settings.fetch_timeout_ms),
+                shortest_timeout_ms: settings
+                    .election_timeout_ms
+                    .min(settings.request_timeout_ms)
+                    .min(settings.fetch_timeout_ms),
                 idle_interval_ms: settings.fetch_max_wait_ms,
                 idle_timeout_ms: settings.fetch_timeout_ms.min(settings.request_timeout_ms),
                 timeout_spread_ms: None,
@@ -594,7 +599,9 @@ impl Replica for AnyReplica {
     fn loyal_to(&self, settings: &ProtocolSettings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId> {
         match (self, settings) {
             (Self::KRaft(replica), ProtocolSettings::KRaft(settings)) => replica.loyal_to(settings, now_us, candidate),
-            (Self::Classic(replica), ProtocolSettings::Classic(settings)) => replica.loyal_to(settings, now_us, candidate),
+            (Self::Classic(replica), ProtocolSettings::Classic(settings)) => {
+                replica.loyal_to(settings, now_us, candidate)
+            }
             (Self::KRaft(_), ProtocolSettings::Classic(_)) | (Self::Classic(_), ProtocolSettings::KRaft(_)) => None,
         }
     }

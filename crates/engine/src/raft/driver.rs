@@ -156,7 +156,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         faults: &mut dyn FaultHandler,
     ) -> Result<Option<u64>, TaskError> {
         let now_us = self.client.executor().now_us();
-        self.tasks_at_instant = if self.tasks_at_instant.0 == now_us { (now_us, self.tasks_at_instant.1 + 1) } else { (now_us, 1) };
+        self.tasks_at_instant =
+            if self.tasks_at_instant.0 == now_us { (now_us, self.tasks_at_instant.1 + 1) } else { (now_us, 1) };
         if self.tasks_at_instant.1 > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
             self.halt(kind, env, faults)?;
         }
@@ -267,7 +268,8 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> CompletedTask {
-        let completed = CompletedTask { number, kind, queued_for_us, result: self.after_task(kind, result, env, faults) };
+        let completed =
+            CompletedTask { number, kind, queued_for_us, result: self.after_task(kind, result, env, faults) };
         self.last_ran = Some(completed);
         completed
     }

@@ -138,7 +138,9 @@ impl Listener {
             Payload::Read { key } => Applied::Value(self.value(key)),
             Payload::Register => Applied::Value(Some(self.register(rules.most))),
             Payload::Add { session: 0, key, by, .. } => Applied::Value(Some(self.add(key, by))),
-            Payload::Add { session, number, key, by } => self.execute_in_session(session.into(), number, key, by, rules.runs_once),
+            Payload::Add { session, number, key, by } => {
+                self.execute_in_session(session.into(), number, key, by, rules.runs_once)
+            }
             _ => Applied::Value(None),
         }
     }

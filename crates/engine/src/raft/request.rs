@@ -64,9 +64,7 @@ pub enum UserRequest {
         epoch: u32,
     },
     /// Shut down gracefully within the timeout.
-    Shutdown {
-        timeout_us: u64,
-    },
+    Shutdown { timeout_us: u64 },
 }
 
 /// The type of a membership change.

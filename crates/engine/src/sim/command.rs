@@ -154,10 +154,7 @@ pub enum Command {
     /// Asks a KRaft leader to upgrade to kraft.version 1, which stores the voter set in the log so that it can change.
     Upgrade { replica: ReplicaId },
     /// Asks a replica to shut down gracefully.
-    Shutdown {
-        replica: ReplicaId,
-        timeout_ms: u32,
-    },
+    Shutdown { replica: ReplicaId, timeout_ms: u32 },
     /// Runs a pending event now: a message arrives early, a timer's deadline moves to the present, or a task runs ahead
     /// of the others on its executor, which stay queued.
     RunNow { event: EventName },
@@ -186,12 +183,7 @@ pub enum Command {
         is_held: bool,
     },
     /// Delivers an in-flight message a second time, `after_us` after the first delivery.
-    Duplicate {
-        from: ReplicaId,
-        to: ReplicaId,
-        number: u32,
-        after_us: u32,
-    },
+    Duplicate { from: ReplicaId, to: ReplicaId, number: u32, after_us: u32 },
     /// Delays an in-flight message.
     Delay {
         from: ReplicaId,
@@ -211,9 +203,7 @@ pub enum Command {
     },
     /// Spaces the voters' election timeouts evenly. The first keeps its deadline, and the others follow in the same
     /// order, `apart_us` apart. With 0 all expire together, which splits the vote.
-    SpaceTimers {
-        apart_us: u32,
-    },
+    SpaceTimers { apart_us: u32 },
     /// Pauses a replica: it runs no tasks, and incoming messages are queued. Its clock keeps running.
     Pause { replica: ReplicaId },
     /// Resumes a paused replica, starting with the timers and messages that became due during the pause.
@@ -225,15 +215,11 @@ pub enum Command {
         rate_ppm: u32,
     },
     /// Partitions the network: messages sent between groups are lost from now on. Individually cut links stay cut.
-    Partition {
-        groups: Groups,
-    },
+    Partition { groups: Groups },
     /// Removes the partition and restores every cut link.
     Heal,
     /// Adds a client.
-    AddClient {
-        options: ClientOptions,
-    },
+    AddClient { options: ClientOptions },
     /// Queues a write at a client, which sends it once its earlier requests have completed.
     ClientRequest {
         /// The client's index, from 0.

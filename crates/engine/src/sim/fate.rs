@@ -32,5 +32,9 @@ pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> Request
         return if is_same_entry { RequestResult::Committed } else { RequestResult::Overwritten };
     }
     let is_held = sim.ids().any(|id| epoch_at(id) == Some(epoch));
-    if is_held || sim.pending_requests().holds(client, number, offset) { RequestResult::Open } else { RequestResult::Lost }
+    if is_held || sim.pending_requests().holds(client, number, offset) {
+        RequestResult::Open
+    } else {
+        RequestResult::Lost
+    }
 }

@@ -23,9 +23,11 @@ fn changed_configuration(current: Configuration, how: MemberChange, nodes: Repli
         MemberChange::Add => {
             Configuration { voters: voters.union(nodes), learners: learners.without(nodes), ..Configuration::default() }
         }
-        MemberChange::Remove => {
-            Configuration { voters: voters.without(nodes), learners: learners.without(nodes), ..Configuration::default() }
-        }
+        MemberChange::Remove => Configuration {
+            voters: voters.without(nodes),
+            learners: learners.without(nodes),
+            ..Configuration::default()
+        },
         MemberChange::Learn => {
             Configuration { voters: voters.without(nodes), learners: learners.union(nodes), ..Configuration::default() }
         }
@@ -50,11 +52,15 @@ impl ClassicReplica {
     /// Derives the voters and the receivers from the configuration. A leader drops the progress of removed nodes.
     pub(super) fn apply_configuration(&mut self, cx: &mut Cx<'_>) {
         let configuration = self.current_configuration();
-        let voters =
-            if self.options.enforces(Rule::BothMajorities) { configuration.deciders() } else { Voters::new(configuration.with_a_vote()) };
+        let voters = if self.options.enforces(Rule::BothMajorities) {
+            configuration.deciders()
+        } else {
+            Voters::new(configuration.with_a_vote())
+        };
         self.voters = self.options.electors(voters);
         let own_id = ReplicaSet::only(self.id);
-        self.receivers = configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
+        self.receivers =
+            configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
         let next_index = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let new = Progress::unknown(next_index);
@@ -180,7 +186,8 @@ impl ClassicReplica {
         let Some(joiner) = joiners.get_mut(id) else { return };
         joiner.last_progress_us = cx.now_us;
         applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.goal]);
-        let progress_times_us = joiners.iter().filter(|(_, joiner)| !joiner.is_caught_up).map(|(_, joiner)| joiner.last_progress_us);
+        let progress_times_us =
+            joiners.iter().filter(|(_, joiner)| !joiner.is_caught_up).map(|(_, joiner)| joiner.last_progress_us);
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
         let remaining_us = (progress_times_us.min().unwrap_or(cx.now_us) + timeout_us).saturating_sub(cx.now_us);
         cx.arm(&mut self.timers, CATCH_UP, remaining_us);

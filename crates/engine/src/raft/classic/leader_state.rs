@@ -45,7 +45,11 @@ impl<'a> LeaderState<'a> {
 
     /// The nodes that have responded to a round of heartbeats or to a later one, and the leader itself.
     pub fn confirming(self, round: u32) -> ReplicaSet {
-        self.progress.iter().filter(|(id, progress)| *id == self.id || progress.round >= round).map(|(id, _)| id).collect()
+        self.progress
+            .iter()
+            .filter(|(id, progress)| *id == self.id || progress.round >= round)
+            .map(|(id, _)| id)
+            .collect()
     }
 }
 

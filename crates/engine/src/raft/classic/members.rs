@@ -107,7 +107,13 @@ impl Members {
     /// The latest configuration at or before `index`, or else the oldest known one.
     #[must_use]
     pub fn as_of(&self, index: u64) -> IndexedConfiguration {
-        self.0.iter().rev().find(|(entry_index, _)| *entry_index <= index).or(self.0.first()).copied().unwrap_or_default()
+        self.0
+            .iter()
+            .rev()
+            .find(|(entry_index, _)| *entry_index <= index)
+            .or(self.0.first())
+            .copied()
+            .unwrap_or_default()
     }
 
     /// Whether a node may start an election: it must be a voter in the latest committed configuration or in a later one

@@ -141,9 +141,7 @@ fn encode_round(round: u32, out: &mut Encoder) {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppendOutcome {
     /// Success: the follower's log matches the leader's up to `index`.
-    Matches {
-        index: u64,
-    },
+    Matches { index: u64 },
     /// The consistency check failed: the follower has no entry with prevLogTerm at prevLogIndex.
     Refused {
         /// prevLogIndex of the request.

@@ -111,10 +111,7 @@ pub enum Note {
         ours: LogEnd,
     },
     /// The node ignored a RequestVote because it recently heard from a leader (leader stickiness, with CheckQuorum).
-    Ignored {
-        from: ReplicaId,
-        term: u32,
-    },
+    Ignored { from: ReplicaId, term: u32 },
     /// A candidate or pre-candidate counted a response.
     Counted {
         from: ReplicaId,
@@ -126,16 +123,11 @@ pub enum Note {
         need: u8,
     },
     /// A candidate can no longer win and waits for its timeout.
-    Lost {
-        term: u32,
-    },
+    Lost { term: u32 },
     /// The node ignored a message that no longer applies to its term or role.
     Late { from: ReplicaId },
     /// The node rejected an AppendEntries or InstallSnapshot from an earlier term.
-    Stale {
-        from: ReplicaId,
-        term: u32,
-    },
+    Stale { from: ReplicaId, term: u32 },
     /// Another node is the leader of the same term, which violates Election Safety.
     Rival { from: ReplicaId, term: u32 },
     /// A leader appended a client's commands.

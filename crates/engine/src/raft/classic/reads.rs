@@ -11,7 +11,7 @@ use super::replica::{ClassicReplica, Cx, HEARTBEAT};
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::waiting::{Read, Reader, WaitCondition, PendingRequest};
+use super::waiting::{PendingRequest, Read, Reader, WaitCondition};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -104,7 +104,8 @@ impl ClassicReplica {
     }
 
     fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
-        settings.reads == Reads::Lease && !(self.extensions.has_sent_timeout_now && self.options.enforces(Rule::LeaseAndTransfer))
+        settings.reads == Reads::Lease
+            && !(self.extensions.has_sent_timeout_now && self.options.enforces(Rule::LeaseAndTransfer))
     }
 
     /// When a leader's lease ends, by its own clock.
@@ -198,9 +199,14 @@ impl ClassicReplica {
 
     /// Handles the response to ReadIndex. `index` is `None` if the responder is not the leader.
     pub(super) fn on_read_index_answer(&mut self, ticket: u32, index: Option<u64>, cx: &mut Cx<'_>) {
-        let is_match = |request: &PendingRequest| request.ticket == ticket && matches!(request.until, WaitCondition::ReadIndex { .. });
+        let is_match = |request: &PendingRequest| {
+            request.ticket == ticket && matches!(request.until, WaitCondition::ReadIndex { .. })
+        };
         let Some(position) = self.pending_requests.iter().position(is_match) else { return };
-        let PendingRequest { until: WaitCondition::ReadIndex { key }, .. } = self.pending_requests.remove(position) else { return };
+        let PendingRequest { until: WaitCondition::ReadIndex { key }, .. } = self.pending_requests.remove(position)
+        else {
+            return;
+        };
         match index {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
             None => {
@@ -223,7 +229,9 @@ impl ClassicReplica {
                     };
                     self.answer(request.ticket, answer, cx);
                 }
-                WaitCondition::Applied { index, key } if index <= last_applied => self.answer_read(request.ticket, key, cx),
+                WaitCondition::Applied { index, key } if index <= last_applied => {
+                    self.answer_read(request.ticket, key, cx)
+                }
                 _ => self.pending_requests.push(request),
             }
         }
@@ -232,7 +240,9 @@ impl ClassicReplica {
     /// Fails the requests that depend on the previous leader or term. Reads that only wait for lastApplied remain.
     pub(super) fn abort_requests(&mut self, cx: &mut Cx<'_>) {
         let reads = std::mem::take(&mut self.extensions.reads);
-        if !reads.is_empty() || self.pending_requests.iter().any(|request| !matches!(request.until, WaitCondition::Applied { .. })) {
+        if !reads.is_empty()
+            || self.pending_requests.iter().any(|request| !matches!(request.until, WaitCondition::Applied { .. }))
+        {
             applied!(rulebook::ABORT_REQUESTS);
         }
         for read in reads {

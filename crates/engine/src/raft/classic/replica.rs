@@ -11,8 +11,8 @@
 use super::arguments::{
     AppendEntries, AppendEntriesResponse, InstallSnapshot, InstallSnapshotResponse, RequestVote, RequestVoteResponse,
 };
-use super::extensions::{Change, LeaderExtensions};
 use super::entry_id::EntryId;
+use super::extensions::{Change, LeaderExtensions};
 use super::leader_state::LeaderState;
 use super::members::Members;
 use super::message::ClassicMessage;
@@ -21,7 +21,7 @@ use super::options::RuleOptions;
 use super::rule::Rule;
 use super::rulebook;
 use super::settings::{ClassicSettings, Reads};
-use super::snapshot::{LogPosition, IncomingSnapshot, Snapshot};
+use super::snapshot::{IncomingSnapshot, LogPosition, Snapshot};
 use super::state::{Disk, Progress, Role};
 use super::variant::Variant;
 use super::waiting::PendingRequest;
@@ -226,7 +226,8 @@ impl ClassicReplica {
     pub(super) fn hears_another_leader(&self, candidate: ReplicaId, settings: &ClassicSettings, now_us: u64) -> bool {
         let window_us = u64::from(settings.election_min_ms) * MICROS_PER_MILLI;
         self.leader() != Some(candidate)
-            && (self.is_leader() || self.leader_contact_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
+            && (self.is_leader()
+                || self.leader_contact_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < window_us))
     }
 
     // Transitions.

@@ -342,9 +342,10 @@ fn higher_match_index(
 fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u64, options: RuleOptions) {
     // A response to an earlier heartbeat leaves the request with entries in flight.
     let is_awaited = options.has_pipelining() || match_index >= progress.next;
-    let needs_snapshot = progress.sending.as_ref().is_some_and(|transfer| {
-        match_index < transfer.snapshot.last_included().index && match_index < log_start_index
-    });
+    let needs_snapshot = progress
+        .sending
+        .as_ref()
+        .is_some_and(|transfer| match_index < transfer.snapshot.last_included().index && match_index < log_start_index);
     if !needs_snapshot {
         progress.sending = None;
         progress.is_streaming = true;

@@ -78,7 +78,9 @@ impl ClassicReplica {
     /// Sends TimeoutNow once the target has the whole log.
     pub(super) fn send_timeout_now(&mut self, cx: &mut Cx<'_>) {
         let last = self.last_index();
-        let Some(transfer) = self.extensions.transfer.as_mut().filter(|transfer| !transfer.is_timeout_now_sent) else { return };
+        let Some(transfer) = self.extensions.transfer.as_mut().filter(|transfer| !transfer.is_timeout_now_sent) else {
+            return;
+        };
         let is_caught_up = self.role.progress_mut(transfer.to).is_some_and(|progress| {
             let match_index = progress.matched;
             check!(rulebook::TRANSFER, match_index == last, ["matchIndex" = match_index, "lastLogIndex" = last])

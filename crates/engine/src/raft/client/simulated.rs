@@ -56,7 +56,8 @@ impl RaftClient<MockEventExecutor<Task>> {
             }
         }
         let timer = timer.filter(|(_, state)| self.clock.global_us(state.at_us) <= due_us);
-        let upcoming = timer.map_or(NextWork::Task(number, task.kind()), |(timer, state)| NextWork::Timer(timer, state));
+        let upcoming =
+            timer.map_or(NextWork::Task(number, task.kind()), |(timer, state)| NextWork::Timer(timer, state));
         Some((due_us, upcoming))
     }
 

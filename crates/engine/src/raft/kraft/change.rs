@@ -80,7 +80,11 @@ impl KRaftReplica {
     /// The identifiers for a request to `peer`, with the peer's directory id from the latest voter set.
     pub(super) fn address_of(&self, peer: ReplicaId) -> Address {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(peer));
-        Address { directory: info.map_or(0, |info| info.directory), sender: self.sender_directory(), ..Address::of(peer) }
+        Address {
+            directory: info.map_or(0, |info| info.directory),
+            sender: self.sender_directory(),
+            ..Address::of(peer)
+        }
     }
 
     /// Reads the voters records from offset `from` on.
@@ -373,8 +377,7 @@ impl KRaftReplica {
 
     /// Completes the pending change if its record is committed. A leader that has removed itself then resigns.
     pub(super) fn commit_change(&mut self, high_watermark: u64, cx: &mut Cx<'_>) {
-        let is_committed =
-            |pending: &PendingChange| matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < high_watermark);
+        let is_committed = |pending: &PendingChange| matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < high_watermark);
         if let Some(PendingChange { kind, .. }) = self.change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);

@@ -169,7 +169,10 @@ pub enum Body {
         granted: bool,
     },
     /// Announces the leader of an epoch to a voter.
-    BeginQuorumEpochRequest { leader: ReplicaId, epoch: i32 },
+    BeginQuorumEpochRequest {
+        leader: ReplicaId,
+        epoch: i32,
+    },
     BeginQuorumEpochResponse {
         answer: Answer,
     },
@@ -221,7 +224,10 @@ pub enum Body {
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeRequest(Change),
     /// The response to a voter change. The receiver uses the leader and epoch only for UpdateRaftVoter.
-    ChangeResponse { kind: ChangeKind, answer: Answer },
+    ChangeResponse {
+        kind: ChangeKind,
+        answer: Answer,
+    },
     /// Asks a node which kraft.version it supports, before the leader adds it as a voter.
     ApiVersionsRequest,
     ApiVersionsResponse {
@@ -502,7 +508,8 @@ impl KRaftMessage {
     /// The properties that the cluster view displays.
     #[must_use]
     pub fn summary(&self) -> MessageSummary<MessageKind> {
-        let summary = |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
+        let summary =
+            |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
         match &self.body {
             Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Asks),
             Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Asks),

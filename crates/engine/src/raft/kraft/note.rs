@@ -166,9 +166,7 @@ pub enum Note {
         end_offset: u64,
     },
     /// A follower received a Fetch response with no records to append.
-    UpToDate {
-        end_offset: u64,
-    },
+    UpToDate { end_offset: u64 },
     /// The leader appended LeaderChange, the first record of its epoch.
     LeaderChangeAppended { offset: u64 },
     /// The high watermark advanced.
@@ -272,9 +270,7 @@ pub enum Note {
     /// The state machine was notified of a leader change. `leader` is `None` if the leader is unknown.
     Told { epoch: u32, leader: Option<ReplicaId> },
     /// The replica was asked to shut down gracefully.
-    ShutdownAsked {
-        timeout_ms: u32,
-    },
+    ShutdownAsked { timeout_ms: u32 },
     /// The graceful shutdown completed or timed out.
     ShutdownEnded {
         ended: ShutdownOutcome,

@@ -127,7 +127,8 @@ impl KRaftReplica {
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
             // Fetches from a new disk do not count for the voter's old key.
-            let counts = |follower: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, follower.directory);
+            let counts =
+                |follower: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, follower.directory);
             let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
             let is_silent = last_fetch_us.is_none_or(|at| cx.now_us.saturating_sub(at) >= period_us);
             if is_silent {

@@ -34,7 +34,8 @@ impl KRaftReplica {
         if !legal_last || from == self.id {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
-        if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch]) {
+        if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch])
+        {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if request_epoch > self.epoch {

@@ -127,9 +127,12 @@ impl ClientState {
 
     /// The armed timers: deadline in global microseconds, kind, and how many times each has been armed.
     pub fn alarms(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
-        [(self.request_timer.0, self.request_timer.1, self.timer_numbers.0), (self.next_us, ClientTimer::Next, self.timer_numbers.1)]
-            .into_iter()
-            .filter(|(at_us, ..)| *at_us != NEVER)
+        [
+            (self.request_timer.0, self.request_timer.1, self.timer_numbers.0),
+            (self.next_us, ClientTimer::Next, self.timer_numbers.1),
+        ]
+        .into_iter()
+        .filter(|(at_us, ..)| *at_us != NEVER)
     }
 
     /// The timer that fires first. Its deadline is [`NEVER`] if none is armed.
@@ -342,7 +345,10 @@ impl ClientState {
                 }
             }
             // Only the response to the latest attempt may redirect the client.
-            _ if !is_current || reply.attempt + 1 != request.attempts || self.request_timer.1 != ClientTimer::Timeout => {
+            _ if !is_current
+                || reply.attempt + 1 != request.attempts
+                || self.request_timer.1 != ClientTimer::Timeout =>
+            {
                 effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
             status => {
@@ -366,7 +372,10 @@ impl ClientState {
                     self.send(now_us, effects);
                 } else {
                     effects.push(ClientEffect::Note(ClientNote::BacksOff { number, to }));
-                    self.arm_request_timer(now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI, ClientTimer::Retry);
+                    self.arm_request_timer(
+                        now_us + u64::from(self.options.backoff_ms) * MICROS_PER_MILLI,
+                        ClientTimer::Retry,
+                    );
                 }
             }
         }

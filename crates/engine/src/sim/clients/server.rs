@@ -76,7 +76,10 @@ impl PendingRequests {
         result: Result<Option<u64>, RequestError>,
         leader: Option<ReplicaId>,
     ) -> Option<(Call, Result<AppendedAt, ReplyStatus>)> {
-        let index = self.requests.iter().position(|request| request.replica == replica && request.stage == Stage::Queued(task))?;
+        let index = self
+            .requests
+            .iter()
+            .position(|request| request.replica == replica && request.stage == Stage::Queued(task))?;
         let PendingRequest { call, .. } = self.requests[index];
         match result {
             Ok(Some(offset)) => {
@@ -122,9 +125,9 @@ impl PendingRequests {
 
     pub(in crate::sim) fn holds(&self, client: u8, number: u32, offset: u64) -> bool {
         let is_it = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
-        self.requests
-            .iter()
-            .any(|request| is_it(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset))
+        self.requests.iter().any(|request| {
+            is_it(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset)
+        })
     }
 
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {

@@ -173,9 +173,11 @@ impl Sim {
                 if self.is_paused(replica) { Ok(()) } else { Err(CommandError::IsNotPaused(replica)) }
             }
             Command::SetClock { replica, .. } => exists(replica),
-            Command::SetTimeout { replica, .. } => {
-                running_client(replica)?.replica().campaigns_on().map(|_| ()).ok_or(CommandError::NoElectionTimer(replica))
-            }
+            Command::SetTimeout { replica, .. } => running_client(replica)?
+                .replica()
+                .campaigns_on()
+                .map(|_| ())
+                .ok_or(CommandError::NoElectionTimer(replica)),
             Command::Edit { replica, edit } => {
                 running_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
             }
@@ -260,7 +262,11 @@ impl Sim {
                 self.in_flight(one.0, one.1, one.2, one.3)?;
                 self.in_flight(other.0, other.1, other.2, other.3)?;
                 let has_arrival_time = |name| self.network.arrives_us(name).is_some();
-                if one != other && has_arrival_time(one) && has_arrival_time(other) { Ok(()) } else { Err(CommandError::CannotSwap) }
+                if one != other && has_arrival_time(one) && has_arrival_time(other) {
+                    Ok(())
+                } else {
+                    Err(CommandError::CannotSwap)
+                }
             }
             Command::Duplicate { from, to, number, .. } => {
                 is_link(from, to)?;

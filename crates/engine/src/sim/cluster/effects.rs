@@ -16,7 +16,11 @@ impl Sim {
         if is_quiet {
             self.trace(
                 id,
-                TraceEventKind::Task { number: completed.number, kind: completed.kind, queued_for_us: completed.queued_for_us },
+                TraceEventKind::Task {
+                    number: completed.number,
+                    kind: completed.kind,
+                    queued_for_us: completed.queued_for_us,
+                },
             );
             self.scratch.run_encoder.task(completed.number, 0);
         } else {

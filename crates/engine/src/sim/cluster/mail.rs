@@ -3,7 +3,7 @@
 use super::{NextEvent, Sim};
 use crate::raft::{Answer, AnyMessage, Ask as RaftAsk, Replica, ReplicaId, RequestError, UserRequest};
 use crate::sim::clients::{
-    ClientEffect, Ask, Call, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
+    Ask, Call, ClientEffect, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
     client_id, client_number,
 };
 use crate::sim::network::{DeliveryKey, Flight};
@@ -28,7 +28,9 @@ impl Sim {
             NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
-                    self.with_cluster_client(client, |state, effects| state.on_reply(key.from, reply, replicas, now_us, effects));
+                    self.with_cluster_client(client, |state, effects| {
+                        state.on_reply(key.from, reply, replicas, now_us, effects)
+                    });
                 }
             }
         }
@@ -39,7 +41,11 @@ impl Sim {
     }
 
     /// Runs a closure on a client, then sends its requests and traces its notes.
-    pub(super) fn with_cluster_client(&mut self, client: u8, update: impl FnOnce(&mut ClientState, &mut Vec<ClientEffect>)) {
+    pub(super) fn with_cluster_client(
+        &mut self,
+        client: u8,
+        update: impl FnOnce(&mut ClientState, &mut Vec<ClientEffect>),
+    ) {
         let mut effects = Vec::new();
         update(&mut self.clients[usize::from(client)], &mut effects);
         for effect in effects {
@@ -127,7 +133,10 @@ impl Sim {
             Ok(position) => {
                 let Call { client, number, .. } = call;
                 self.clients[usize::from(client)].record_append(number, position);
-                self.trace(replica, TraceEventKind::Call(ClientNote::Taken { client, number, offset: position.offset }));
+                self.trace(
+                    replica,
+                    TraceEventKind::Call(ClientNote::Taken { client, number, offset: position.offset }),
+                );
             }
             Err(rejection) => self.reply(replica, call, rejection),
         }
@@ -168,7 +177,10 @@ impl Sim {
         out.u64(now_us);
         message.encode(out);
         let sent = self.network.send(from, to, message, now_us);
-        self.trace(from, TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.outcome, summary });
+        self.trace(
+            from,
+            TraceEventKind::Sent { to, number: sent.number, at_us: sent.at_us, fate: sent.outcome, summary },
+        );
     }
 
     /// Submits a request to a running `RaftClient`, and returns the number of its task.

@@ -51,7 +51,8 @@ impl HighWatermark {
         } else if committed > self.highest {
             (self.highest, self.voters) = (committed, changed.voters);
             // One task can commit an entry and then append a new configuration.
-            let has_appended = changed.before.role == RoleKind::Leader && changed.before.end_offset < changed.status.end_offset;
+            let has_appended =
+                changed.before.role == RoleKind::Leader && changed.before.end_offset < changed.status.end_offset;
             if has_appended && !self.is_on_majority(changed) {
                 self.voters = last_voters;
             }

@@ -96,7 +96,7 @@ export async function showFigure(page, language, { name, lesson, chapter, play, 
   await page.setViewportSize(isWide ? WIDE : SCREEN.viewport);
   await page.evaluate(() => localStorage.clear());
   await page.goto(new URL(`?lesson=${lesson}&chapter=${chapter}&lang=${language}${play ? `&play=${play}` : ""}`, page.url()).href);
-  await page.locator(".lesson .do").waitFor();
+  await page.locator(".lesson").waitFor();
   // A lesson ignores keys just after a change.
   await pass(page, 400);
   const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|直接看(问题|结果))$/ });

@@ -13,7 +13,7 @@ use raftwerk::sim::{Command, LinkConditions};
 fn started(given: Given) -> SingleNode {
     let mut node = given.start();
     node.run();
-    lone
+    node
 }
 
 /// A cluster with even links, so that a test knows what comes when.

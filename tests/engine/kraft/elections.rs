@@ -66,7 +66,7 @@ fn an_only_voter_that_was_candidate_wins_the_same_epoch() {
 fn former_leader(form: raftwerk::raft::Form) -> SingleNode {
     let mut node = Given::voter(2, form).stored(2, Some(0), None).start();
     node.run();
-    lone
+    node
 }
 
 #[test]
@@ -355,7 +355,7 @@ fn candidate(form: raftwerk::raft::Form, part: u32) -> SingleNode {
     let mut node = Given::voter(2, form).part(part).stored(1, None, Some(0)).start();
     node.run();
     assert_eq!(at(&node), (RoleKind::Candidate, 1));
-    lone
+    node
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn leader_of(given: Given, epoch_start: u8) -> SingleNode {
     let given = given.set(|settings| settings.fetch_timeout_ms = 2_000).log(&[(4, epoch_start)]);
     let node = given.stored(4, None, None).lead();
     assert_eq!(node.status().epoch, 5);
-    lone
+    node
 }
 
 /// Lets the leader's end offset be `end`.

@@ -15,7 +15,7 @@ fn at(node: &SingleNode) -> (RoleKind, u32) {
 fn started(given: Given) -> SingleNode {
     let mut node = given.start();
     node.run();
-    lone
+    node
 }
 
 #[test]

@@ -15,14 +15,14 @@ fn at(node: &SingleNode) -> (RoleKind, u32) {
 fn follower_of_2(form: Form) -> SingleNode {
     let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
     node.run();
-    lone
+    node
 }
 
 fn having_fetched(form: Form) -> SingleNode {
     let mut node = follower_of_2(form);
     let sent = node.take_sent();
     node.answer(2, &sent[0].1, fetched(fine(2, Some(2)), 0, None));
-    lone
+    node
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn prospective(voters: u8, form: Form) -> SingleNode {
     node.run();
     node.sleep(ET);
     assert_eq!(at(&node), (RoleKind::Prospective, 5));
-    lone
+    node
 }
 
 #[test]

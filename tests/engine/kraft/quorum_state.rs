@@ -40,7 +40,7 @@ fn stored(node: &SingleNode) -> (Option<u8>, Option<u8>, u32) {
 fn started(given: Given) -> SingleNode {
     let mut node = given.start();
     node.run();
-    lone
+    node
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn bootstrapped(voters: u8, observers: u8, form: Form) -> Given {
 fn leader(voters: u8, observers: u8, form: Form) -> SingleNode {
     let node = bootstrapped(voters, observers, form).stored(3, None, None).lead();
     assert_eq!((node.status().epoch, node.status().end_offset), (4, 3));
-    lone
+    node
 }
 
 /// The same after node 1 has fetched the three records, so that they are committed.
@@ -43,7 +43,7 @@ fn committed(voters: u8, observers: u8, form: Form) -> SingleNode {
         fetches(&mut node, 2, 3);
     }
     assert_eq!(node.status().committed, Some(3));
-    lone
+    node
 }
 
 /// From a node with its first disk.
@@ -540,7 +540,7 @@ fn measured(voters: u8, observers: u8, start: u8, form: Form) -> SingleNode {
         node.ask_now(UserRequest::Append { epoch: 5, key: 1, value, count: 1 }).expect("it leads");
     }
     assert_eq!(node.status().end_offset, 15);
-    lone
+    node
 }
 
 /// A fetch at `offset` in epoch 5; gives what is committed then.

@@ -36,7 +36,7 @@ fn high_watermark(node: &SingleNode) -> Option<u64> {
 fn follower_of_1(form: Form, epoch: u32) -> SingleNode {
     let mut node = Given::voter(2, form).stored(epoch, Some(1), None).start();
     node.run();
-    lone
+    node
 }
 
 /// The fetch that is in flight.

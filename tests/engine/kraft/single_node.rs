@@ -192,7 +192,7 @@ impl Given {
         }
         assert_eq!(node.role(), RoleKind::Leader);
         node.take_sent();
-        lone
+        node
     }
 }
 

@@ -31,7 +31,7 @@ fn leader(form: Form, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -
     let mut node = Given::voter(2, form).disk(disk).lead();
     assert_eq!(node.status().epoch, 5);
     node.take_sent();
-    lone
+    node
 }
 
 /// Epoch 1, end offset 4, all committed, and a snapshot of it.
@@ -42,7 +42,7 @@ fn leader_with_all_in_a_snapshot(form: Form) -> SingleNode {
     assert_eq!((node.status().end_offset, node.status().committed), (4, Some(4)));
     node.ask_now(UserRequest::TakeSnapshot).expect("there is something new");
     assert_eq!(node.replica().log().start(), id(4, 1));
-    lone
+    node
 }
 
 #[test]

@@ -437,6 +437,8 @@ fn every_room_looks_only_where_it_may() {
     let wrong = files().into_iter().flat_map(|(here, source)| {
         let parts: Vec<&str> = here.iter().map(String::as_str).collect();
         let name = here.join("/");
+        // A module of the engine re-exports its own released names.
+        let source = source.replace(&format!("pub use crate::compat::{}::*;", parts[parts.len() - 1]), "");
         faults(parts[0], &parts, &source).into_iter().map(move |fault| format!("{name}: {fault}"))
     });
     let wrong: Vec<String> = wrong.collect();

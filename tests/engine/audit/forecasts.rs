@@ -37,7 +37,7 @@ const ELECTION_VERDICTS: [&str; 19] = [
     "already voted",
 ];
 const ENTRY_VERDICTS: [&str; 7] = [
-    "Every future leader",
+    "Every leader of a later term",
     "might be lost",
     "No copy remains",
     ": safe",
@@ -257,7 +257,7 @@ fn entry_fault(session: &Session, row: &Forecast, text: &str, later: &[Sim]) -> 
         };
         return later.iter().any(commits).then_some("\"never\" is refuted");
     }
-    if text.contains(": safe") || text.contains("Every future leader") {
+    if text.contains(": safe") || text.contains("Every leader of a later term") {
         let newest_term = (1..=sim.replicas()).map(|node| term(sim, node)).max()?;
         let refutes = |sim: &Sim| {
             leaders(sim).iter().any(|&node| term(sim, node) > newest_term && !has_entry(sim, node, (offset, entry)))

@@ -223,7 +223,7 @@ fn only_a_change_that_endangers_the_log_voids_its_guarantee() {
         assert!(run.elect(id(1)));
         run.append(1, 1);
         run.run_ms(1_000);
-        assert_eq!(entries(&run)[0].reason.starts_with("Every future leader"), is_guaranteed, "{settings}");
+        assert_eq!(entries(&run)[0].reason.starts_with("Every leader of a later term"), is_guaranteed, "{settings}");
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::event::{Claim, Event, LastEntry, number};
 use crate::audit::facts::log;
-use raftwerk::raft::{Replica, RoleKind, TaskKind, Verdict};
-use raftwerk::sim::TraceEventKind;
+use raftwerk::raft::{ChangeError, Payload, Replica, RequestError, RoleKind, TaskKind, Verdict};
+use raftwerk::sim::{TraceEvent, TraceEventKind};
 
 /// The standard comparison of logs, with the word that the reason uses for it.
 fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool) -> bool {
@@ -249,6 +249,26 @@ pub static ALL: &[(&str, Claim)] = &[
             && values[2] < values[3]
             && event.marks_replicas()
             && event.follows(false)
+    }),
+    ("It is from term {n}, not my term {n}.", |event, values| {
+        event.term_at(event.after, event.subject()) == Some(values[0])
+            && event.has_term(values[1])
+            && values[0] < values[1]
+            && event.follows(false)
+    }),
+    ("My count of its replicas is only {n}.", |event, values| {
+        event.counted().len() as u64 == values[0] && event.marks_replicas() && event.follows(false)
+    }),
+    ("The previous change is not committed yet.", |event, _| {
+        let log = event.after.log(event.callout.node).expect("the leader is running");
+        let mut uncommitted =
+            (event.is().committed.unwrap_or(0)..log.end_offset()).filter_map(|offset| log.get(offset));
+        // A change whose new voter is still catching up has no entry yet.
+        let is_pending =
+            |line: &TraceEvent| line.what == TraceEventKind::Refused(RequestError::Change(ChangeError::Busy));
+        let has_entry =
+            uncommitted.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }));
+        (has_entry || event.after.last_step().iter().any(is_pending)) && event.follows(false)
     }),
     ("Changed rule: with non-voters, my count of replicas is {n}. I need {n}.", |event, values| {
         event.changes(&["only_voters", "removed_does_not_count"])

@@ -3,7 +3,7 @@
 use super::event::{Claim, Event, number};
 use crate::audit::facts::{Nodes, needed};
 use raftwerk::raft::{Replica, RoleKind, Verdict};
-use raftwerk::sim::{Sim, TraceEventKind};
+use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
@@ -111,8 +111,12 @@ pub static ALL: &[(&str, Claim)] = &[
         commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
     }),
     ("I cannot commit index {n}.", |event, values| awaits_commit(event, values) && !was_committed(event, values)),
-    ("I do not know yet that index {n} is committed.", |event, values| {
+    ("I cannot know yet that index {n} is committed.", |event, values| {
         awaits_commit(event, values) && was_committed(event, values)
+    }),
+    ("I reject this membership change.", |event, _| {
+        let is_refusal = |line: &TraceEvent| matches!(line.what, TraceEventKind::Refused(_));
+        event.is().role == RoleKind::Leader && event.after.last_step().iter().any(is_refusal)
     }),
     ("I mark index {n} as committed.", |event, values| commits(event, values) && event.is().role != RoleKind::Leader),
 ];

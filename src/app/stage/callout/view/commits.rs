@@ -70,8 +70,15 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
     let (own, index) = (speaker.current_term()?, speaker.index(offset));
     let is_older = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
-    let text = if is_older {
-        let term = speaker.term(entry_on(sim, decision.node, offset)?.epoch.into());
+    // Another leader has committed the entry, and the picture shows that.
+    let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
+    let term = || Some(speaker.term(entry_on(sim, decision.node, offset)?.epoch.into()));
+    let text = if is_unaware && is_older {
+        label!("callout-unaware-term", term = term()?, own = own)
+    } else if is_unaware {
+        label!("callout-unaware-count", have = have)
+    } else if is_older {
+        let term = term()?;
         label!("callout-earlier-term", have = have, all = voters.all().union(counted).len(), term = term, own = own)
     } else if !counted.without(voters.all()).is_empty() {
         label!("callout-counts-non-voters", have = have, need = need)
@@ -85,8 +92,7 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let result = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index),
         Outcome::Commit => label!("callout-commit", index = index),
-        // An earlier leader has committed the entry, and the picture shows that.
-        _ if is_committed(sim, decision.node, offset) => label!("callout-commit-unknown", index = index),
+        _ if is_unaware => label!("callout-commit-unknown", index = index),
         _ => label!("callout-no-commit", index = index),
     };
     Some((result, Reason { counted, entries: counted.iter().map(|id| (id, offset)).collect(), ..text.into() }))

@@ -122,7 +122,7 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   const { page, done } = await start("?assignment");
   for (const field of await page.locator("fieldset input").all()) await field.fill("0");
   await page.getByText("Challenges (0)").click();
-  await page.getByLabel("Elect a leader within two seconds.").check();
+  await page.getByLabel("Elect a leader that lasts three seconds.").check();
   await button(page, "Create link").click();
   const link = await page.getByRole("textbox", { name: "Link for students" }).inputValue();
 
@@ -130,10 +130,11 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   await enter(student.page, "008");
   const tab = await student.context.newPage();
   await tab.goto(await student.page.getByRole("link", { name: "Start the challenge" }).getAttribute("href"));
-  await button(tab, "150–300 ms").waitFor();
+  await button(tab, "2–4 s").waitFor();
   await tab.reload();
-  await button(tab, "150–300 ms").click();
   await tab.getByRole("link", { name: "Back to the assignment" }).waitFor();
+  await button(tab, "2–4 s").click();
+  await tab.locator("a.primary", { hasText: "Back to the assignment" }).waitFor();
   await tab.close();
   await button(student.page, "Problem 1, correct").waitFor();
   await button(student.page, "Use another id").click();
@@ -141,8 +142,8 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   await sees(student.page, "Problem 1 of 1 · not solved");
   await student.page.getByRole("link", { name: "Start the challenge" }).click();
   await button(student.page, "Hint").click();
-  await button(student.page, "150–300 ms").click();
-  await student.page.getByRole("link", { name: "Back to the assignment" }).click();
+  await button(student.page, "2–4 s").click();
+  await student.page.locator("a.primary", { hasText: "Back to the assignment" }).click();
   await button(student.page, "Show my result").click();
   await sees(student.page, "Answered: 1 of 1. Correct: 1.");
   await page.getByLabel("Paste results").fill(await resultText(student.page));
@@ -152,7 +153,7 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   assert.deepEqual(await rows(page, "By student"), [["007", "1", "1", "1", "1", "0", "0", "", "", "Answers Remove"]]);
   await button(page, "Answers").click();
   await sees(page, "Hints read: 1. Solutions shown: 0. Failed attempts: 0.");
-  await page.getByRole("link", { name: "Elect a leader within two seconds." }).click();
+  await page.getByRole("link", { name: "Elect a leader that lasts three seconds." }).click();
   await page.getByRole("button", { name: /, leader,/ }).first().waitFor();
   await done();
 });

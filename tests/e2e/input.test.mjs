@@ -26,14 +26,16 @@ test("three quick presses advance one chapter", async (t) => {
 });
 
 test("the focus stays in the lesson", async (t) => {
-  const page = await visit(t, "?lesson=how-many-may-fail");
+  const page = await visit(t, "?lesson=how-many-may-fail&beat=last");
   await button(page, "yes").focus();
-  for (const next of [page.locator(".lesson .primary"), button(page, "Just show me")]) {
+  const [forward, giveUp] = [page.locator(".lesson .primary"), button(page, "Just show me")];
+  do {
     await page.keyboard.press("Enter");
-    await until(page, "the next control", () => next.count());
+    await until(page, "the next control", () => forward.or(giveUp).count());
     assert.equal(await page.locator(".lesson:focus-within").count(), 1);
-    await next.focus();
-  }
+    await forward.or(giveUp).focus();
+    await pass(page, 400);
+  } while (await giveUp.count() === 0);
 });
 
 test("a field accepts input methods and dropped files", async (t) => {

@@ -114,9 +114,11 @@ for (const lang of ["en", "zh"]) {
         const controls = [".lesson .do > *", ...(hasCluster ? [".node .body"] : [])];
         // With reduced motion, each beat waits to be checked.
         const { opening = [], answer = [] } = beats?.[0][index] ?? {};
+        const declared = [PANELS.states, PANELS.sequence, EXECUTOR].filter((selector) => selectors(words, false).includes(selector));
+        const panel = declared.length > 0 || await page.locator(".node-table").count() === 0 ? declared : [PANELS.log];
         const checkBeats = async (passage) => {
           for (const beat of passage) {
-            const inView = [...controls, ".beats .says", words.startsWith("states") ? PANELS.states : PANELS.log, ...(beat.is_decision ? [".callout"] : []), ...("offset" in beat ? [".framed"] : [])];
+            const inView = [...controls, ".beats .says", ...panel, ...(beat.is_decision ? [".callout"] : []), ...("offset" in beat ? [".framed"] : [])];
             for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} beat ${beat.position}`, viewport, inView);
             await page.keyboard.press("PageDown");
           }

@@ -333,17 +333,18 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   const next = last.page.locator(".lesson a.primary");
   await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
   await next.click();
-  await last.page.locator(".page:has(.node-table) .lesson").getByText(words.restart.title).waitFor();
+  await last.page.locator(".page:not(:has(.executors)) .lesson").getByText(words.restart.title).waitFor();
   await last.done();
 });
 
 test("a lesson can be embedded, and opens in full at the same chapter", async () => {
-  const it = await open(browser, `${server.address}?embed&lesson=redirects-and-leases&chapter=6`, { viewport: { width: 640, height: 460 } });
+  const it = await open(browser, `${server.address}?embed&lesson=redirects-and-leases&chapter=6&beat=last`, { viewport: { width: 640, height: 460 } });
   const { page } = it;
   await page.getByText("Which value will node 2 return?").waitFor();
   assert.equal(await page.locator(".clock-rate").textContent(), "clock 50 %");
-  assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6$/);
+  assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6&beat=last$/);
   await page.locator(".choices button").first().click();
+  await skipBeats(page);
   await until(page, "the value that was read", async () => await page.getByRole("button", { name: /reply: ✓ x = 1/ }).count() > 0);
   assert.equal(await page.evaluate(() => localStorage.length), 0);
   await it.done();

@@ -35,12 +35,6 @@ for (const { chapter, play, result } of SCENES.map((name) => figures("en").find(
   const isDecided = async () => (await page.locator(".lesson").textContent()).includes(result) && await page.locator(".play-pause").count() === 0;
   for (let count = 0; !(await isDecided()); count += 1) {
     assert.ok(count < FRAMES_MAX, `the run never stops at: ${result}`);
-    // The run waits at a definition.
-    if (await page.locator(".play-pause").count() === 0) {
-      await capture();
-      frames.at(-1).delay = REST_MS;
-      await page.locator(".lesson .primary").click();
-    }
     await pass(page, FRAME_MS);
     await capture();
   }

@@ -81,8 +81,8 @@ async function beginAttempt(page) {
 }
 
 /** @param {Page} page */
-async function solveFigure16(page) {
-  await button(page, "150–300 ms").click();
+async function solveTiming(page) {
+  await button(page, "2–4 s").click();
   await page.getByText("You did it.").first().waitFor({ timeout: 60_000 });
 }
 
@@ -93,8 +93,8 @@ async function studyAlone(page) {
   await node(page, 2).click();
   await skipBeats(page);
   await page.getByText("You said node 2. The answer is node 1.").first().waitFor();
-  await page.goto(`${server.address}?lesson=figure-16&chapter=4`);
-  await solveFigure16(page);
+  await page.goto(`${server.address}?lesson=timing&chapter=6`);
+  await solveTiming(page);
   await page.goto(`${server.address}?lesson=who-leads&chapter=6`);
   return beginAttempt(page);
 }
@@ -105,8 +105,8 @@ async function doHomework(page) {
   await page.locator("main input").fill("Ada 007");
   await page.keyboard.press("Enter");
   await button(page, "Your result").click();
-  await page.getByRole("link", { name: words["figure-16"].challenge.asks }).click();
-  await solveFigure16(page);
+  await page.getByRole("link", { name: words["timing"].challenge.asks }).click();
+  await solveTiming(page);
   await page.getByRole("link", { name: "Back to the assignment" }).click();
   await button(page, "Your result").click();
   const result = await page.getByRole("textbox", { name: "Result text" }).inputValue();
@@ -134,7 +134,7 @@ try {
   const goals = await visit("", shareGoals);
   const learner = await visit("?lesson=who-leads", studyAlone);
   const homework = await visit("?assignment", async (page) => {
-    const student = await visit(await createAssignment(page, ["who-leads", "figure-16"]), doHomework);
+    const student = await visit(await createAssignment(page, ["who-leads", "timing"]), doHomework);
     await grade(page, [student.result]);
     return { student, lecturer: { url: page.url(), storage: await storageOf(page) } };
   });

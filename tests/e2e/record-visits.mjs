@@ -98,13 +98,13 @@ async function guessDecisions(page) {
 }
 
 /**
- * Reads a hint, watches the solution, and then solves the challenge of `figure-16`.
+ * Reads a hint, watches the solution, and then solves the challenge of `timing`.
  * @param {Page} page
  */
 async function solveWithHelp(page) {
   await button(page, /^Problem 2/).click();
   await page.getByRole("link", { name: "Start the challenge" }).click();
-  for (const name of ["Hint", "Just show me", "Try again", "150–300 ms"]) await button(page, name).click({ timeout: 60_000 });
+  for (const name of ["Hint", "Just show me", "Try again", "2–4 s"]) await button(page, name).click({ timeout: 60_000 });
   await page.getByText("You did it.").first().waitFor({ timeout: 60_000 });
   await page.getByRole("link", { name: "Back to the assignment" }).click();
 }
@@ -118,7 +118,7 @@ const setHomework = (hasChallenge) => visit("?assignment", async (page) => {
   for (const field of await page.locator("fieldset input").all()) await field.fill("0");
   await page.getByLabel(/^Play a node/).fill("1");
   await page.getByText("Challenges (0)").click();
-  await page.getByLabel("Elect a leader within two seconds.").setChecked(hasChallenge);
+  await page.getByLabel("Elect a leader that lasts three seconds.").setChecked(hasChallenge);
   await button(page, "Create link").click();
   const link = await page.getByRole("textbox", { name: "Link for students" }).inputValue();
   if (hasChallenge) await saveFile(page, "homework", link);

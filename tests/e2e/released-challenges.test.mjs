@@ -39,7 +39,7 @@ async function finish(page, attempt) {
 
 /** @param {Page} page */
 async function assertBothChallengesCount(page) {
-  await page.getByRole("link", { name: "Back to the assignment" }).click();
+  await page.locator("a.primary", { hasText: "Back to the assignment" }).click();
   await button(page, "Your result").click();
   await sees(page, "Answered: 2 of 12. Correct: 2.");
 }

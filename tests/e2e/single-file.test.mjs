@@ -215,7 +215,7 @@ test("a saved homework works in the frames of course platforms, and names itself
     await button(frame, /^Problem 2/).click();
     await frame.getByRole("link", { name: "Start the challenge" }).click();
     await button(frame, "150–300 ms").click();
-    await frame.getByRole("link", { name: "Back to the assignment" }).click();
+    await frame.locator("a.primary", { hasText: "Back to the assignment" }).click();
     await button(frame, "Problem 2, correct").waitFor();
   }
   assert.match(host.frames()[1].url(), /download=1&inline=1/);

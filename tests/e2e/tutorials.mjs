@@ -96,7 +96,7 @@ export async function answerHomework(page) {
   }
   await page.getByRole("link", { name: "Start the challenge" }).click();
   await electThreeLeaders(page);
-  await page.getByRole("link", { name: "Back to the assignment" }).click();
+  await page.locator("a.primary", { hasText: "Back to the assignment" }).click();
   await button(page, "Your result").click();
   return page.getByRole("textbox", { name: "Result text" }).inputValue();
 }

@@ -211,6 +211,8 @@ impl App {
         if let Some(guess) = guess {
             self.send(Effect::Lesson(SchoolMsg::Guess(guess)));
         }
+        self.page.control().play_to_figure();
+        self.page.settle(&mut self.outside);
     }
 
     fn show_screen(&mut self, Route { screen, experiment, change, .. }: Route) {

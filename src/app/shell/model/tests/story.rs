@@ -362,3 +362,16 @@ fn the_main_path_draws_an_arrow_within_40_words_and_takes_at_most_25_minutes() {
     println!("first arrow after {words_before_arrow:?} words; {words} words, {animation_ms} ms, {minutes:.1} minutes");
     assert!(words_before_arrow.unwrap() <= 40 && minutes <= 25.0);
 }
+
+#[test]
+fn a_figure_plays_past_the_definitions_to_its_deciding_beat() {
+    for chapter in chapters() {
+        let trials = chapter.trials().iter().zip(1..).map(|(clip, number)| (clip, number.to_string()));
+        let opening = (chapter.activity == Activity::Watch).then(|| (&chapter.clip, "opening".to_owned()));
+        for (clip, play) in trials.chain(opening) {
+            let mut tab = BrowserTab::open(&format!("{}&play={play}", url(&chapter.id)));
+            tab.play(PageMsg::Tick(FRAME_MS));
+            assert_eq!(tab.page().school.passage().unwrap().index, clip.deciding, "{} {play}", chapter.id);
+        }
+    }
+}

@@ -33,13 +33,23 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
 
 /// `referenced` is the number of the client that the text is about, from 0.
 pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
+    // A single client stands inside the ring, where its arrow would cross the receipt. The arrow shows the wait anyway.
+    let has_arrow =
+        sim.clients().len() == 1 && sim.flights().any(|(key, _)| [key.from, key.to].contains(&client_id(0)));
+    let is_shown = |receipt: &Receipt| !has_arrow || receipt.state != ReceiptState::Open;
     let named = sim.clients().iter().zip(0..).map(|(client, number)| NamedClient {
         name: if sim.clients().len() == 1 {
             label!("page-client")
         } else {
             label!("receipt-client", number = number + 1)
         },
-        receipts: client.requests().next_back().map(|request| receipt(request, sim)).into_iter().collect(),
+        receipts: client
+            .requests()
+            .next_back()
+            .map(|request| receipt(request, sim))
+            .filter(is_shown)
+            .into_iter()
+            .collect(),
         neighbour: sim.ids().find(|&id| !sim.groups().are_apart(id, client_id(number))).unwrap_or(ReplicaId(0)),
         is_referenced: referenced == Some(number),
         is_selectable: false,

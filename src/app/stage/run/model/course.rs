@@ -44,6 +44,8 @@ pub struct School {
     pub(super) awaited_step: Option<usize>,
     /// The index of the current beat, until its passage is finished.
     pub(super) beat: Option<usize>,
+    /// Whether a figure has started the playback, and the reader has not intervened since.
+    pub(super) is_playing_figure: bool,
 }
 
 impl School {

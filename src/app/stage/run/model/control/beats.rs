@@ -4,7 +4,7 @@ use super::RunControl;
 use crate::app::stage::playback::model::callouts::callout_ms;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::model::speed::reading_ms;
-use crate::app::stage::run::model::passage::BeatLink;
+use crate::app::stage::run::model::passage::{BeatLink, Passage};
 use crate::lesson::{Course, Stage};
 
 /// The shortest time for which the marks of a beat are on display, in milliseconds.
@@ -64,6 +64,20 @@ impl RunControl<'_> {
         }
     }
 
+    /// Plays on to the moment that an article's figure shows. Its reader has the definitions in the article.
+    pub(crate) fn play_to_figure(&mut self) {
+        self.school.is_playing_figure = true;
+        if !self.time.is_going() && self.school.unfinished_passage().is_some() {
+            self.stay_at_beat();
+        }
+    }
+
+    fn waits_at(&self, passage: Passage<'_>) -> bool {
+        let deciding = self.deciding_story_beat(passage.is_answer);
+        let is_deciding = deciding.map_or(passage.beat().is_decision, |index| passage.index >= index);
+        passage.beat().stops && (is_deciding || !self.school.is_playing_figure)
+    }
+
     fn continues_by_itself(&self) -> bool {
         self.school.course().is_some_and(Course::continues_by_itself)
     }
@@ -74,7 +88,7 @@ impl RunControl<'_> {
         let is_end = passage.is_at_last_beat() && !self.continues_by_itself();
         if is_end && passage.ends_by_itself {
             self.show_chapter(false);
-        } else if !(is_end || passage.beat().stops || self.look.has_reduced_motion) {
+        } else if !(is_end || self.waits_at(passage) || self.look.has_reduced_motion) {
             let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
             let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
             self.time.wait((sentence_ms + callout_ms).max(MARKS_MS));

@@ -25,7 +25,7 @@ impl RunControl<'_> {
     }
 
     pub(crate) fn learn(&mut self, msg: SchoolMsg) {
-        *self.notice = None;
+        (*self.notice, self.school.is_playing_figure) = (None, false);
         self.look.close();
         match msg {
             SchoolMsg::Begin(files, start) => self.begin_unit((*files).into(), start),

@@ -4,7 +4,7 @@ use super::RunControl;
 use crate::app::common::model::environment::Outside;
 use crate::app::stage::cluster::model::actions::Chosen;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::lesson::story::{Bidder, TRIP_US, arriving_bid, leaders, next_bid};
+use crate::lesson::story::{Activity, Bidder, TRIP_US, arriving_bid, leaders, next_bid};
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 
@@ -42,6 +42,15 @@ impl RunControl<'_> {
         {
             session.seek(bid.step + 1);
         }
+    }
+
+    /// The index of the beat that the article shows of the opening or the answer. `None` outside the story.
+    pub(super) fn deciding_story_beat(&self, is_answer: bool) -> Option<usize> {
+        let place = self.context().story()?;
+        Some(match &place.chapter.activity {
+            Activity::Attack { solution, .. } if is_answer => solution.deciding,
+            _ => place.clip.deciding,
+        })
     }
 
     /// Keeps a selection only if it opens a menu. The inspector and the protocol view would name things that the story

@@ -140,7 +140,7 @@ impl Play {
         for event in self.session.last_step() {
             match event.what {
                 TraceEventKind::Sent { to, number, fate: SendOutcome::Flies, .. } => {
-                    self.flights.push((event.replica, to, number))
+                    self.flights.push((event.replica, to, number));
                 }
                 TraceEventKind::Refused(why) => self.said.push(refused(why)),
                 TraceEventKind::Note(Either::Classic(Note::Answered { answer })) => self.said.push(answered(answer)),
@@ -151,7 +151,7 @@ impl Play {
                     ChangeEnd::Unknown => "UNKNOWN".into(),
                 }),
                 TraceEventKind::Note(Either::Classic(Note::ChunkSent { to, chunk, .. })) => {
-                    self.chunks.push((to.0 + 1, chunk))
+                    self.chunks.push((to.0 + 1, chunk));
                 }
                 TraceEventKind::Failed(fault, task) => self.faults.push(format!("{fault:?} in {task:?}")),
                 _ => {}

@@ -44,7 +44,7 @@ impl Episode {
                     self.restarted.insert(replica);
                 }
                 TraceEventKind::Command(Command::Drop { from, to, .. }) => {
-                    self.lost.entry(from).or_default().insert(to)
+                    self.lost.entry(from).or_default().insert(to);
                 }
                 _ => {}
             }

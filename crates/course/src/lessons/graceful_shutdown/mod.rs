@@ -28,7 +28,10 @@ fn play(seed: u64) -> Result<Played, String> {
     let stopped = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     let elected = run.decided(resigned.position, ANY, Win, RuleName::MajorityVotes)?;
     let sim = run.session.sim();
-    claim(sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us, "the shutdown completes in time")?;
+    claim(
+        sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us,
+        "the shutdown completes in time",
+    )?;
     claim(run.leaders().len() == 1 && run.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
     let successor = run.leaders()[0];
     run.wait(1_000);
@@ -46,7 +49,10 @@ fn play(seed: u64) -> Result<Played, String> {
     alone.session.step();
     let timed_out = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     let sim = alone.session.sim();
-    claim(sim.ended(id(1)) == Some(ShutdownOutcome::TimedOut) && sim.now_us() == deadline_us, "one step reaches the deadline")?;
+    claim(
+        sim.ended(id(1)) == Some(ShutdownOutcome::TimedOut) && sim.now_us() == deadline_us,
+        "one step reaches the deadline",
+    )?;
     let replay = Script::of(alone.session.run());
     claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
 

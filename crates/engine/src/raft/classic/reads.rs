@@ -230,7 +230,7 @@ impl ClassicReplica {
                     self.answer(request.ticket, answer, cx);
                 }
                 WaitCondition::Applied { index, key } if index <= last_applied => {
-                    self.answer_read(request.ticket, key, cx)
+                    self.answer_read(request.ticket, key, cx);
                 }
                 _ => self.pending_requests.push(request),
             }
@@ -258,7 +258,7 @@ impl ClassicReplica {
             match request.until {
                 WaitCondition::Entry { .. } => self.answer(request.ticket, Answer::Unknown, cx),
                 WaitCondition::ReadIndex { .. } => {
-                    self.answer(request.ticket, Answer::NotLeader { leader: self.leader() }, cx)
+                    self.answer(request.ticket, Answer::NotLeader { leader: self.leader() }, cx);
                 }
                 WaitCondition::Applied { .. } => self.pending_requests.push(request),
             }

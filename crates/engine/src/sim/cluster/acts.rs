@@ -496,7 +496,7 @@ impl Sim {
             Command::ClientRead { client, key } => {
                 let now_us = self.now_us();
                 self.with_cluster_client(client, |state, effects| {
-                    state.request(ClientOperation::Read, key, 0, now_us, effects)
+                    state.request(ClientOperation::Read, key, 0, now_us, effects);
                 });
                 return None;
             }

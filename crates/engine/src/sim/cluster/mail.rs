@@ -29,7 +29,7 @@ impl Sim {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
                     self.with_cluster_client(client, |state, effects| {
-                        state.on_reply(key.from, reply, replicas, now_us, effects)
+                        state.on_reply(key.from, reply, replicas, now_us, effects);
                     });
                 }
             }

@@ -41,7 +41,7 @@ impl Sim {
         match &withheld.message {
             _ if load.barrier > synced.write => withheld.write = load.write,
             NetworkMessage::Peer(message) if message.serves_records() && load.has_just_written => {
-                withheld.awaits_task = false
+                withheld.awaits_task = false;
             }
             NetworkMessage::Peer(message) if !load.is_synced() && message.acknowledged_end() > synced.end => {
                 let wait_us = message.max_wait_us().or((!load.has_just_written).then_some(0));

@@ -8,7 +8,7 @@ use crate::app::common::ui::number_field::typed;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::tongue;
 use crate::app::places::lessons::model::message::ListMsg;
-use crate::app::places::lessons::model::record::Record;
+use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::places::lessons::model::search::{Destination, Hit, Search};
 use crate::app::places::practice::model::Request;
 use crate::app::places::practice::ui::cards;
@@ -118,7 +118,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             </li>
         }
     };
-    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path && unit.is_listed());
+    // A replaced lesson stays in the list of a student who has a result in it.
+    let is_shown = |unit: &Unit| unit.is_listed() || record.status(unit) != Status::New;
+    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path && is_shown(unit));
     let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">

@@ -73,6 +73,7 @@ test("switching keeps the run, the lesson, the log, the verdict and the practice
   await button(page, "Show an example").click();
   await page.locator(".log-report").waitFor();
   await go(page, "Practice");
+  await button(page, "Start").click();
   await button(page, "Reject").click();
   await go(page, "Lessons");
   await page.locator(".elective:has(.by-section) summary").click();

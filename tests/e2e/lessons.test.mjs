@@ -342,7 +342,7 @@ test("a lesson can be embedded, and opens in full at the same chapter", async ()
   const { page } = it;
   await page.getByText("Which value will node 2 return?").waitFor();
   assert.equal(await page.locator(".clock-rate").textContent(), "clock 50 %");
-  assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6&beat=last$/);
+  assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6$/);
   await page.locator(".choices button").first().click();
   await skipBeats(page);
   await until(page, "the value that was read", async () => await page.getByRole("button", { name: /reply: ✓ x = 1/ }).count() > 0);

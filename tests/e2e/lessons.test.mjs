@@ -345,7 +345,7 @@ test("a lesson can be embedded, and opens in full at the same chapter", async ()
   assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6$/);
   await page.locator(".choices button").first().click();
   await skipBeats(page);
-  await until(page, "the value that was read", async () => await page.getByRole("button", { name: /reply: ✓ x = 1/ }).count() > 0);
+  await until(page, "the value that was read", async () => await page.locator(".receipt", { hasText: "x = 1 (stale)" }).count() > 0);
   assert.equal(await page.evaluate(() => localStorage.length), 0);
   await it.done();
 });

@@ -80,7 +80,7 @@ async function inspect(page, name, viewport, options) {
   const label = `${name} ${viewport.width}x${viewport.height}`;
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${label.replaceAll(" ", "_")}.png` });
   const isDesigned = viewport === LAPTOP || viewport === PHONE;
-  const entryHeights = viewport === LAPTOP && await page.locator(".page.protocol").count() === 0 ? ENTRY_HEIGHTS : [];
+  const entryHeights = viewport === LAPTOP && await page.locator(".page:is(.protocol, .with-outline)").count() === 0 ? ENTRY_HEIGHTS : [];
   const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
   return faults.map((fault) => `${label}: ${fault}`);
 }

@@ -162,7 +162,7 @@ pub fn show_card(
     }
 }
 
-/// The outline of an argument. A small screen has no room for it, and gets a copy that opens over the picture.
+/// The outline of an argument. A small screen shows a folded copy instead, which opens on request.
 pub fn show_outline(lines: &[Line<'_>]) -> Html {
     let line = |Line { text, state, is_case }: &Line<'_>| {
         let class = classes!((*state == LineState::Established).then_some("established"), is_case.then_some("case"));

@@ -20,7 +20,7 @@ use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
-    /// Whether a node has room for a message, or for a request if `from` is `None`. Traces any queueing or drop.
+    /// Whether a node can accept a message, or a request if `from` is `None`. Traces any queueing or drop.
     #[cold]
     pub(super) fn admits(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };

@@ -100,7 +100,7 @@ impl<'a> Layout<'a> {
         Self { clock: layout.clock_position(), ..layout }
     }
 
-    /// The clock stays in its place, unless the longest queue needs more room. A marked card is always in view.
+    /// The clock moves only if the longest queue needs more space. A marked card is always in view.
     fn clock_position(&self) -> f64 {
         let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.width(lane, card) + GAP).sum::<f64>();
         let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);

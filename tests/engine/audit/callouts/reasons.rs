@@ -191,9 +191,14 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.term_at(event.before, values[2]).is_none_or(|term| term > values[0])
             && (values[2] == 0 || event.term_at(event.before, values[2] - 1) <= Some(values[0]))
     }),
-    ("It ends in term {n}, and my log has no such term.", |event, values| {
-        event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(values[0]))
-            && (0..event.was().end_offset).all(|index| event.term_at(event.before, index) != Some(values[0]))
+    ("I have no term {n}, so I report term {n}, with end index {n}.", |event, values| {
+        let &[missing, reported, end] = values else { return false };
+        let term_at = |index| event.term_at(event.before, index);
+        event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(missing))
+            && reported < missing
+            && end <= event.was().end_offset
+            && term_at(end).is_none_or(|term| term > missing)
+            && end.checked_sub(1).map_or(Some(0), term_at) == Some(reported)
     }),
     ("Node {n} rejected my request, so its nextIndex goes from {n} to {n}.", |event, values| {
         let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();

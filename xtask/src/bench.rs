@@ -57,23 +57,23 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         step("events in Chromium", || run(node()?.arg("tests/e2e/bench-events.mjs")))?;
     }
     if wants(Part::Speed) {
-        step("engine speed", || run(node()?.arg("tests/e2e/bench-speed.mjs").args(&against)))?;
+        step("engine speed", || run(node()?.arg("tests/benchmarks/speed.mjs").args(&against)))?;
     }
     if wants(Part::Experiments) {
-        step("experiments in Chromium", || run(node()?.arg("tests/e2e/bench-experiments.mjs")))?;
+        step("experiments in Chromium", || run(node()?.arg("tests/benchmarks/experiments.mjs")))?;
     }
     if wants(Part::Why) {
-        step("explanations in Chromium", || run(node()?.arg("tests/e2e/bench-why.mjs")))?;
+        step("explanations in Chromium", || run(node()?.arg("tests/benchmarks/why.mjs")))?;
     }
     if wants(Part::Page) {
-        step("waiting time", || run(node()?.arg("tests/e2e/bench-wait.mjs").args(&against)))?;
-        step("practice problems", || run(node()?.arg("tests/e2e/bench-practice.mjs")))?;
-        step("grading an assignment", || run(node()?.arg("tests/e2e/bench-assignment.mjs")))?;
+        step("waiting time", || run(node()?.arg("tests/benchmarks/wait.mjs").args(&against)))?;
+        step("practice problems", || run(node()?.arg("tests/benchmarks/practice.mjs")))?;
+        step("grading an assignment", || run(node()?.arg("tests/benchmarks/assignment.mjs")))?;
         step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs").args(&against)))?;
     }
     if wants(Part::Logs) {
         step("native log import", || run(cargo().args(CARGO_BENCH).args(["--bench", "logs"])))?;
-        step("log import in Chromium", || run(node()?.arg("tests/e2e/bench-logs.mjs")))?;
+        step("log import in Chromium", || run(node()?.arg("tests/benchmarks/logs.mjs")))?;
     }
     if options.part == Some(Part::Hunt) {
         step("hunts in Chromium", || run(node()?.arg("tests/e2e/bench-hunt.mjs")))?;

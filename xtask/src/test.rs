@@ -297,7 +297,7 @@ pub(crate) fn regenerate_lessons() -> Result<()> {
 pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
     let site = quick_site()?;
     step("drawing the figures", || {
-        run(node()?.arg("tests/e2e/record-figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
+        run(node()?.arg("tests/recorders/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
     })
 }
 
@@ -308,7 +308,7 @@ pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
     })?;
     step("drawing the manual's pictures", || {
-        run(node()?.arg("tests/e2e/record-guide.mjs").env("RAFTWERK_SITE", &site))
+        run(node()?.arg("tests/recorders/guide.mjs").env("RAFTWERK_SITE", &site))
     })?;
-    step("recording the animation", || run(node()?.arg("tests/e2e/record-animation.mjs").env("RAFTWERK_SITE", &site)))
+    step("recording the animation", || run(node()?.arg("tests/recorders/animation.mjs").env("RAFTWERK_SITE", &site)))
 }

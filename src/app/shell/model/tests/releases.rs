@@ -1,4 +1,4 @@
-//! The grades, links and storage of releases since 1.4, from `record-challenges.mjs` and `record-visits.mjs` in `tests/e2e`.
+//! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/recorders`.
 
 use super::lessons::{UNITS, time_out, unit};
 use super::tab::{BrowserTab, Storage};

@@ -1,7 +1,7 @@
 // How long a chain of causes, the outcomes of an election and a history take in the page, from the click to the result.
 
-import { ask, button, launch, menu, open, serve } from "./browser.mjs";
-import { openScenario } from "./visitor.mjs";
+import { ask, button, launch, menu, open, serve } from "../e2e/browser.mjs";
+import { openScenario } from "../e2e/visitor.mjs";
 
 const server = await serve();
 const browser = await launch();

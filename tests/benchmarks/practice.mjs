@@ -1,7 +1,7 @@
 // How long a practice problem takes to appear: from a change of the URL until the next frame has been drawn.
-// Usage: bench-practice.mjs [SEEDS]
+// Usage: tests/benchmarks/practice.mjs [SEEDS]
 
-import { launch, open, serve } from "./browser.mjs";
+import { launch, open, serve } from "../e2e/browser.mjs";
 
 const SEEDS = Number(process.argv[2] ?? 1_000);
 /** Chromium ignores a page that changes its URL more than 200 times in 10 seconds. */

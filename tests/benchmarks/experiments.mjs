@@ -1,6 +1,6 @@
 // How long an experiment takes in the page, from selecting its button until the results are shown.
 
-import { button, launch, open, serve, whatIf } from "./browser.mjs";
+import { button, launch, open, serve, whatIf } from "../e2e/browser.mjs";
 
 const server = await serve();
 const browser = await launch();

@@ -2,10 +2,10 @@
 // See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
-import { submit, wrong } from "./answer.mjs";
-import { act, ask, button, launch, menu, node, open, ready, serve, setting, skipBeats, whatIf } from "./browser.mjs";
-import { SITE, golden, record, storageOf } from "./recordings.mjs";
-import { download, openScenario } from "./visitor.mjs";
+import { submit, wrong } from "../e2e/answer.mjs";
+import { act, ask, button, launch, menu, node, open, ready, serve, setting, skipBeats, whatIf } from "../e2e/browser.mjs";
+import { SITE, golden, record, storageOf } from "../e2e/recordings.mjs";
+import { download, openScenario } from "../e2e/visitor.mjs";
 
 const [directory, version] = process.argv.slice(2);
 const results = readFileSync(golden("assignments.txt"), "utf8").trim().split("\n").slice(1).map((line) => line.split("\t")[3]);

@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
-import { act, button, launch, menu, moment, node, open, serve, skipBeats } from "./browser.mjs";
-import { checksum, grade } from "./grading.mjs";
-import { SITE, record, storageOf } from "./recordings.mjs";
+import { act, button, launch, menu, moment, node, open, serve, skipBeats } from "../e2e/browser.mjs";
+import { checksum, grade } from "../e2e/grading.mjs";
+import { SITE, record, storageOf } from "../e2e/recordings.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 

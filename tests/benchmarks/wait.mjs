@@ -2,7 +2,7 @@
 // An optional argument names another checkout with dist/, whose visits take turns with these.
 
 import { join } from "node:path";
-import { launch, open, serve } from "./browser.mjs";
+import { launch, open, serve } from "../e2e/browser.mjs";
 
 const VISITS = 5;
 const NETWORKS = [{ megabits: 10, latency: 20 }, { megabits: 1.6, latency: 150 }];

@@ -1,8 +1,8 @@
 // How long a class takes to grade, and the longest time for which the page draws no frame meanwhile.
-// Usage: bench-assignment.mjs [STUDENTS]
+// Usage: tests/benchmarks/assignment.mjs [STUDENTS]
 
-import { launch, serve } from "./browser.mjs";
-import { gradeClass } from "./grading.mjs";
+import { launch, serve } from "../e2e/browser.mjs";
+import { gradeClass } from "../e2e/grading.mjs";
 
 const STUDENTS = Number(process.argv[2] ?? 300);
 

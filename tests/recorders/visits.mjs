@@ -2,11 +2,11 @@
 // that holds the link in its saved HTML files. See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
-import { submit, wrong } from "./answer.mjs";
-import { act, ask, button, forceTimeout, launch, menu, moment, open, serve, stepEvent } from "./browser.mjs";
-import { grade } from "./grading.mjs";
-import { SITE, START_TAG, golden, record, storageOf } from "./recordings.mjs";
-import { download } from "./visitor.mjs";
+import { submit, wrong } from "../e2e/answer.mjs";
+import { act, ask, button, forceTimeout, launch, menu, moment, open, serve, stepEvent } from "../e2e/browser.mjs";
+import { grade } from "../e2e/grading.mjs";
+import { SITE, START_TAG, golden, record, storageOf } from "../e2e/recordings.mjs";
+import { download } from "../e2e/visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 

@@ -3,8 +3,8 @@
 
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
-import { launch, open, serve } from "./browser.mjs";
-import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "./figures.mjs";
+import { launch, open, serve } from "../e2e/browser.mjs";
+import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "../e2e/figures.mjs";
 
 /** Runs in the page. Stacks the cluster view and the panel, without the space between them. */
 async function trace() {

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ask, importFile, launch, open, serve } from "./browser.mjs";
+import { ask, importFile, launch, open, serve } from "../e2e/browser.mjs";
 
 /** The most events that the page replays in one call. */
 const EVENTS = 200_000;

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { launch, load, open, pass, serve } from "./browser.mjs";
-import { figures } from "./figures.mjs";
+import { launch, load, open, pass, serve } from "../e2e/browser.mjs";
+import { figures } from "../e2e/figures.mjs";
 
 const VIEWPORT = { width: 1280, height: 620 };
 const FRAME_MS = 120;

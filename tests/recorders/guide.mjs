@@ -3,9 +3,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
-import { ask, button, chooseChange, elect, forceTimeout, go, launch, load, menu, open, pass, serve, until } from "./browser.mjs";
-import { grade } from "./grading.mjs";
-import { answerHomework, chooseLog, deliverWithResponse, manualPage, selectArrow } from "./tutorials.mjs";
+import { ask, button, chooseChange, elect, forceTimeout, go, launch, load, menu, open, pass, serve, until } from "../e2e/browser.mjs";
+import { grade } from "../e2e/grading.mjs";
+import { answerHomework, chooseLog, deliverWithResponse, manualPage, selectArrow } from "../e2e/tutorials.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
 

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { button, go, launch, open, serve } from "./browser.mjs";
+import { button, go, launch, open, serve } from "../e2e/browser.mjs";
 
 const etcd = (number, msg) => `${JSON.stringify({ level: "info", ts: new Date(1741e9 + number * 1000), msg })}\n`;
 const campaign = (number) => etcd(number, `a1c0ffee00000001 became candidate at term ${number + 1}`);

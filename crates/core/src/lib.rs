@@ -1,7 +1,7 @@
-//! Runs and what is computed from them: their encodings, history, explanations, searches, exercises and lessons.
+//! Runs and the data derived from them: encodings, history, explanations, searches, exercises and lessons.
 //!
-//! This crate knows no wording and no browser. Use it through `raftwerk`, which re-exports its modules. Hidden items are
-//! public only so that the page can use them, and may change in any release.
+//! This crate contains no user-facing text and no browser code. Use it through `raftwerk`, which re-exports its
+//! modules. Hidden items are public only so that the page can use them, and may change in any release.
 
 #![cfg_attr(
     test,

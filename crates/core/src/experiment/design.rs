@@ -1,4 +1,4 @@
-//! What an experiment varies, and the cluster that each of its settings describes.
+//! The design of an experiment, and the cluster that each of its settings describes.
 
 use super::sweep::{Sweep, Swept};
 use crate::raft::classic::Quorum;
@@ -25,12 +25,12 @@ pub enum Preset {
     LeaderCrash,
     /// The leader commits writes one after another.
     SteadyWrites,
-    /// The same, on links that lose messages.
+    /// Steady writes on links that lose messages.
     LossyNetwork,
     /// The experiment of §9.3 of the paper: a leader crashes while two followers lack its last entry.
     #[serde(rename = "figure_16")]
     Figure16,
-    /// The state of the base run commits a write.
+    /// The cluster starts from the base run's current state and commits a write.
     CurrentMoment,
     /// A bare majority is running, and a write commits only after the leader has repaired one follower's log.
     LogRepair,
@@ -172,7 +172,7 @@ pub struct Design {
     pub trials: u32,
     /// The seed of the first trial of each setting.
     pub seed: u32,
-    /// Empty for those of the preset.
+    /// The settings to compare. If empty, those of the preset are used.
     pub settings: Vec<Setting>,
     /// Varies one value of the only setting.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -180,7 +180,7 @@ pub struct Design {
     /// Whether [`Preset::CurrentMoment`] keeps the messages in flight.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keep_messages: bool,
-    /// Whether it keeps the election timers that the user has set.
+    /// Whether [`Preset::CurrentMoment`] keeps the election timers that the user has set.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keep_timers: bool,
 }

@@ -89,7 +89,7 @@ impl Moment {
     }
 }
 
-/// The run itself, with other random numbers. Only what an action can change may differ in it.
+/// Continues the original run with a new random seed. The setting may change only values that an action can change.
 fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
     if cluster.protocol != run.protocol {
         let says = "with the messages in flight kept, a setting cannot change the protocol, its rules or its timeouts";

@@ -65,7 +65,8 @@ pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
     all
 }
 
-/// A percentile is `None` if it falls among the trials that reached the limit, and so is the mean if any did.
+/// The distribution of a measured quantity. A percentile is `None` if it falls among the trials that reached the limit.
+/// The mean is `None` if any trial reached it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Distribution {

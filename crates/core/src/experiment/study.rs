@@ -17,7 +17,7 @@ pub const EVENTS_MAX: u64 = 200_000_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Study {
     design: Design,
-    /// Those of the design, or one for each value of its sweep.
+    /// The settings of the design, or one setting for each value of its sweep.
     settings: Vec<Setting>,
     /// The cluster of each setting.
     clusters: Vec<Run>,
@@ -171,7 +171,7 @@ impl Report {
         &self.trials
     }
 
-    /// Plays further trials of about this many events. Returns whether all have been played.
+    /// Plays more trials, for about `events` events in total. Returns whether all trials have been played.
     ///
     /// # Errors
     /// [`InputError`] if a trial cannot start, or the limit on events is exceeded.

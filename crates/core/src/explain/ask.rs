@@ -1,7 +1,7 @@
-//! Answers questions about a moment, such as why an entry is not committed.
+//! Answers questions about the state of a cluster, such as why an entry is not committed.
 //!
-//! An answer is a code with the numbers that decide it. They come from the state of the cluster or from the trace of a
-//! step; nothing is guessed.
+//! An answer is a reason code with the values that determine it. The values come from the cluster's state or from the
+//! trace of a step, and are never estimated.
 
 use super::because::Because;
 use super::election::{prospect, standings};
@@ -13,21 +13,21 @@ use crate::sim::{Sim, TraceEvent, TraceEventKind};
 pub enum Question {
     /// Why is the entry at this offset not committed?
     WhyNotCommitted { offset: u64 },
-    /// Why did `by` refuse the request that this message answers?
+    /// Why did `by` reject the request to which this message responds?
     WhyRefused {
         by: ReplicaId,
         to: ReplicaId,
-        /// The answer's number on its link.
+        /// The response's sequence number on its link.
         number: u32,
     },
-    /// Why can nobody be elected now?
+    /// Why can no node be elected now?
     WhyNobodyElected,
     /// Why can this node not be elected now?
     WhyNotElected { replica: ReplicaId },
 }
 
-/// Answers a question about the moment `now_us`, in global microseconds, which may be later than the last step. `steps`
-/// are the traces of the steps before it, the newest first, as far as they are kept.
+/// Answers a question at the time `now_us`, in global microseconds, which may be later than the last step. `steps` are
+/// the retained traces of the preceding steps, newest first.
 #[must_use]
 pub fn ask<'a>(
     sim: &Sim,

@@ -1,4 +1,4 @@
-//! The reason codes that answer questions about a moment.
+//! The reason codes that answer questions about the state of a cluster.
 //!
 //! In a joint configuration, `need` and the voters counted against it refer to the set that lacks a majority.
 
@@ -14,19 +14,19 @@ pub enum Because {
         /// The nodes that have the entry.
         holders: ReplicaSet,
     },
-    /// No running node has an entry at this offset.
+    /// No node has an entry at this offset.
     NoSuchEntry,
-    /// Nobody leads, so nobody can commit the entry.
+    /// There is no leader to commit the entry.
     NoLeader {
         /// The nodes that have the entry.
         holders: ReplicaSet,
     },
     /// The leader's log does not have the entry, so this leader will not commit it.
     NotInTheLeadersLog { leader: ReplicaId },
-    /// The entry was committed earlier, but the present leader does not know that yet.
+    /// The entry was committed earlier, but the current leader does not know that yet.
     WasCommitted {
         leader: ReplicaId,
-        /// The first offset that the leader can commit by counting copies.
+        /// The first offset that the leader can commit by counting replicas.
         epoch_start: u64,
     },
     /// A majority has the entry, but it is from an earlier epoch. The leader can commit it only together with the first
@@ -36,43 +36,43 @@ pub enum Because {
         /// The offset of that first record.
         epoch_start: u64,
     },
-    /// Too few voters have told the leader that they have the entry.
+    /// Too few voters have acknowledged the entry to the leader.
     TooFewHaveIt {
-        /// The voters that have told it.
+        /// The voters that have acknowledged it.
         told: ReplicaSet,
         /// How many voters are needed.
         need: u8,
     },
-    /// The node leads already.
+    /// The node is already the leader.
     Leads,
-    /// The node does not run.
+    /// The node is down.
     IsDown,
     /// The node is paused.
     IsPaused,
-    /// Which voters lead, which could be elected, and what prevents the others.
+    /// The voters, grouped by whether they are leaders, could be elected, or are prevented from winning.
     Standings {
         leading: ReplicaSet,
         /// The voters that could be elected.
         free: ReplicaSet,
         /// The voters that are down or paused.
         stopped: ReplicaSet,
-        /// The voters that can reach too few others.
+        /// The voters that cannot reach a majority, or cannot reach it in time.
         apart: ReplicaSet,
-        /// The voters whose logs are behind the logs of too many others in reach.
+        /// The voters whose logs are less up-to-date than those of too many reachable voters.
         behind: ReplicaSet,
-        /// The voters that would be refused by others, because those follow a leader.
+        /// The voters that others would reject because they are following a leader.
         refused: ReplicaSet,
         /// How many votes are needed.
         need: u8,
     },
-    /// The node asks for votes but cannot win this term: too many voters have given their votes to others.
+    /// The node is a candidate but cannot win this term, because too many voters have voted for others.
     VotesAreGone {
         /// The voters that have voted for another node in this term.
         gone: ReplicaSet,
         /// How many votes are needed.
         need: u8,
     },
-    /// The node is an observer, and observers do not ask for votes.
+    /// The node is an observer, and observers do not start elections.
     IsObserver,
     /// The node can exchange messages with less than a majority of the voters.
     TooFewInReach {
@@ -81,28 +81,28 @@ pub enum Because {
         /// How many voters are needed.
         need: u8,
     },
-    /// Too many of the voters in reach have a more up-to-date log than the node, and would refuse to vote for it.
+    /// Too many of the reachable voters have a more up-to-date log than the node, and would reject it.
     LogBehind {
         /// The nodes with a more up-to-date log.
         ahead: ReplicaSet,
-        /// The voters in reach that would vote for it, itself included.
+        /// The reachable voters that would vote for it, itself included.
         rest: ReplicaSet,
         /// How many votes are needed.
         need: u8,
     },
-    /// Too many voters follow a leader that they have heard, and would refuse the node for that reason (KAFKA-17641).
+    /// Too many voters have heard from a leader, and would reject the node for that reason (KAFKA-17641).
     OthersFollow {
         refusing: ReplicaSet,
         /// The leader they follow.
         leader: ReplicaId,
     },
-    /// The node is elected if it times out first and its messages arrive in time.
+    /// Nothing prevents the node's election, if it times out first and its messages arrive in time.
     Nothing,
-    /// The node `by` refused the request. Its note says which rule it followed.
+    /// The node `by` rejected the request. Its note identifies the rule that it applied.
     Refused { by: ReplicaId, note: AnyNote },
-    /// The request was not refused.
+    /// The request was not rejected.
     NotRefused,
-    /// The trace of the step that sent the answer is not kept any more.
+    /// The trace of the step that sent the response is no longer retained.
     Forgotten,
     /// The node needs the votes of nodes whose disks have a new directory id, and those are observers now (KIP-853).
     DisksReplaced { wiped: ReplicaSet, need: u8 },

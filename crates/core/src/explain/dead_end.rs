@@ -22,7 +22,7 @@ fn during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -> Option<La
     Some((entry_on(sim, leader, end.checked_sub(1)?)?.epoch, end))
 }
 
-/// Whether a node leads, or may have been given the vote of a node in `ahead`.
+/// Whether a node is a leader, or may have received the vote of a node in `ahead`.
 fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
     sim.status(id).is_none_or(|own| {
         let mut voters = ahead.iter().filter_map(|it| sim.status(it));

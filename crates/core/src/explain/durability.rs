@@ -1,8 +1,8 @@
 //! Which uncommitted entries can never be overwritten, by the argument of the paper's §5.4.3.
 //!
 //! Suppose that the nodes without an entry are not a majority, and that each of their logs is less up-to-date than the
-//! entry itself. Then no holder votes for any of them, so every future leader holds the entry and all entries before it.
-//! Elections that are already decided or under way, and messages in flight, must not be able to change that.
+//! entry itself. Then no holder votes for any of them, so every future leader holds the entry and all entries before
+//! it. Elections that are already decided or under way, and messages in flight, must not be able to change that.
 //!
 //! It is not enough that all nodes that can win now hold the entry: a later leader can truncate a holder's log, after
 //! which that holder votes for other candidates.
@@ -24,7 +24,7 @@ pub struct Segment {
     pub holders: ReplicaSet,
 }
 
-/// The end of the entries that some node has known to be committed.
+/// The end offset of the entries that any node has known to be committed.
 pub fn committed_end(sim: &Sim) -> u64 {
     sim.ids().filter_map(|id| sim.status(id)?.committed).fold(sim.committed_log().end_offset(), u64::max)
 }

@@ -1,4 +1,4 @@
-//! Which nodes can win an election, with whose votes, and what prevents the others.
+//! Determines which nodes can win an election, with whose votes, and what prevents the others.
 //!
 //! A node *can win* if it is elected when it times out first, again if necessary, and its messages arrive in time. Each
 //! candidate is judged by its own configuration (dissertation §4.1).
@@ -8,7 +8,7 @@ use super::trial::{Trial, is_counted, is_loyal_until_timer};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
 
-/// The prospects of one node.
+/// Whether one node can win an election, and with whose votes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Prospect {
@@ -87,7 +87,7 @@ pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     (resets_timer && has_active_leader(sim, id) && !voters.is_majority(reach(sim, leader, voters))).then_some(leader)
 }
 
-/// Whether a node leads or may campaign, and `available` includes a majority of its own voters.
+/// Whether a node is a leader or may start an election, and `available` includes a majority of its own voters.
 pub(crate) fn has_quorum(sim: &Sim, id: ReplicaId, available: impl Fn(Voters) -> ReplicaSet) -> bool {
     sim.replica(id).filter(|it| it.may_campaign() || it.status().role == RoleKind::Leader).is_some_and(|it| {
         let voters = it.votes().voters;
@@ -113,12 +113,14 @@ pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
     Prospect::new(because, ReplicaSet::default())
 }
 
-/// Loyalty to a leader that is gone ends with a timeout, so it is not what prevents an election.
+/// Simulates an election. A voter stops rejecting candidates on behalf of a lost leader once it times out, so such
+/// rejections are not reported as the obstacle.
 fn campaign_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
     let immediate = campaign(sim, now_us, id, candidate, ReplicaSet::default());
     let refusing = match immediate.because {
         Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => refusing,
-        // Under a variant, a voter may reject every term, so that the loyalty of a single other voter decides.
+        // Under a variant, a voter may reject every term, so that a single other voter that still follows a leader
+        // decides the result.
         Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
             reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
         }
@@ -234,7 +236,7 @@ fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<
     Some(Because::TooSlow { round_trip_us, timeout_us })
 }
 
-/// Groups the nodes by their prospects. Observers are in no group.
+/// Groups the nodes by whether they can win an election, and by the obstacle if not. Observers are in no group.
 pub(super) fn standings(sim: &Sim, now_us: u64) -> Because {
     let [mut leading, mut free, mut stopped, mut apart, mut behind, mut refused] = [ReplicaSet::default(); 6];
     for id in sim.ids() {

@@ -4,7 +4,8 @@ use super::because::{Because, small};
 use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet};
 use crate::sim::Sim;
 
-/// The payloads differ only if a safety rule is disabled.
+/// Whether two entries have the same term and payload. At one offset and term, the payloads differ only if a safety
+/// rule is disabled.
 pub fn is_same(one: Entry, other: Entry) -> bool {
     (one.epoch, one.payload) == (other.epoch, other.payload)
 }
@@ -31,7 +32,8 @@ pub fn committed_entry(sim: &Sim, offset: u64) -> Option<Entry> {
     sim.ever_committed(offset).or_else(|| informed.find_map(|id| sim.log(id)?.get(offset)))
 }
 
-/// The entry that an offset alone refers to: the committed one, or else the leader's, or else the one with the latest term.
+/// The entry that an offset alone refers to: the committed one, or else the leader's, or else the one with the latest
+/// term.
 #[must_use]
 pub fn entry_at(sim: &Sim, offset: u64) -> Option<Entry> {
     committed_entry(sim, offset)
@@ -50,7 +52,7 @@ pub(super) fn voting_holders(sim: &Sim, offset: u64, entry: Entry) -> ReplicaSet
     holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect()
 }
 
-/// How many voters have an entry in their logs. The disk of a node that is down counts too.
+/// The number of voters that hold an entry, including those that are down.
 #[must_use]
 pub fn copies(sim: &Sim, offset: u64, entry: Entry) -> u32 {
     voting_holders(sim, offset, entry).len()
@@ -97,7 +99,8 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> Because {
     }
 }
 
-/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from there on.
+/// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from
+/// there on.
 pub(super) fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
     while start < end {
         let middle = start.midpoint(end);

@@ -1,9 +1,11 @@
-//! Finds out why something happened. The answers are codes with arguments; the room `text` makes sentences of them.
+//! Explains events and states as reason codes with arguments. The `text` module turns the codes into sentences.
 //!
-//! The trace of a step has many lines. [`explain`] picks those that the sentence about the step needs: what caused the
-//! step, the note that says why, and the change of a role, if there was one.
+//! The trace of a step has many events. [`explain`] selects those needed to describe the step: its trigger, the note
+//! that gives the reason, and the role change, if there was one.
 //!
-//! Holds always: each step has exactly one explanation.
+//! # Invariants
+//!
+//! Each step has exactly one explanation.
 
 mod ask;
 mod because;
@@ -42,33 +44,33 @@ use crate::raft::{
 };
 use crate::sim::{ClientNote, ClientTimer, Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 
-/// What caused a step.
+/// The cause of a step.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Trigger {
     /// Nothing: the run is at its start.
     Began,
-    /// Somebody carried out a command.
+    /// A command was applied.
     Command(Command),
     /// A message arrived.
     Delivery {
         from: ReplicaId,
         to: ReplicaId,
-        /// Its number on its link.
+        /// The message's sequence number on its link.
         number: u32,
         summary: MessageSummary<AnyKind>,
-        /// Whether the message is lost because its receiver does not run.
+        /// Whether the message is lost because its receiver is down.
         is_wasted: bool,
     },
-    /// A timer went off.
+    /// A node's timer fired.
     Timer { replica: ReplicaId, timer: Timer },
-    /// An executor ran a task that was waiting and belongs to no timer.
+    /// An executor ran a queued task that does not belong to a timer.
     Task {
         /// The node whose executor ran it.
         replica: ReplicaId,
         /// The kind of the task; unknown until it has run.
         kind: Option<TaskKind>,
     },
-    /// A client's alarm went off.
+    /// A client's timer fired.
     Client {
         /// The client, counted from 0.
         client: u8,
@@ -76,20 +78,19 @@ pub enum Trigger {
     },
 }
 
-/// Everything that the sentence about a step needs.
+/// The facts needed to describe a step in a sentence.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Explanation {
-    /// What caused the step.
     pub trigger: Trigger,
-    /// The note that says why, and the node that made it.
+    /// The note that gives the reason, and the node that recorded it.
     pub why: Option<(ReplicaId, AnyNote)>,
-    /// The note about what followed from that, and its node. `None` if the first note says enough.
+    /// The note that gives the consequence, and its node. `None` if the first note is sufficient.
     pub then: Option<(ReplicaId, AnyNote)>,
     /// The fault that stopped a replica.
     pub fault: Option<(ReplicaId, Fault)>,
-    /// Why a replica refused a request of its user.
+    /// The error with which a replica rejected a request from its application.
     pub refused: Option<(ReplicaId, RequestError)>,
-    /// What happened to requests of clients, each with the client or the node where it happened.
+    /// The notes about client requests, each with the client or node that recorded it.
     pub calls: Vec<(ReplicaId, ClientNote)>,
     /// How many messages the step sent.
     pub sent: usize,
@@ -97,13 +98,14 @@ pub struct Explanation {
     pub is_open: bool,
 }
 
-/// Explains a step from its trace; `is_open` says that the trace is not complete yet.
+/// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet.
 #[must_use]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
     explain_step(StepTrace::new(trace, &[]), is_open)
 }
 
-/// Like [`explain`], for a complete trace. [`Trigger`] cannot hold an extended action, so one counts as a task of its node.
+/// Like [`explain`], for a trace with extended events. [`Trigger`] cannot hold an extended action, so such an action is
+/// reported as a task of its node.
 #[doc(hidden)]
 pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trace = step.events;
@@ -142,9 +144,9 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let line = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
     let (why, then) = match (role, other.map(|(.., summary)| summary.theme)) {
         _ if matches!(trigger, Trigger::Began) => (None, None),
-        // The counted answer is the reason for the new role.
+        // The counted vote is the reason for the new role.
         (Some(_), Some(NoteCategory::Count)) => (line(other), line(role)),
-        // The node first took over the higher epoch, and then answered the candidate or the new leader.
+        // The node first adopted the higher epoch, and then responded to the candidate or the new leader.
         (
             Some(_),
             Some(
@@ -192,7 +194,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     Explanation { trigger, why, then, fault, refused, calls, sent, is_open }
 }
 
-/// Whether a step fired a node's timer by hand, directly or by running the timer's task.
+/// Whether the user fired a node's timer in this step, directly or by running the timer's task.
 #[doc(hidden)]
 pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
     let runs_timer = || trace.iter().any(|it| matches!(it.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));

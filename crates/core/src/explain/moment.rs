@@ -1,8 +1,8 @@
-//! What a step changed, and the headline for the present moment.
+//! Classifies the change that a step made, and selects the headline for the current state.
 //!
-//! Most steps change nothing that is worth telling: heartbeats, empty fetches, answers without an effect. A step makes
-//! a [`Change`] if it changes a role, a vote, a term, a log, or which nodes can reach each other. The headline depends
-//! only on the state and on the last change, so that going back to a moment shows the same headline.
+//! Most steps are routine: heartbeats, empty fetches and responses without an effect. A step makes a [`Change`] if it
+//! changes a role, a vote, a term, a log, or which nodes can reach each other. The headline depends only on the state
+//! and on the last change, so that returning to a position shows the same headline.
 
 use super::election::{has_quorum, votes_cast};
 use super::entry::{divergence, voting_holders};
@@ -15,11 +15,11 @@ use crate::sim::{Command, Property, Sim, TraceEvent, TraceEventKind, Violation};
 /// How a step changed the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// A candidate won the votes of a majority, and leads now.
+    /// A candidate won the votes of a majority and became the leader.
     Elected { leader: ReplicaId, epoch: u32 },
-    /// A node asks for votes, or asks whether it would get them.
+    /// A node started an election or a pre-vote.
     Campaigns(ReplicaId),
-    /// A candidate counted an answer to its request for a vote.
+    /// A candidate counted a vote response.
     Counted {
         candidate: ReplicaId,
         from: ReplicaId,
@@ -28,40 +28,39 @@ pub enum Change {
     },
     /// A node crashed, failed, shut down or was paused.
     Stopped(ReplicaId),
-    /// A node started, or goes on after a pause.
+    /// A node started, or resumed after a pause.
     Started(ReplicaId),
-    /// Somebody cut or mended the network.
+    /// The network was partitioned or healed, or a link was blocked or restored.
     Network,
-    /// A node led and leads no more.
+    /// A leader stepped down.
     Deposed(ReplicaId),
     /// The role or the epoch of a node changed.
     Role(ReplicaId),
-    /// A node granted or refused a vote.
+    /// A node granted or rejected a vote request.
     Vote {
         by: ReplicaId,
         to: ReplicaId,
         /// Whether the vote was granted.
         is_yes: bool,
     },
-    /// More entries are committed than ever before: all before the offset `end`.
+    /// Entries were committed for the first time. All entries before the offset `end` are now committed.
     Committed {
         /// The leader that committed them.
         leader: ReplicaId,
         end: u64,
     },
-    /// The log of a node changed otherwise than by a cut.
+    /// A node's log changed without being truncated.
     Log(ReplicaId),
-    /// The log of a node lost entries that its leader does not have.
+    /// A node truncated entries that conflict with its leader's log.
     Cut(ReplicaId),
-    /// Who votes changed or stayed as it was, a snapshot took the place of old entries, or somebody was answered. The note says
-    /// it best.
+    /// A step that its note describes: the outcome of a membership change, a snapshot, or the handling of a request.
     Noted { by: ReplicaId, note: AnyNote },
-    /// A node refused what it was asked for by hand.
+    /// A node rejected a request that the user submitted directly.
     Refused { by: ReplicaId, why: RequestError },
 }
 
-/// The most important change that a step made; `None` if the step was routine. `is_commit` says that the step committed
-/// more entries than ever before. A follower that only learns of a commit makes no change.
+/// The most important change that a step made, or `None` if the step was routine. `is_commit` is true if the step
+/// committed entries for the first time. A follower that only learns of a commit makes no change.
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
     let delivered = trace.iter().find_map(|event| match event.what {
@@ -134,7 +133,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
     trace.iter().filter_map(change).max_by_key(weight)
 }
 
-/// The write of a client, as an entry of a log.
+/// A client write and its offset in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
     pub key: u16,
@@ -142,30 +141,30 @@ pub struct Write {
     pub offset: u64,
 }
 
-/// What the page says first about a moment.
+/// The most important fact about the current state, which the page shows first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Headline {
-    /// A safety property was broken, now or earlier.
+    /// A safety property was violated, in this step or earlier.
     Broken {
         property: Property,
         epoch: u32,
-        /// The position after the step that broke it.
+        /// The position after the step that violated it.
         step: u64,
-        /// The finished write that a new leader lacks, if it lacks one.
+        /// The committed write that a new leader lacks, if there is one.
         lacks: Option<Write>,
     },
     /// The last change committed this write.
     Done(Write),
-    /// Several nodes lead, each in an epoch of its own. The leader of the latest epoch comes first.
+    /// Several nodes are leaders, each in a different epoch. The leader of the latest epoch comes first.
     Leaders(Vec<(ReplicaId, u32)>),
-    /// Nobody leads, and too few nodes run to elect a leader.
+    /// There is no leader, and too few voters are running to elect one.
     TooFew {
-        /// How many voters run.
+        /// The number of running voters.
         left: u32,
         /// How many votes a leader needs.
         need: u32,
     },
-    /// Nobody leads the latest epoch, and a node asks for votes.
+    /// The latest epoch has a candidate but no leader.
     Asks {
         /// The node with the most votes.
         candidate: ReplicaId,
@@ -174,13 +173,13 @@ pub enum Headline {
         /// How many votes it needs.
         need: u32,
     },
-    /// Several nodes ask for votes, and none of them has more votes than all others.
+    /// Several candidates are tied for the most votes.
     Rivals {
         candidates: ReplicaSet,
         /// How many votes each needs.
         need: u32,
     },
-    /// Nodes ask whether they would be elected. No node is a candidate in the latest epoch.
+    /// Nodes are requesting pre-votes. No node is a candidate in the latest epoch.
     PreVote {
         candidates: ReplicaSet,
         /// The most pre-votes that one of them has.
@@ -190,9 +189,9 @@ pub enum Headline {
     },
     /// The votes of the running nodes are divided so that no candidate can reach a majority in this epoch.
     SplitVote { candidates: ReplicaSet, epoch: u32 },
-    /// Nobody leads, and nobody asks for votes.
+    /// There is no leader and no election in progress.
     Nobody,
-    /// A node leads, and a write is not committed yet.
+    /// There is a leader, and a write is not committed yet.
     Waits {
         /// The write that is being replicated.
         write: Write,
@@ -200,10 +199,11 @@ pub enum Headline {
         on: u32,
         /// How many voters must have it.
         need: u32,
-        /// Whether the write is from an earlier epoch than the leader's. Then copies on a majority are not enough.
+        /// Whether the write is from an earlier epoch than the leader's. Replicating it to a majority then does not
+        /// commit it (§5.4.2).
         is_old: bool,
     },
-    /// One node leads, and no write waits to be committed.
+    /// There is one leader, and no uncommitted write to report.
     Leads {
         leader: ReplicaId,
         epoch: u32,
@@ -236,7 +236,7 @@ fn write_at(sim: &Sim, node: ReplicaId, offset: u64) -> Option<Write> {
     write(offset, sim.log(node)?.get(offset)?)
 }
 
-/// The write that an entry stands for.
+/// The client write in an entry, if it contains one.
 const fn write(offset: u64, entry: Entry) -> Option<Write> {
     match entry.payload {
         Payload::Set { key, value } => Some(Write { key, value, offset }),
@@ -244,8 +244,8 @@ const fn write(offset: u64, entry: Entry) -> Option<Write> {
     }
 }
 
-/// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while logs are
-/// repaired: then it is the one that was replicated last, or else the next one to be replicated.
+/// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while
+/// logs are repaired: then it is the one that was replicated last, or else the next one to be replicated.
 fn waiting(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headline> {
     let (status, log) = (sim.status(leader)?, sim.log(leader)?);
     // A new leader does not know yet what earlier leaders committed.
@@ -294,7 +294,7 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
         })
 }
 
-/// The headline for the nodes that ask for votes in the latest epoch, and that epoch. `None` if no node asks.
+/// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
 fn asking(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
     let askers = running.iter().filter(|it| matches!(it.1.role, RoleKind::Candidate | RoleKind::Prospective));
@@ -316,7 +316,7 @@ fn asking(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Hea
     Some((epoch, said))
 }
 
-/// The headline for the present moment. `last` is the last change, or `None` if it is too long ago to be known.
+/// The headline for the current state. `last` is the last change, or `None` if its trace is no longer retained.
 #[must_use]
 pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
     if let Some(broken) = sim.violations().first() {

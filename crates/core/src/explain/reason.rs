@@ -1,66 +1,67 @@
-//! Why a node is in its present state, for example why it leads. The menu of a node begins with the sentence for it.
+//! Explains a node's current state, for example why it is the leader. The page shows this at the top of the node's
+//! menu.
 
 use super::because::Because;
 use super::election::{deposing_voters, prospect, reach, wiped_voters};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::Sim;
 
-/// Why a node is in its present state.
+/// The reason for a node's current state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// The node does not run. Its disk still holds its epoch and its log.
+    /// The node is down. Its disk still holds its epoch and its log.
     Down {
         epoch: u32,
         /// How many entries the log has.
         entries: u64,
     },
-    /// The node is paused: it runs no task, and messages to it wait.
+    /// The node is paused. It runs no tasks, and messages to it are queued.
     Paused,
-    /// The node leads, and it can exchange messages with a majority.
+    /// The node is the leader and can exchange messages with a majority.
     Leads {
-        /// How many voters are a majority.
+        /// The size of a majority.
         need: u32,
-        /// How many nodes have a vote.
+        /// The number of voters.
         of: u32,
     },
-    /// The node leads, but it can exchange messages with less than a majority, so it can commit nothing.
+    /// The node is the leader, but cannot exchange messages with a majority, so it cannot commit.
     LeadsInVain {
         /// The voters that it can reach, itself not included.
         with: ReplicaSet,
-        /// How many nodes have a vote.
+        /// The number of voters.
         of: u32,
     },
-    /// The node leads an old epoch, because it has not heard of the later one.
+    /// The node is a stale leader that has not learned of a later epoch.
     LeftBehind {
         /// The later epoch.
         epoch: u32,
     },
-    /// The node asks for votes.
+    /// The node is a candidate.
     Asks {
         /// How many votes it has.
         votes: u32,
         /// How many votes it needs.
         need: u32,
     },
-    /// The node asks for votes but cannot win this term: too many voters have voted for others.
+    /// The node is a candidate but cannot win this term, because too many voters have voted for others.
     CannotWin,
     /// The node follows this leader and can reach it.
     Follows(ReplicaId),
-    /// The node is an observer: it copies the log and has no vote.
+    /// The node is an observer. It replicates the log but does not vote.
     Observes {
-        /// Who has one, by the leader's log.
+        /// The voters, according to the leader's log.
         voters: ReplicaSet,
     },
-    /// The node hears no leader. It will ask for votes when its election timeout ends.
+    /// The node has no reachable leader. It will start an election when it times out.
     Waits,
-    /// The node hears no leader, and the others would not elect it now.
+    /// The node has no reachable leader, and would lose an election now.
     WouldLose {
         /// Whether the node can reach too few voters. Otherwise too many of them have a more up-to-date log.
         is_apart: bool,
     },
-    /// The node led and has resigned.
+    /// The node was the leader and has resigned.
     Resigned,
-    /// The node asks whether it would be elected.
+    /// The node is requesting pre-votes.
     AsksPreVotes { votes: u32, need: u32 },
     /// The node cannot win because of the election restriction (§5.4.1). Logs are given as (last term, end offset).
     LogBehind {
@@ -72,7 +73,7 @@ pub enum Reason {
     },
     /// The node is an observer because its disk has a new directory id (KIP-853).
     NewDisk,
-    /// The node leads during a membership change, and needs a majority of these voters that it cannot reach.
+    /// The node is the leader during a membership change. It needs a majority of these voters, and cannot reach one.
     LacksMajorityOf(ReplicaSet),
 }
 

@@ -25,7 +25,7 @@ fn threshold_us(sim: &Sim) -> u64 {
     u64::from(sim.settings().protocol.timing().shortest_timeout_ms) * MICROS_PER_MILLI / 4
 }
 
-/// The work in progress, if it is long, or if tasks have been waiting for long.
+/// The reason why a node is slow now, if its work in progress is long or has kept tasks queued for long.
 pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
     sim.work_event(id).filter(|_| is_running(sim, id))?;
     let node = sim.node_work(id, now_us);

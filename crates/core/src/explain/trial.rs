@@ -29,10 +29,11 @@ pub(super) struct Trial<'a> {
     ballots: Vec<Option<Ballot>>,
     /// The votes that the candidate had counted before this round.
     counted: ReplicaSet,
-    /// The voters that were asked since the candidate's last transition. KRaft would retry some requests without end.
+    /// The voters that were sent a request since the candidate's last transition. KRaft would retry some requests
+    /// indefinitely.
     asked: ReplicaSet,
     responses: VecDeque<(ReplicaId, AnyMessage)>,
-    /// The voters that are asked only after their timeouts.
+    /// The voters that receive the request only after they have timed out.
     timed_out: ReplicaSet,
     /// Whether the candidate has stopped with a fatal error, as it can after losing its disk.
     has_failed: bool,
@@ -56,7 +57,7 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// Lets voters time out on their leader. A voter that stays loyal until its timer fires becomes prospective.
+    /// Lets voters time out on their leader. A voter that rejects candidates until its timer fires becomes prospective.
     pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
         self.timed_out = voters;
         for id in voters.iter() {
@@ -71,7 +72,7 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// When a voter is asked, in global microseconds.
+    /// The time at which a voter receives the request, in global microseconds.
     fn time_of(&self, voter: ReplicaId) -> u64 {
         let (clock, timeout_us) = (self.sim.clock(voter), self.sim.settings().protocol.longest_timeout_us());
         if self.timed_out.contains(voter) {
@@ -98,7 +99,7 @@ impl<'a> Trial<'a> {
     /// Completes the election that is in progress by delivering its messages.
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
-        // Requests go in the order of sending, so that a voter's ballot is its response to the latest one.
+        // Requests are delivered in sending order, so that a voter's ballot is its response to the latest one.
         flights
             .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
         for (key, flight) in flights {

@@ -1,9 +1,9 @@
-//! Everything that can happen in a small cluster, in every order.
+//! Explores all event orders in a small cluster, breadth first.
 //!
-//! Time stands still. Whatever is chosen happens at once: a message in flight arrives, a node stands for leader, a leader takes a write, a node
-//! starts again from its disk. A message that is never chosen is lost, or still on its way. All choices are made from each state, one
-//! choice further at a time, so the first run that breaks a safety property is also one of the shortest. States in which every node
-//! knows the same and the same messages fly are one state.
+//! Time does not advance. Each transition takes effect immediately: a message is delivered, a node starts an election,
+//! a leader accepts a write, or a node restarts from its disk. A message that is never delivered models loss or delay.
+//! Because the search is breadth first, the first run that violates a safety property has the fewest transitions.
+//! States with equal replicas and equal messages in flight are merged.
 
 use super::play::{FoundRun, Shown};
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
@@ -13,14 +13,14 @@ use crate::sim::Durations;
 use crate::sim::{Action, Command, EventName, NetworkMessage, Placed, Sim};
 use std::collections::BTreeSet;
 
-/// What may happen at most, so that there is an end.
+/// The limits that make the state space finite.
 #[derive(Clone, Copy, Debug)]
 pub struct Bounds {
-    /// Nobody stands once it has reached this epoch or term.
+    /// A node starts no more elections once it has reached this epoch or term.
     pub epochs: u32,
-    /// So many writes.
+    /// The maximum number of writes.
     pub writes: u8,
-    /// So many restarts.
+    /// The maximum number of restarts.
     pub restarts: u8,
 }
 
@@ -28,28 +28,29 @@ pub struct Bounds {
 #[derive(Clone, Debug)]
 struct State {
     sim: Sim,
-    /// Its place in [`All::ways`].
+    /// The state's index in [`All::ways`].
     way: usize,
     writes: u8,
     restarts: u8,
-    /// Who has ever led, and when: what is promised is about that, too.
+    /// Every leader so far, with its epoch. The safety properties depend on this history too.
     leaders: Vec<(u32, ReplicaId)>,
 }
 
-/// All states of a cluster, one choice further at a time.
+/// A breadth-first search of a cluster's states, which advances one level at a time.
 #[derive(Debug)]
 pub struct All {
     record: Run,
     bounds: Bounds,
     newest: Vec<State>,
     seen: BTreeSet<u64>,
-    /// How each state was reached: from which other one, and by what.
+    /// For each state, the index of its predecessor and the command that led to it.
     ways: Vec<(usize, Command)>,
     depth: u32,
 }
 
 impl All {
-    /// Nothing but the start. Durations are left out, because no time passes and every order is tried anyway.
+    /// Starts a search at the initial state. Disk durations are ignored, because no time passes and every order is
+    /// tried anyway.
     ///
     /// # Panics
     /// If `record` was not validated.
@@ -62,25 +63,25 @@ impl All {
         Self { record, bounds, newest: vec![start], seen, ways: vec![(0, Command::Heal)], depth: 0 }
     }
 
-    /// How many states were seen.
+    /// The number of distinct states visited.
     #[must_use]
     pub fn states(&self) -> usize {
         self.seen.len()
     }
 
-    /// How many choices lead to the newest of them.
+    /// The number of transitions from the initial state to the current level.
     #[must_use]
     pub const fn depth(&self) -> u32 {
         self.depth
     }
 
-    /// Whether there is nothing left to try.
+    /// Whether no states remain to be expanded.
     #[must_use]
     pub const fn is_over(&self) -> bool {
         self.newest.is_empty()
     }
 
-    /// Makes every choice in each of the newest states, until something is broken.
+    /// Expands the current level. Stops at the first violation of a safety property, and returns its run.
     pub fn explore(&mut self) -> Option<FoundRun> {
         self.depth += 1;
         for state in std::mem::take(&mut self.newest) {
@@ -129,7 +130,7 @@ impl All {
     }
 }
 
-/// What can be chosen in a state.
+/// The transitions that are enabled in a state.
 fn choices(state: &State, bounds: Bounds) -> Vec<Command> {
     let sim = &state.sim;
     let mut all = Vec::new();
@@ -159,7 +160,8 @@ fn choices(state: &State, bounds: Bounds) -> Vec<Command> {
     all
 }
 
-/// A crash is followed by a restart: a node that stays down is one to which nothing happens any more.
+/// The commands of a transition. A crash is followed by a restart, because a node that stays down is equivalent to one
+/// that gets no more events.
 fn parts(command: Command) -> impl Iterator<Item = Command> {
     let again = match command {
         Command::Crash { replica, .. } => Some(Command::Restart { replica, is_wiped: false }),
@@ -168,7 +170,8 @@ fn parts(command: Command) -> impl Iterator<Item = Command> {
     std::iter::once(command).chain(again)
 }
 
-/// Does what was chosen, and lets happen what follows at once. Gives what was done; `None` if it cannot be done.
+/// Applies a transition and runs the events that are due immediately. Returns the applied commands, or `None` if the
+/// transition is impossible.
 fn act(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     let mut done = Vec::new();
     for command in parts(command) {
@@ -180,7 +183,7 @@ fn act(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     Some(done)
 }
 
-/// What decides the future of a state, but for time.
+/// A digest of everything that determines a state's successors, excluding times.
 fn digest(state: &State) -> u64 {
     let sim = &state.sim;
     let mut out = Encoder::default();

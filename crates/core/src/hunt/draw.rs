@@ -1,4 +1,4 @@
-//! Settings and faults, drawn at random.
+//! Generates random settings and faults.
 
 #![allow(clippy::disallowed_types, reason = "the released generators create clusters without extensions")]
 
@@ -10,8 +10,8 @@ use crate::sim::{
     ClientOptions, Command, EventName, FlightName, Groups, LinkConditions, Sim, Stream, Writes, client_id, scale,
 };
 
-/// A record with settings that depend on the seed: sizes 1 to 9, loss, duplication, reordering, rules; even seeds run KRaft,
-/// odd ones the paper's Raft.
+/// A record with settings drawn from the seed: 1 to 9 nodes, loss, duplication, reordering and protocol options. Even
+/// seeds run KRaft, and odd seeds run the paper's Raft.
 #[must_use]
 pub fn any_record(seed: u64) -> Record {
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
@@ -50,8 +50,8 @@ pub fn any_record(seed: u64) -> Record {
     Record { replicas, seed, links, client, protocol, ..Record::default() }
 }
 
-/// The cluster of a seed without one of its rules; `None` if its protocol does not have the rule. The cluster is one in which the rule
-/// has something to do.
+/// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
+/// settings are adjusted so that the rule takes effect.
 #[must_use]
 pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
     let mut record = any_record(seed);
@@ -60,7 +60,7 @@ pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
     {
         settings.reads = Reads::Lease;
         settings.rules.check_quorum = true;
-        // Another leader is elected most easily where one more vote is enough.
+        // A second leader is elected most easily if it needs only one vote besides its own.
         settings.newcomers = ReplicaSet::default();
         record.replicas = 3;
     }
@@ -73,7 +73,8 @@ pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
     record.protocol.apply_change(rule).then_some(record)
 }
 
-/// Three nodes that elect with as few messages as there can be. `None` if the protocol does not have the rule that is to be switched off.
+/// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
+/// `off`.
 #[must_use]
 pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
@@ -88,12 +89,12 @@ pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
     Some(record)
 }
 
-/// In which form the clients work: both kinds of protocol in both.
+/// Whether the Raft clients use separate events instead of one poll. Each protocol gets both forms.
 const fn draw_form(seed: u64) -> bool {
     seed % 4 < 2
 }
 
-/// Settings of the paper's Raft, of any kind.
+/// Random settings for the paper's Raft.
 fn classic(random: &mut Stream, replicas: u8) -> ClassicSettings {
     let mut draw = |bound| scale(random.draw(), bound);
     let backtracking = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint][draw(3) as usize];
@@ -106,7 +107,7 @@ fn classic(random: &mut Stream, replicas: u8) -> ClassicSettings {
         snapshot_every: [0, 5, 20][draw(3) as usize],
         snapshot_keep: [0, 3][draw(2) as usize],
         snapshot_chunks: [1, 4][draw(2) as usize],
-        // Leases need it.
+        // Leases require CheckQuorum.
         reads: if check_quorum { Reads::Lease } else { [Reads::Index, Reads::Log][draw(2) as usize] },
         sessions_max: [2, 8][draw(2) as usize],
         newcomers: if replicas > 3 && draw(2) == 0 { ReplicaSet::only(ReplicaId(3)) } else { ReplicaSet::default() },
@@ -114,7 +115,7 @@ fn classic(random: &mut Stream, replicas: u8) -> ClassicSettings {
     }
 }
 
-/// A change of the members: usually one that both protocols know.
+/// A random membership change, usually of a kind that both protocols support.
 pub(super) fn any_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> (MemberChange, ReplicaSet) {
     match scale(random.draw(), 8) {
         0..=3 => (MemberChange::Add, one),
@@ -124,7 +125,7 @@ pub(super) fn any_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> 
     }
 }
 
-/// A command of any kind; not every one can be carried out where it is given.
+/// A random command, which may be impossible in the current state.
 #[must_use]
 pub fn any_command(
     sim: &Sim,

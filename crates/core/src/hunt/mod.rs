@@ -1,7 +1,7 @@
-//! Random runs: a cluster of any kind with faults of every kind, all made from one number.
+//! Searches for safety violations in random runs or by exhaustive exploration, and shrinks the runs that it finds.
 //!
-//! The same number gives the same run, so whatever is found in one can be opened as a link. Nothing here looks at what a run
-//! means: the safety properties are checked by the simulation itself, after every event.
+//! A seed determines a random run's settings and faults, so every result can be reproduced and shared as a link. This
+//! module does not check the safety properties. The simulation checks them after every event.
 
 mod all;
 mod draw;

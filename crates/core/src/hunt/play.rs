@@ -1,14 +1,14 @@
-//! Runs are played again, with more or less done in them, to see whether they still show something.
+//! Replays a run with modified actions, to check whether it still reproduces a violation or a condition.
 
 use crate::executor::NEVER;
 use crate::scenario::{Run, validate_action};
 use crate::session::{Condition, Session};
 use crate::sim::{Action, Placed, Property, Sim};
 
-/// What a run shows at its end.
+/// The violation or the condition with which a run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shown {
-    /// A safety property was broken by the last event.
+    /// The last event violated a safety property.
     Broken(Property),
     /// A condition holds after the last event, and did not before.
     Holds(Condition),
@@ -39,7 +39,7 @@ impl FoundRun {
     }
 }
 
-/// Something that was done, and when: after so many of the events at that time.
+/// An action and its time. It is performed after `events` of the events that are due at `at_us`.
 #[derive(Clone, Copy, Debug)]
 pub struct Act {
     pub at_us: u64,
@@ -47,14 +47,14 @@ pub struct Act {
     pub command: Action,
 }
 
-/// A run that is played, and how many events have happened at the present time.
+/// A replay in progress, with the number of events that have happened at the current time.
 pub struct Player {
     pub sim: Sim,
     events: u32,
 }
 
 impl Player {
-    /// A run at its start; `None` if there is no such cluster.
+    /// Starts a replay without the run's actions. Returns `None` if the settings are invalid.
     pub fn new(record: &Run) -> Option<Self> {
         Some(Self { sim: Session::from_run(record.at_start(record.seed)).ok()?.sim().clone(), events: 0 })
     }
@@ -71,7 +71,8 @@ impl Player {
         act.at_us < now_us.max(self.sim.next_due_us()) || act.at_us == now_us && act.events <= self.events
     }
 
-    /// Does what is to be done now, if it is possible, or lets the next event happen. False if nothing is left to happen.
+    /// Performs the next action if it is due, or else runs the next event. An impossible action is skipped. Returns
+    /// false if no action or event remains.
     pub fn go<'a>(
         &mut self,
         replicas: u8,
@@ -89,7 +90,7 @@ impl Player {
     }
 }
 
-/// The first moment of a run at which a condition holds.
+/// The run up to the first step after which a condition holds, if there is such a step.
 pub fn first_moment(record: &Run, condition: Condition) -> Option<FoundRun> {
     let mut session = Session::from_run(Run { position: 0, ..record.clone() }).ok()?;
     while session.position() < record.position && session.step_unseen() {
@@ -103,7 +104,7 @@ pub fn first_moment(record: &Run, condition: Condition) -> Option<FoundRun> {
     None
 }
 
-/// What was done in a run, with its times.
+/// The actions of a run, with their times.
 pub fn acts_of(record: &Run) -> Vec<Act> {
     let mut player = Player::new(record).expect("the run can be opened");
     let act = |placed: &Placed<Action>| {
@@ -114,7 +115,7 @@ pub fn acts_of(record: &Run) -> Vec<Act> {
     record.commands.iter().map(act).collect()
 }
 
-/// Plays some acts at their times, and says whether the run shows the same.
+/// Replays `acts` at their times for at most `most` events. Returns the resulting run if it reproduces `shows`.
 pub fn play(record: &Run, acts: &[Act], shows: Shown, most: u64) -> Option<FoundRun> {
     let mut player = Player::new(record)?;
     let (mut acts, mut commands) = (acts.iter().peekable(), Vec::new());
@@ -130,7 +131,8 @@ pub fn play(record: &Run, acts: &[Act], shows: Shown, most: u64) -> Option<Found
     }
 }
 
-/// Whether a changed rule is needed to show this: under the unchanged protocol, the same actions do not.
+/// Whether the result depends on a rule change, that is, the same actions do not reproduce it under the unchanged
+/// protocol.
 pub fn is_for_want_of_a_rule(found: &FoundRun) -> bool {
     let mut record = found.run.clone();
     record.protocol.clear_changes();

@@ -11,10 +11,10 @@ use crate::sim::{
     Writes, scale,
 };
 
-/// How many events a rough time lasts, and the calm one after it.
+/// The length of each phase, in events. Faulty and calm phases alternate.
 const PHASE: u64 = 500;
 
-/// Who stands for leader by an event.
+/// The node whose election timer this event fires, if any.
 fn stands(event: EventName) -> Option<ReplicaId> {
     match event {
         EventName::Timer { replica, timer, .. } if timer.kind == TimerKind::Election => Some(replica),
@@ -22,7 +22,7 @@ fn stands(event: EventName) -> Option<ReplicaId> {
     }
 }
 
-/// A random run that goes on.
+/// A run in progress that injects random faults.
 #[derive(Clone, Debug)]
 pub struct RandomRun {
     record: Run,
@@ -31,16 +31,17 @@ pub struct RandomRun {
     random: Stream,
     /// Whether disks may be lost.
     wipes: bool,
-    /// Whether reads count on clocks that go nearly right.
+    /// Whether reads use leases, which assume bounded clock drift.
     has_leases: bool,
-    /// Whether nobody stands before its time. Leases promise nothing without that; while a rule is off nothing is promised anyway.
+    /// Whether election timers must not fire early. Leases are safe only under that assumption. It is dropped if a rule
+    /// is disabled, because safety is then not guaranteed anyway.
     keeps_time: bool,
-    /// In rough times, one fault comes in so many events.
+    /// The mean number of events between faults in a faulty phase.
     pace: u32,
 }
 
 impl RandomRun {
-    /// A run at its start. Two clients write all the time.
+    /// Starts a run in which two clients write continuously.
     ///
     /// # Panics
     /// If `record` was not validated.
@@ -48,13 +49,14 @@ impl RandomRun {
     pub(super) fn starting_from(record: Run) -> Self {
         let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
         let random = Stream::of_link(record.seed ^ 0x4855_4e54, ReplicaId(20), ReplicaId(21));
-        // Where a voter is known by its disk, a node with a new one is another voter, and nothing that was promised is lost.
+        // If voters are identified by their directory ids, a node with a new disk is a different voter, so safety still
+        // holds.
         let wipes = record.protocol.knows_disks();
         let has_leases = record.protocol.has_leases();
         let keeps_time = has_leases && record.protocol.switched_off().is_empty();
         let mut run = Self { record, sim, commands: Vec::new(), random, wipes, has_leases, keeps_time, pace: 20 };
         run.pace = [3, 6, 12, 30][scale(run.random.draw(), 4) as usize];
-        // Where there are sessions, one of the clients has one.
+        // If the protocol has client sessions, one of the clients uses one.
         let once = if run.record.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
         for (client, writes) in [(0, Writes::Set), (1, once)] {
             let options = ClientOptions { timeout_ms: 400, writes, ..ClientOptions::default() };
@@ -70,19 +72,19 @@ impl RandomRun {
         self.sim.steps()
     }
 
-    /// What was done so far, and where it stands.
+    /// The run with its actions so far, at the current position.
     #[must_use]
     pub(super) fn run(&self) -> Run {
         Run { commands: self.commands.clone(), position: self.sim.steps(), ..self.record.clone() }
     }
 
-    /// The cluster as it is now, with what happened last.
+    /// The current state of the cluster, including the trace of the last step.
     #[must_use]
     pub const fn sim(&self) -> &Sim {
         &self.sim
     }
 
-    /// Goes on for so many events. Ends early where a property is broken.
+    /// Runs `events` more events, or until a safety property is violated.
     pub(super) fn advance(&mut self, events: u64) -> Option<FoundRun> {
         let end = self.events() + events;
         while self.events() < end && self.step() {
@@ -94,8 +96,8 @@ impl RandomRun {
         None
     }
 
-    /// Lets the next event happen, and before it perhaps a fault. After a rough time everything is mended, so that a cluster
-    /// gets something done between the faults. False if nothing can happen any more.
+    /// Runs the next event, possibly after injecting a fault. All faults are repaired after each faulty phase, so that
+    /// the cluster can make progress. Returns false if nothing more can happen.
     pub fn step(&mut self) -> bool {
         let (into, is_rough) = (self.events() % PHASE, (self.events() / PHASE).is_multiple_of(2));
         if into == 0 && !is_rough {
@@ -112,13 +114,13 @@ impl RandomRun {
         if self.sim.next_due_us() < NEVER && self.sim.step() {
             return true;
         }
-        // Everybody is down: somebody is switched on again.
+        // No event is pending, so restart a node that is down.
         let down = self.sim.ids().find(|&id| self.sim.replica(id).is_none()).unwrap_or(ReplicaId(0));
         self.act(Command::Restart { replica: down, is_wiped: false })
     }
 
-    /// Whether the protocol promises a property under these faults. A node with a new disk begins with no epoch, and an entry
-    /// that a majority had is on fewer disks then.
+    /// Whether the protocol guarantees a property under these faults. A node that loses its disk loses its epoch too,
+    /// and a committed entry may then no longer be on a majority.
     fn promises(&self, property: Property) -> bool {
         !(self.wipes && matches!(property, Property::HighWatermarkOnMajority | Property::MonotonicEpoch))
     }
@@ -127,31 +129,31 @@ impl RandomRun {
         ReplicaId(u8::try_from(scale(self.random.draw(), self.sim.replicas().into())).unwrap_or(0))
     }
 
-    /// Somebody who leads, or believes so.
+    /// A random node in the leader role, which may be a stale leader.
     fn any_leader(&mut self) -> Option<ReplicaId> {
         let leads = |id: &ReplicaId| self.sim.status(*id).is_some_and(|it| it.role == RoleKind::Leader);
         let all: Vec<ReplicaId> = self.sim.ids().filter(leads).collect();
         all.get(scale(self.random.draw(), u32::try_from(all.len()).unwrap_or(0)) as usize).copied()
     }
 
-    /// A node stands now, if it waits to do so and may.
+    /// The command that fires a node's election timer now, if the timer is pending and may fire early.
     fn stand(&self, who: ReplicaId) -> Option<Command> {
         let mut waiting = self.sim.pending().into_iter().map(|event| event.name);
         let event = waiting.find(|&name| stands(name) == Some(who)).filter(|_| !self.keeps_time)?;
         Some(Command::RunNow { event })
     }
 
-    /// A node forgets what was not on its disk.
+    /// Crashes a node, which loses its unflushed state, and returns the command that restarts it.
     fn bounce(&mut self, who: ReplicaId) -> Command {
         self.act(Command::Crash { replica: who, keep_unflushed: false });
         Command::Restart { replica: who, is_wiped: false }
     }
 
-    /// What elections and leaders can stumble over: somebody stands too early, also while the leader is cut off, and leaders are
-    /// asked that may be so no longer.
+    /// A fault or request that stresses elections and leaders, such as an early timeout, a partitioned leader, or a
+    /// request to a leader that may be stale.
     fn draw_trouble(&mut self) -> Option<Command> {
         let any = self.any();
-        // A lease is short: whoever trusts one must be asked while another leads.
+        // A lease is short, so frequent reads are needed to reach its holder while another node is the leader.
         if self.has_leases && scale(self.random.draw(), 2) == 0 {
             return Some(Command::Ask { replica: self.any_leader()?, ask: Ask::Read { key: 0 } });
         }
@@ -190,7 +192,7 @@ impl RandomRun {
         }
     }
 
-    /// Disks are disturbed only in a cluster whose work takes time.
+    /// Whether disk work takes time. Disk faults are injected only then.
     fn has_durations(&self) -> bool {
         self.record.extensions.disk.durations != Durations::default()
     }
@@ -205,7 +207,7 @@ impl RandomRun {
         Action::StallDisk { replica, duration_us: scale(self.random.draw(), longest_us) }
     }
 
-    /// A fault of any kind.
+    /// A random fault or request.
     fn draw(&mut self) -> Command {
         if scale(self.random.draw(), 3) == 0
             && let Some(command) = self.draw_trouble()
@@ -218,7 +220,7 @@ impl RandomRun {
                 let is_wiped = self.wipes && scale(self.random.draw(), 4) == 0;
                 Command::Restart { replica, is_wiped }
             }
-            // At most 4 % wrong, so that two clocks differ by less than leases allow for.
+            // The drift is at most 4 %, so that two clocks differ by less than leases allow for.
             Command::SetClock { replica, rate_ppm } if self.has_leases => {
                 Command::SetClock { replica, rate_ppm: PPM - 40_000 + rate_ppm % 80_000 }
             }
@@ -227,7 +229,7 @@ impl RandomRun {
         }
     }
 
-    /// A change of the voters, or a node with a new disk.
+    /// Usually a membership change. Otherwise a disk loss, a read, a leadership transfer, an upgrade or a snapshot.
     fn draw_change(&mut self) -> Command {
         let any = self.any();
         match (self.any_leader(), scale(self.random.draw(), 6)) {
@@ -255,7 +257,7 @@ impl RandomRun {
         }
     }
 
-    /// Mends all that is broken.
+    /// Heals the network, resumes and restarts all nodes, and resets their clock rates.
     fn mend(&mut self) {
         self.act(Command::Heal);
         self.act(Command::SetLink { link: None, conditions: LinkConditions::default() });
@@ -266,7 +268,7 @@ impl RandomRun {
         }
     }
 
-    /// Does something, if that is possible here.
+    /// Performs and records an action. Returns false if it is impossible in the current state.
     fn act(&mut self, action: impl Into<Action>) -> bool {
         let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
         let is_done = self.sim.perform(placed).is_ok();

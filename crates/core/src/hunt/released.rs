@@ -89,7 +89,7 @@ pub fn shrink(found: Found) -> Found {
     FoundRun::from(found).shrunk().without_extensions()
 }
 
-/// The same run without one of its commands, until the same time.
+/// The same run without the command at index `act`, played up to the same time.
 ///
 /// # Panics
 /// If the run cannot be opened.

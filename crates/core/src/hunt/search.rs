@@ -1,4 +1,4 @@
-//! Looks for a run that shows something: one random run after another.
+//! Plays random runs until one violates a safety property or meets a condition.
 
 use super::draw::{any_record, any_record_without};
 use super::play::{FoundRun, first_moment, is_for_want_of_a_rule};
@@ -7,25 +7,26 @@ use crate::raft::Family;
 use crate::scenario::Run;
 use crate::session::Condition;
 
-/// How long the runs are, in events, one after another. Short ones find more in the same time, and are easy to make small.
+/// The lengths of successive runs, in events. Short runs find more in the same time, and are easier to shrink.
 const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 
-/// In which clusters is looked, and for what.
+/// The clusters to search, and the target of the search.
 #[derive(Clone, Debug, Default)]
 pub struct Wanted {
-    /// This one alone; without it, clusters of every kind. [`Hunt::in_cluster`] accepts one with extensions.
+    /// The only cluster to search, or `None` for random settings. [`Hunt::in_cluster`] accepts a cluster with
+    /// extensions.
     #[expect(clippy::disallowed_types, reason = "a released field")]
     pub cluster: Option<crate::scenario::Record>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
     /// A rule to disable, or a rule variant.
     pub off: Option<String>,
-    /// What has to hold; without it, any safety property has to be broken.
+    /// The condition to find, or `None` to find a violation of any safety property.
     pub condition: Option<Condition>,
 }
 
 impl Wanted {
-    /// The cluster of a seed; `None` if this seed gives none that is wanted.
+    /// The cluster for a seed, or `None` if it does not match the criteria.
     fn record(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
         let record = match (cluster, &self.off) {
             (Some(cluster), off) => {
@@ -45,20 +46,20 @@ impl Wanted {
     }
 }
 
-/// A search that goes on as long as somebody lets it.
+/// An incremental random search. The caller decides how long it continues.
 #[derive(Debug)]
 pub struct Hunt {
     wanted: Wanted,
     cluster: Option<Run>,
     seed: u64,
-    /// The run that goes on, and how many events it has left.
+    /// The current run, and its number of remaining events.
     run: Option<(RandomRun, u64)>,
     events: u64,
     runs: u64,
 }
 
 impl Hunt {
-    /// A search that begins with the run of a seed.
+    /// Creates a search whose first run uses `seed`.
     #[must_use]
     pub const fn new(wanted: Wanted, seed: u64) -> Self {
         Self { wanted, cluster: None, seed, run: None, events: 0, runs: 0 }
@@ -76,21 +77,21 @@ impl Hunt {
         self.events
     }
 
-    /// How many runs have been begun.
+    /// How many runs have been started.
     #[must_use]
     pub const fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// Checks about this many further events.
+    /// Checks about `events` more events, and returns the first matching run.
     ///
     /// # Panics
-    /// If the cluster that is wanted was not validated.
+    /// If the given cluster is invalid.
     pub fn search(&mut self, events: u64) -> Option<FoundRun> {
         let mut end = self.events + events;
         while self.events < end {
             let Some((mut run, left)) = self.run.take().or_else(|| self.next_run()) else {
-                // It counts as an event, so that this ends where no seed gives a cluster that is wanted.
+                // A skipped seed counts as an event, so that the loop ends even if no seed gives a matching cluster.
                 end -= 1;
                 continue;
             };

@@ -1,52 +1,52 @@
-//! Makes a run small that shows something: fewer acts, fewer nodes, a gentler network, less waiting.
+//! Shrinks a run while preserving its violation or condition: fewer actions, fewer nodes, a more reliable network and
+//! shorter waits.
 //!
-//! Everything is tried and not reasoned about: the run is played without some of its acts, and if it still shows the same,
-//! these acts were not needed. Acts keep their times until only their times are left to change. An act that has become
-//! impossible is left out.
+//! Each simplification is tested by a replay, and is kept if the result is still reproduced. Actions keep their times
+//! until no more of them can be removed. An action that has become impossible is skipped.
 
 use super::play::{Act, FoundRun, Player, acts_of, is_for_want_of_a_rule, play};
 use crate::scenario::Run;
 use crate::sim::Durations;
 use crate::sim::{Extensions, LinkConditions};
 
-/// A smaller run may need more events, but not more than so many times as many.
+/// A simpler run may need more events than the original, up to this factor.
 const LONGER: u64 = 2;
 /// How many other seeds are tried.
 const SEEDS: u64 = 30;
-/// Acts are not moved by less, in microseconds.
+/// The smallest amount by which actions are moved, in microseconds.
 const SHORTEST_US: u64 = 1_000;
 
-/// What is tried next.
+/// The next simplification to try.
 #[derive(Clone, Copy, Debug)]
 enum Try {
-    /// Links that lose, double and reorder nothing.
+    /// Use the default links, which do not lose, duplicate or reorder messages.
     Gentler,
-    /// The default of every extended setting, or else of the durations or the sync interval.
+    /// Reset all extended settings, or else only the durations or the sync interval.
     Unextended,
-    /// One node less.
+    /// Remove one node.
     Smaller,
-    /// So many acts less, from one on.
+    /// Remove `size` actions, starting at the index `from`.
     Fewer { from: usize, size: usize },
-    /// An act and all after it, by so much earlier.
+    /// Move an action and all later ones earlier by `by_us`.
     Earlier { act: usize, by_us: u64 },
-    /// Other random numbers, so many times, if it all ends after fewer events then.
+    /// Try `left` more seeds, and keep one that reproduces the result in fewer events.
     Luck { left: u64 },
 }
 
-/// A run that becomes smaller as long as somebody lets it. At the end no single act can be left out.
+/// An incremental shrinker. When it has finished, no single action can be removed.
 #[derive(Debug)]
 pub struct Shrink {
     least: FoundRun,
-    /// What [`least`](Self::least) returns.
+    /// The value that [`least`](Self::least) returns.
     #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
     pub(super) released: super::found::Found,
     acts: Vec<Act>,
     next: Option<Try>,
-    /// The longest run that is played, in events.
+    /// The maximum length of a replay, in events.
     most: u64,
-    /// Whether something was taken since all began to be tried.
+    /// Whether a simplification was accepted in the current pass.
     has_changed: bool,
-    /// Whether a switched-off rule is to blame, as it has to stay.
+    /// Whether the result depends on a rule change. If so, each smaller run must depend on it too.
     wants_rule: bool,
 }
 
@@ -75,7 +75,7 @@ impl Shrink {
         &self.least
     }
 
-    /// Tries one thing. False if nothing is left to try.
+    /// Tries one simplification. Returns false if none is left.
     pub fn step(&mut self) -> bool {
         let Some(next) = self.next else { return false };
         let half = self.acts.len().div_ceil(2);
@@ -135,14 +135,14 @@ impl Shrink {
         true
     }
 
-    /// Tries to move an act to the one before it, if there is such an act.
+    /// The attempt to move an action to the time of its predecessor. After the last action, other seeds are tried.
     fn earlier(&self, act: usize) -> Try {
         let Some(&Act { at_us, .. }) = self.acts.get(act) else { return Try::Luck { left: SEEDS } };
         let before_us = act.checked_sub(1).map_or(0, |before| self.acts[before].at_us);
         Try::Earlier { act, by_us: at_us - before_us }
     }
 
-    /// Plays a run; if it shows the same, it is the smallest now.
+    /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
     fn takes(&mut self, record: Run, acts: Vec<Act>) -> bool {
         let found = play(&record, &acts, self.least.shows, self.most);
         let Some(found) = found.filter(|found| !self.wants_rule || is_for_want_of_a_rule(found)) else { return false };
@@ -165,7 +165,7 @@ impl FoundRun {
     }
 }
 
-/// The same run without one of its acts, until the same time.
+/// The same run without the action at index `act`, played up to the same time.
 ///
 /// # Panics
 /// If the run cannot be opened.

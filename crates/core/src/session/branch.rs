@@ -3,23 +3,23 @@ use crate::scenario::InputError;
 use crate::sim::{Action, Command, CommandError, History};
 use std::rc::Rc;
 
-/// The most branches that a session can have.
+/// The maximum number of branches in a session.
 pub const BRANCHES_MAX: usize = 50;
 /// How many edits can be undone.
 pub(super) const UNDO_MAX: usize = 50;
-/// The longest name of a branch, in bytes.
+/// The maximum length of a branch name, in bytes.
 pub(super) const NAME_MAX: usize = 80;
 
-/// Why something cannot be done. Nothing has changed.
+/// The reason why an edit was rejected. The session is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ActError {
-    /// The cluster cannot carry out the command now.
+    /// The command is impossible in the cluster's current state.
     #[error(transparent)]
     Command(#[from] CommandError),
-    /// The command is invalid, whatever the cluster does.
+    /// The command is invalid, or exceeds a limit of the run.
     #[error("{}", .0.says)]
     Input(#[from] InputError),
-    /// The command would begin one branch too many.
+    /// The command would start a branch beyond [`BRANCHES_MAX`].
     #[error("the limit of {BRANCHES_MAX} branches has been reached; remove one first")]
     TooManyBranches,
 }
@@ -27,7 +27,7 @@ pub enum ActError {
 /// Where and why a branch began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork<C = Command> {
-    /// The number of the branch that it left.
+    /// The id of the parent branch.
     pub from: u32,
     /// The position at which it began.
     pub step: u64,
@@ -37,7 +37,7 @@ pub struct Fork<C = Command> {
     pub command: C,
 }
 
-/// The number and the name of a branch, and where it began.
+/// The id and the name of a branch, and where it began.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Head {
     pub(super) id: u32,
@@ -53,18 +53,18 @@ pub(super) struct Branch {
     pub(super) playhead_us: u64,
 }
 
-/// Something that somebody did to a session, and that can be undone.
+/// An edit of a session that can be undone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// A command was carried out.
+    /// A command was applied.
     Act(Command),
-    /// A command was planned, or a plan was removed.
+    /// A command was scheduled, or a scheduled command was cancelled.
     Plan(Command),
     /// A branch was named.
     Name(u32),
     /// A branch was removed.
     Remove(u32),
-    /// The run went on until a condition held, or was edited in a way that no other variant describes.
+    /// The run advanced until a condition held, or was edited in a way that no other variant describes.
     Search,
 }
 
@@ -80,7 +80,7 @@ impl Fork<Action> {
     }
 }
 
-/// A session as it was before an edit.
+/// An undo or redo entry: an edit and the state to restore.
 #[derive(Clone, Debug)]
 pub(super) struct Kept {
     pub(super) edit: Edit,
@@ -88,19 +88,19 @@ pub(super) struct Kept {
     pub(super) others: Vec<Rc<Branch>>,
 }
 
-/// A branch, for lists.
+/// A summary of a branch, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::disallowed_fields, reason = "`fork` is a released field")]
 pub struct BranchView {
-    /// Its number, from 0.
+    /// The branch's id, counted from 0.
     pub id: u32,
-    /// The name that somebody gave it; may be empty.
+    /// The name that the user gave it, which may be empty.
     pub name: String,
     /// Where it began; `None` for the first branch, and if it began with an action that is not a command.
     pub fork: Option<Fork>,
-    /// How far it is known, in steps.
+    /// The furthest position reached, in steps.
     pub length: u64,
-    /// How many commands and plans it has.
+    /// The number of its actions, including scheduled ones.
     pub commands: usize,
     pub is_current: bool,
 }

@@ -1,10 +1,12 @@
-//! Acting in the past, undo and redo, and switching between branches.
+//! Editing the past, undo and redo, and switching between branches.
 //!
-//! A *branch* is a history with its own commands. If somebody acts at a moment after which the run is already known, a
-//! new branch begins there. The old branch stays as it is, and the list of branches says where and why the new one left
-//! it. Each edit keeps the session as it was before, so that it can be undone.
+//! A *branch* is a history with its own commands. An action before the end of the recorded history starts a new branch.
+//! The old branch is unchanged, and the new one records where and why it forked. Each edit saves the previous state of
+//! the session, so that it can be undone.
 //!
-//! Holds always: the numbers of branches are never used again; the current branch is not among the others.
+//! # Invariants
+//!
+//! Branch ids are never reused. The current branch is never in `others`.
 
 use super::Session;
 use super::branch::{ActError, BRANCHES_MAX, Branch, BranchView, Edit, Fork, Head, Kept, NAME_MAX, UNDO_MAX};
@@ -14,19 +16,19 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 impl Session {
-    /// Whether the run is already known after this moment.
+    /// Whether the current branch has recorded steps or actions after this moment.
     #[must_use]
     pub fn has_future(&self) -> bool {
         self.history.end() > self.position() || self.history.next_action().is_some()
     }
 
-    /// Forgets everything after the present, so that the run goes on by itself.
+    /// Discards the recorded steps and actions after the current position.
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
         self.recent.cut(self.begun());
     }
 
-    /// Forgets all other branches, and what could be undone.
+    /// Discards all other branches, and the undo and redo history.
     pub fn forget_others(&mut self) {
         self.others.clear();
         self.undo.clear();
@@ -37,8 +39,7 @@ impl Session {
         Branch { head: self.head.clone(), history: self.history.clone(), playhead_us: self.playhead_us }
     }
 
-    /// Keeps the session as it was before an edit, so that the edit can be undone. What was undone before can then not
-    /// be redone.
+    /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
     fn keep(&mut self, edit: Edit, line: Rc<Branch>) {
         self.redo.clear();
         if self.undo.len() == UNDO_MAX {
@@ -57,16 +58,16 @@ impl Session {
     /// [Performs](Self::perform) a command.
     ///
     /// # Errors
-    /// [`ActError`] if it is not possible; then nothing has changed.
+    /// [`ActError`] if the command is impossible. The session is then unchanged.
     pub fn act(&mut self, command: Command) -> Result<(), ActError> {
         self.perform(command.into())
     }
 
-    /// Performs an action at the playhead. If the run is already known after this moment, the known future stays as
-    /// a branch.
+    /// Performs an action at the playhead. If there is recorded history after this moment, it is preserved, and the
+    /// action starts a new branch.
     ///
     /// # Errors
-    /// [`ActError`] if it cannot be done; then nothing has changed.
+    /// [`ActError`] if the action is impossible. The session is then unchanged.
     pub fn perform(&mut self, command: Action) -> Result<(), ActError> {
         validate_action("command", &command, self.sim().capacity())?;
         let forks = self.has_future();
@@ -85,8 +86,8 @@ impl Session {
         Ok(())
     }
 
-    /// Runs a validated command at the playhead and discards the known future. It does not copy the history, so its cost does
-    /// not grow with the number of commands.
+    /// Runs a validated command at the playhead and discards the history after it. It does not copy the history, so its
+    /// cost does not grow with the number of commands.
     #[doc(hidden)]
     pub fn act_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
@@ -160,7 +161,7 @@ impl Session {
         Ok(result)
     }
 
-    /// Keeps this moment, so that undo leads back to it.
+    /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
         let line = Rc::new(self.line());
         self.keep(Edit::Search, line);
@@ -169,7 +170,7 @@ impl Session {
     /// Performs several actions at the playhead. They are undone as one.
     ///
     /// # Errors
-    /// [`ActError`] if one of them cannot be carried out; then nothing has changed.
+    /// [`ActError`] if one of them is impossible. The session is then unchanged.
     pub fn perform_all(&mut self, commands: &[Action]) -> Result<(), ActError> {
         let Some((&first, rest)) = commands.split_first() else { return Ok(()) };
         self.transaction(|session| {
@@ -187,19 +188,20 @@ impl Session {
         })
     }
 
-    /// Schedules an action for a future time. If the run is already known after this moment, the known future
-    /// stays as a branch.
+    /// Schedules an action for a future time. If there are recorded steps after this moment, they are preserved, and a
+    /// new branch starts here.
     ///
     /// # Errors
-    /// [`ActError`] if the command is invalid, its time is over, or there are too many branches; then nothing has
-    /// changed.
+    /// [`ActError`] if the action is invalid, its time has passed, or there are too many branches. The session is then
+    /// unchanged.
     pub fn schedule(&mut self, plan: Plan<Action>) -> Result<(), ActError> {
         validate_action("plan", &plan.command, self.sim().capacity())?;
         self.check_capacity("plan")?;
         if plan.at_us > AT_US_MAX {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
         }
-        // Refuse a plan for this very instant: on replay it would run before events that have happened already.
+        // Reject the current instant too, because on replay the action would run before events that have already
+        // happened.
         let is_over = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
         if is_over || self.is_open() {
             return Err(InputError::new(Code::Contradiction, "at", "that time is in the past").into());
@@ -238,7 +240,7 @@ impl Session {
         self.redo.last().map(|kept| &kept.edit)
     }
 
-    /// Restores what was kept before an edit, and returns the session's state before that.
+    /// Restores a saved state, and returns the state that it replaces.
     fn restore(&mut self, kept: Kept) -> Kept {
         let Kept { edit, line, others } = kept;
         let here = Kept { edit, line: Rc::new(self.line()), others: std::mem::replace(&mut self.others, others) };
@@ -271,7 +273,7 @@ impl Session {
         true
     }
 
-    /// All branches by their numbers, the current one included.
+    /// All branches in order of id, including the current one.
     #[must_use]
     pub fn branches(&self) -> Vec<BranchView> {
         let view = |head: &Head, history: &History, is_current| BranchView {
@@ -296,19 +298,19 @@ impl Session {
         self.others.iter().map(|branch| &branch.head).chain([&self.head]).find(|head| head.id == id)?.fork
     }
 
-    /// The id of each other branch, and the time up to which it is known.
+    /// The id of each other branch, and the time at which its recorded history ends.
     #[doc(hidden)]
     pub fn branch_ends_us(&self) -> impl Iterator<Item = (u32, u64)> {
         self.others.iter().map(|branch| (branch.head.id, branch.history.end_us().max(branch.playhead_us)))
     }
 
-    /// The number of the current branch.
+    /// The id of the current branch.
     #[must_use]
     pub const fn branch(&self) -> u32 {
         self.head.id
     }
 
-    /// Switches to another branch, at the moment where it was left; false if no branch has this number.
+    /// Switches to another branch, at the moment where it was left. Returns false if no other branch has this id.
     pub fn switch(&mut self, id: u32) -> bool {
         let Some(place) = self.others.iter().position(|branch| branch.head.id == id) else {
             return false;
@@ -330,7 +332,7 @@ impl Session {
         Some(other)
     }
 
-    /// Names a branch. The end of a name that is too long is dropped.
+    /// Renames a branch. A name that is too long is truncated.
     pub fn name(&mut self, id: u32, name: &str) {
         let mut name = name.trim().to_owned();
         while name.len() > NAME_MAX {
@@ -357,8 +359,8 @@ impl Session {
         }
     }
 
-    /// The first position after which this run and another one with the same settings differ; `None` if one of them is
-    /// the beginning of the other.
+    /// The first position after which this run differs from another with the same settings, or `None` if one is a
+    /// prefix of the other.
     #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<u64> {
         let (ours, theirs) = (self.history.actions(), other.history.actions());

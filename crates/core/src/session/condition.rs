@@ -1,5 +1,5 @@
-//! Conditions that can hold at a moment. Lessons check them, and the page and the JavaScript package let a run go on
-//! until one of them holds.
+//! Conditions on a run's state and past events. Lessons check them, and the page and the JavaScript package can run
+//! until one holds.
 
 use super::{Jump, Session};
 use crate::explain::{Because, Question, ask, has_quorum, reach};
@@ -146,7 +146,7 @@ impl Condition {
         }
     }
 
-    /// The same condition for one node, if it was about any node.
+    /// Restricts the condition to one node, if it applies to any node.
     #[must_use]
     pub fn of(mut self, id: ReplicaId) -> Self {
         if let Some(node) = self.node().filter(|node| **node == 0) {
@@ -155,7 +155,8 @@ impl Condition {
         self
     }
 
-    /// The same condition, if its entries were counted from `first`. `None` if it names one before that.
+    /// Converts the condition's entry index, counted from `first`, to an offset. Returns `None` if the index is below
+    /// `first`.
     #[must_use]
     pub fn counted_from(mut self, first: u64) -> Option<Self> {
         if let Self::Committed { offset, .. } | Self::Copies { offset, .. } | Self::EntryTerm { offset, .. } = &mut self
@@ -165,7 +166,7 @@ impl Condition {
         Some(self)
     }
 
-    /// Whether a cluster of so many nodes has the node in the condition.
+    /// Whether the condition's node, if it names one, exists in a cluster of `replicas` nodes.
     #[must_use]
     pub fn suits(mut self, replicas: u8) -> bool {
         self.node().is_none_or(|node| *node <= replicas)

@@ -7,7 +7,7 @@ use crate::explain::{Because, holders, is_loyal_until_timer, prospect, stored_lo
 use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, MarkKind, NextEvent, PPM, Sim};
 
-/// For each phase.
+/// The event budget of each phase.
 const BUDGET: Budget = Budget(4_000);
 /// A candidate may need several elections to learn the current term before it wins.
 const ELECTIONS_MAX: u32 = 12;
@@ -100,7 +100,8 @@ impl Campaign {
                 continue;
             }
             if is_instant {
-                // In waves, so that a request that is retried without end does not hold up the others.
+                // Messages are delivered in waves, so that a request that is retried indefinitely does not delay the
+                // others.
                 for _ in 0..WAVES_MAX {
                     self.run.finish_work(BUDGET, |sim, _| !leads(sim));
                     self.run.deliver_where(|sim, message| !leads(sim) && is_vote_message(sim, node, message));
@@ -120,8 +121,8 @@ impl Campaign {
         }
     }
 
-    /// Makes all nodes reachable, and removes the other leaders and their messages. With `is_thorough`, it also restarts
-    /// the followers, so that they forget their leader, and makes the links fast and reliable.
+    /// Makes all nodes reachable, and removes the other leaders and their messages. With `is_thorough`, it also
+    /// restarts the followers, so that they forget their leader, and makes the links fast and reliable.
     fn remove_obstacles(&mut self, is_thorough: bool) {
         for replica in self.run.sim().ids() {
             let is_rival = replica != self.node

@@ -1,4 +1,5 @@
-//! The moves of a scripted run. A strategy decides which timers fire and which messages arrive, and a driver performs that.
+//! The moves of a scripted run. A strategy decides which timers fire and which messages arrive, and a driver performs
+//! that.
 
 use super::Session;
 use crate::raft::ReplicaId;
@@ -55,8 +56,8 @@ pub(crate) trait Driver: Sized {
         self.drive_until(budget, |run| next(run.sim()).is_none(), finish);
     }
 
-    /// Lets events happen until `is_reached` holds. `intercept` can give a command to perform instead of the next event.
-    /// Returns false if the budget or the events run out first.
+    /// Lets events happen until `is_reached` holds. `intercept` can give a command to perform instead of the next
+    /// event. Returns false if the budget or the events run out first.
     fn drive_until(
         &mut self,
         budget: Budget,

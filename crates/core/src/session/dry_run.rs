@@ -9,7 +9,7 @@ use crate::sim::{Command, Placed, Sim, TraceEventKind};
 pub(crate) struct DryRun {
     sim: Sim,
     now_us: u64,
-    /// `None` lets the next event happen.
+    /// The moves so far. `None` is a step to the next event.
     moves: Vec<Option<Placed>>,
 }
 

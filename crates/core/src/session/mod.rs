@@ -1,23 +1,23 @@
-//! A session is a run that somebody looks at: its record, its history, the playhead and its branches. The page and the
-//! JavaScript package both use it.
+//! A session is an open run: its record, its history, the playhead and its branches. The page and the JavaScript
+//! package both use it.
 //!
 //! The *playhead* is a time between the last step and the next one, and the picture is drawn for this time. The
 //! position and the playhead together are the moment. A session reads no real clock: its caller moves the playhead.
 //!
-//! | file | holds |
+//! | File | Content |
 //! | --- | --- |
-//! | `opening` | replaying a record, in pieces |
-//! | `preview` | migrating a run of the preview release |
-//! | `branches` | acting in the past, undo and redo, switching |
-//! | `saved` | branches as records, for storage |
-//! | `driver` | the moves of a scripted run |
-//! | `dry_run` | trying such moves on a copy of the cluster |
-//! | `demonstration` | branches in which a node is elected or an entry is overwritten |
-//! | `moment` | finding the moment of another record in this run |
-//! | `condition` | what can be true at a moment |
-//! | `until` | going on until a condition holds |
-//! | `released` | the calls that cannot carry extensions |
-//! | `recent` | the traces of the steps around the present position |
+//! | `opening` | Replaying a record incrementally |
+//! | `preview` | Migrating a run of the preview release |
+//! | `branches` | Editing the past, undo and redo, and switching branches |
+//! | `saved` | Branches as records, for storage |
+//! | `driver` | The moves of a scripted run |
+//! | `dry_run` | Trying such moves on a copy of the cluster |
+//! | `demonstration` | Branches in which a node is elected or an entry is overwritten |
+//! | `moment` | Finding the moment of another record in this run |
+//! | `condition` | Conditions on the state and on past events |
+//! | `until` | Running until a condition holds |
+//! | `released` | The calls that cannot carry extensions |
+//! | `recent` | The traces of the steps around the current position |
 
 mod branch;
 mod branches;
@@ -57,27 +57,27 @@ use recent::Recent;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// How long a campaign may take, in steps.
+/// The maximum number of steps that [`Session::elect`] waits for an election.
 const ELECTION_STEPS: u32 = 2_000;
 
-/// A message that was lost on its way and is still drawn.
+/// A message that was lost in flight and is still drawn.
 #[derive(Clone, Copy, Debug)]
 pub struct LostFlight {
-    /// The line of the trace that says what was sent.
+    /// The trace event that records the sending of the message.
     pub sent: TraceEvent,
     /// When it would have arrived, in global microseconds.
     pub at_us: u64,
 }
 
-/// A run that somebody looks at.
+/// An open run, with its position, branches and undo history.
 #[derive(Clone, Debug)]
 pub struct Session {
     /// The run as it was opened, without its actions, which are in the history.
     base: Run,
-    /// What [`settings`](Self::settings) returns.
+    /// The value that [`settings`](Self::settings) returns.
     #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
     released: crate::scenario::Record,
-    /// The names of the nodes, made fit to be shown.
+    /// The names of the nodes, sanitised for display.
     names: Vec<String>,
     history: History,
     playhead_us: u64,
@@ -87,19 +87,19 @@ pub struct Session {
     recent: Recent,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
-    /// The number, the name and the origin of the current branch.
+    /// The id, the name and the origin of the current branch.
     head: branch::Head,
     /// The other branches.
     others: Vec<Rc<Branch>>,
     undo: Vec<Kept>,
     redo: Vec<Kept>,
-    /// How many branches there have ever been. This is also the number of the next branch.
+    /// The number of branches created so far, which is also the id of the next one.
     branched: u32,
     difference: Option<Difference>,
 }
 
-/// The disk with which a replica starts. Each record of its log is a batch of its own, and its value is its place in
-/// the log, counted from 1.
+/// The initial disk of a replica. Each record of its log is a separate batch, and its value is its index in the log,
+/// counted from 1.
 fn disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
     let mut log = Log::default();
     for (offset, &epoch) in (0..).zip(&start.log) {
@@ -146,7 +146,7 @@ impl Session {
         self.difference
     }
 
-    /// Lets a node campaign until it leads. False if it is not elected.
+    /// Makes a node start an election, and runs until the election ends. Returns whether the node is the leader.
     pub fn elect(&mut self, id: ReplicaId) -> bool {
         let leads = Condition::Role { node: id.0 + 1, role: RoleKind::Leader };
         if let Some(event) = self.sim().campaign(id)
@@ -166,7 +166,7 @@ impl Session {
         self.holds(leads, 0)
     }
 
-    /// The session of a visitor who comes without a link.
+    /// The default session, which the page opens when there is no link.
     #[must_use]
     pub fn newcomer() -> Self {
         let record = Run::newcomer();
@@ -174,7 +174,7 @@ impl Session {
         Self::at(record, history)
     }
 
-    /// A session that begins at the present position of a history.
+    /// Creates a session at the current position of a history.
     fn at(record: Run, history: History) -> Self {
         let now_us = history.now().now_us();
         let playhead_us = record.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
@@ -200,7 +200,7 @@ impl Session {
         session
     }
 
-    /// The cluster as it is now.
+    /// The cluster at the current position.
     #[must_use]
     pub const fn sim(&self) -> &Sim {
         self.history.now()
@@ -219,7 +219,7 @@ impl Session {
         &self.names
     }
 
-    /// The run with all its actions. It opens at the present moment.
+    /// The run with all its actions. It opens at the current moment.
     #[must_use]
     pub fn run(&self) -> Run {
         self.run_of(&self.history, self.playhead_us)
@@ -255,13 +255,13 @@ impl Session {
         self.playhead_us
     }
 
-    /// How far the run is known, in global microseconds: the playhead, or the end of a future that was seen before.
+    /// The end of the recorded history or the playhead, whichever is later, in global microseconds.
     #[must_use]
     pub fn known_us(&self) -> u64 {
         self.history.end_us().max(self.playhead_us)
     }
 
-    /// When the next step is, in global microseconds; [`NEVER`] if nothing is left to do.
+    /// The time of the next step in global microseconds, or [`NEVER`] if nothing is pending.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
         self.history.next_due_us()
@@ -285,8 +285,8 @@ impl Session {
         self.position() + u64::from(self.is_open())
     }
 
-    /// The traces that are kept of the steps around the present position, each with the position after its step. Steps
-    /// after the present position are among them if they are known.
+    /// The retained traces of the steps around the current position, each with the position after its step. Later steps
+    /// are included if they have already been played.
     pub fn recent(&self) -> impl DoubleEndedIterator<Item = (u64, &[TraceEvent])> {
         self.traces().map(|(step, trace)| (step, trace.events))
     }
@@ -297,7 +297,7 @@ impl Session {
         self.recent.iter()
     }
 
-    /// The trace of the step that ends at a position, if it is kept.
+    /// The trace of the step that ends at a position, if it is retained.
     #[doc(hidden)]
     pub fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
         self.recent.get(step)
@@ -310,7 +310,7 @@ impl Session {
         StepTrace::new(&self.last_trace, &self.last_extended)
     }
 
-    /// The messages that were sent up to the present position, in order, as far as traces are kept.
+    /// The messages in the retained traces that were sent up to the current position, in order.
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
         let here = self.begun();
         let past = self.recent().take_while(move |&(step, _)| step <= here);
@@ -323,7 +323,7 @@ impl Session {
         self.before.as_deref()
     }
 
-    /// Replays the run and gives the cluster right after a step; `None` if the run has not come so far.
+    /// Replays the run and returns the cluster right after a step, or `None` if the run has not reached that step.
     #[must_use]
     pub fn after_step(&self, step: u64) -> Option<Sim> {
         let mut found = None;
@@ -331,8 +331,8 @@ impl Session {
         found
     }
 
-    /// Replays the steps from `first` to `last`, as far as the run is known, and gives the trace of each step to
-    /// `each`. A step is named by the position after it. The session itself stays where it is.
+    /// Replays the recorded steps from `first` to `last`, and passes the trace of each to `each`. A step is identified
+    /// by the position after it. The session's position does not change.
     pub fn visit(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, &[TraceEvent])) {
         self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
     }
@@ -354,7 +354,7 @@ impl Session {
         self.base.title = title;
     }
 
-    /// The actions of the whole run in order, including those after the present position.
+    /// The actions of the whole run in order, including those after the current position.
     #[must_use]
     pub fn actions(&self) -> &[Placed<Action>] {
         self.history.actions()
@@ -366,18 +366,18 @@ impl Session {
         &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
     }
 
-    /// The scheduled actions that the cluster refused, and why.
+    /// The scheduled actions that the cluster rejected, with their errors.
     pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         self.history.skipped().chain(self.history.about_to_skip(self.playhead_us))
     }
 
-    /// The marks of the whole run, in order: new roles, commits, faults, and broken safety properties.
+    /// The marks of the whole run, in order: role changes, commits, faults and safety violations.
     #[must_use]
     pub fn marks(&self) -> &[Mark] {
         self.history.marks()
     }
 
-    /// Goes to the last position at or before a time, as far as the run has come.
+    /// Seeks to the last recorded position at or before a time.
     pub fn seek_time(&mut self, at_us: u64) {
         let _ = self.history.seek_time(at_us);
         self.playhead_us = self.sim().now_us();
@@ -390,7 +390,8 @@ impl Session {
         self.sim().digests()
     }
 
-    /// Whether any message moves at the playhead. A message that is held or waits for a paused node does not.
+    /// Whether any message is in flight at the playhead. Messages that are held or queued at a paused node do not
+    /// count.
     #[must_use]
     pub fn is_anything_flying(&self) -> bool {
         let now_us = self.playhead_us;
@@ -400,7 +401,7 @@ impl Session {
         self.sim().flights().any(|(_, flight)| flies(flight.held, flight.door_us)) || !self.lost.is_empty()
     }
 
-    /// Who leads: the leader with the highest epoch.
+    /// The leader with the highest epoch, and that epoch.
     #[must_use]
     pub fn leader(&self) -> Option<(ReplicaId, u32)> {
         self.sim().leader()
@@ -428,28 +429,29 @@ impl Session {
         self.sim().tasks_into() > 0
     }
 
-    /// Takes the next step; false if nothing is left to do or the run [is full](Self::is_full).
+    /// Runs the next step. Returns false if nothing is pending or the run [is full](Self::is_full).
     pub fn step(&mut self) -> bool {
         self.before = None;
         self.go_on(History::step)
     }
 
-    /// Takes the next step, and keeps the cluster [before](Self::before) it.
+    /// Like [`step`](Self::step), but also saves a copy of the cluster for [`before`](Self::before).
     pub fn step_and_look(&mut self) -> bool {
         self.before = Some(Arc::new(self.sim().clone()));
         self.go_on(History::step)
     }
 
-    /// Runs one executor task of the next step; false if nothing is left to do or the run [is full](Self::is_full).
+    /// Runs one executor task of the next step. Returns false if nothing is pending or the run [is
+    /// full](Self::is_full).
     pub fn step_task(&mut self) -> bool {
         self.before = Some(Arc::new(self.sim().clone()));
         self.go_on(History::step_task)
     }
 
-    /// Takes the next step without keeping its trace for lists and drawings, which makes long runs a third faster. Call
+    /// Runs the next step without retaining its trace for display, which makes long runs a third faster. Call
     /// [`look_back`](Self::look_back) after the last such step.
     pub fn step_unseen(&mut self) -> bool {
-        // No error is lost here: all commands on record were checked when the record was opened.
+        // No error is lost here, because all recorded commands were checked when the record was opened.
         let has_stepped = !self.is_full() && self.history.step().unwrap_or(false);
         self.playhead_us = if has_stepped { self.sim().now_us() } else { self.playhead_us };
         has_stepped
@@ -472,32 +474,32 @@ impl Session {
         trace.extended.clone_into(&mut self.last_extended);
     }
 
-    /// Keeps the trace of the last step for lists and drawings.
+    /// Retains the trace of the last step for display.
     fn take_in(&mut self) {
         self.copy_last_trace();
         collect_lost(&mut self.lost, &self.last_trace);
         self.recent.put(self.begun(), self.history.now().last_trace());
     }
 
-    /// Goes to a position.
+    /// Seeks to a position.
     pub fn seek(&mut self, step: u64) {
         self.seek_task(step, 0);
     }
 
-    /// Goes to a position within a step: to where `tasks` of its tasks have run.
+    /// Seeks to the point within a step at which `tasks` of its tasks have run.
     pub fn seek_task(&mut self, step: u64, tasks: u32) {
         let _ = self.history.seek(step, tasks);
         self.playhead_us = self.sim().now_us();
         self.look_around();
     }
 
-    /// Takes one step back; within a step, goes to its start.
+    /// Moves back by one step, or to the start of the current step if it is incomplete.
     pub fn step_back(&mut self) {
         self.seek(if self.is_open() { self.position() } else { self.position().saturating_sub(1) });
     }
 
-    /// Collects what lists and drawings need at this position. It replays the steps around it only if their traces are
-    /// not kept.
+    /// Updates the traces, the lost messages and the previous state for this position. It replays the surrounding steps
+    /// only if their traces are not retained.
     fn look_around(&mut self) {
         let here = self.position();
         if self.is_open() || !self.recent.covers(here.saturating_sub(LOST_STEPS), here) {
@@ -516,7 +518,8 @@ impl Session {
         self.lost.retain(|flight| flight.at_us > now_us);
     }
 
-    /// Replays the steps around the present position, and keeps what lists and drawings need of them.
+    /// Replays the steps around the current position, to rebuild the retained traces, the lost messages and the
+    /// previous state.
     pub fn look_back(&mut self) {
         let here = self.position();
         let now_us = self.sim().now_us();
@@ -549,10 +552,10 @@ impl Session {
     }
 }
 
-/// How many steps back lost messages are searched. No cluster takes as many steps during one flight.
+/// The number of past steps that are searched for lost messages. No cluster takes this many steps while one message is
+/// in flight.
 const LOST_STEPS: u64 = 200;
-/// How many steps are replayed for lists and drawings: before the present position, and after it if the run is known
-/// there.
+/// The number of steps that are replayed for display before the current position, and after it if they are recorded.
 const LOOK_BACK: u64 = 800;
 const LOOK_AHEAD: u64 = 200;
 

@@ -1,9 +1,9 @@
 //! Opens a record incrementally, so that the page can show the progress of a long replay and cancel it.
 //!
-//! All commands are carried out once, also those after the moment at which the record opens. The digests in the record
-//! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment.
-//! A record that fails this comparison may come from the preview release, and is then migrated and replayed again.
-//! If its file omits `behaviour`, it is replayed under the other rules too, and the best match is opened.
+//! All commands are applied once, including those after the moment at which the record opens. The digests in the record
+//! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment. A
+//! record that fails this comparison may come from the preview release, and is then migrated and replayed again. If its
+//! file omits `behaviour`, it is replayed under the other rules too, and the best match is opened.
 
 use super::preview::Migration;
 use super::{Session, sim_settings, start};
@@ -13,8 +13,8 @@ use crate::sim::{CommandError, History};
 /// Where a replay first differs from the run that was shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// The two runs first differ somewhere between the previous command (or the start) and the end of this command. The
-    /// number is the command's place in the list, from 0.
+    /// The runs first differ between the previous command (or the start) and the end of the command at this index,
+    /// counted from 0.
     Command(usize),
     /// The two runs first differ somewhere between the last command (or the start) and the moment.
     Moment,
@@ -59,7 +59,7 @@ impl Opening {
         Ok(Self { record, history, last, phase: Phase::Replaying, fallbacks })
     }
 
-    /// Also replays the future that was known, up to the position `length`.
+    /// Also replays the history that had been played beyond the record's moment, up to the position `length`.
     #[doc(hidden)]
     pub fn through(self, length: u64) -> Self {
         Self { last: self.last.max(length), ..self }
@@ -80,7 +80,7 @@ impl Opening {
     /// Replays at most `most` more steps. Returns true once all steps have been replayed.
     ///
     /// # Errors
-    /// [`InputError`] if a command cannot be carried out at its position, or the run ends before the moment.
+    /// [`InputError`] if a command cannot be applied at its position, or the run ends before the moment.
     pub fn go_on(&mut self, most: u64) -> Result<bool, InputError> {
         match &mut self.phase {
             Phase::Replaying => {
@@ -220,7 +220,7 @@ impl Opening {
         self.history.seek(step, tasks).map_err(|why| self.cannot(why))
     }
 
-    /// The error for the next command, which cannot be carried out.
+    /// The error for the next command, which cannot be applied.
     fn cannot(&self, why: CommandError) -> InputError {
         let next = self.history.next_action();
         let index = next.and_then(|next| self.history.actions().iter().position(|&known| known == next)).unwrap_or(0);

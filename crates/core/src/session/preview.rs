@@ -1,9 +1,9 @@
 //! Migrates a run that the preview release recorded.
 //!
-//! Its records carry the same version numbers as those of 1.0, but its digests have another layout, and its timer and task
-//! numbers start again when a node restarts. The run is replayed twice in lockstep: with the preview's names and digests, to
-//! verify it, and with the current ones, to rename its commands. Both replays follow the corrected rules. Once these make the
-//! run diverge, commands keep their times, and a command that is impossible becomes a skipped plan.
+//! Its records carry the same version numbers as those of 1.0, but its digests have another layout, and its timer and
+//! task numbers start again when a node restarts. The run is replayed twice in lockstep: with the preview's names and
+//! digests, to verify it, and with the current ones, to rename its commands. Both replays follow the corrected rules.
+//! Once these make the run diverge, commands keep their times, and a command that is impossible becomes a skipped plan.
 
 use crate::scenario::{POSITION_MAX, Run};
 use crate::sim::{Action, Command, EventName, Extensions, Placed, Plan, Sim, SimSettings};

@@ -1,22 +1,23 @@
-//! The traces of the steps around the present position, for lists and drawings.
+//! Retains the traces of the steps around the current position, for display.
 use crate::sim::{ExtendedEvent, StepTrace, TraceEvent};
 use std::collections::BTreeMap;
 
-/// When there are twice as many lines of traces, the oldest steps are dropped until at most this many lines are left.
+/// The number of trace events to retain. At twice this number, the oldest steps are dropped until at most this many
+/// remain.
 const RECENT_MAX: usize = 8_000;
 
-/// The traces of the steps around the present position, one after the other in one list.
+/// The traces of the steps around the current position, concatenated in one list.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Recent {
     lines: Vec<TraceEvent>,
-    /// The position after each step, and where its lines begin.
+    /// The position after each step, and the index of its first event in `lines`.
     steps: Vec<(u64, usize)>,
     /// The extended events of the steps that have any, which are few.
     extended: BTreeMap<u64, Vec<ExtendedEvent>>,
 }
 
 impl Recent {
-    /// Keeps the trace of a step, or its trace so far. A step before the last one that is kept is known already, and is
+    /// Stores the trace of a step, which may be incomplete. A step before the last stored one is already known, and is
     /// ignored.
     pub(super) fn put(&mut self, step: u64, trace: StepTrace<'_>) {
         if !trace.extended.is_empty() && self.steps.last().is_none_or(|&(last, _)| last <= step) {
@@ -28,8 +29,8 @@ impl Recent {
                 return;
             }
             if step == last {
-                // The step is open. If its trace has grown, it replaces the old one. If the trace is shorter, a command
-                // within the step has begun a new trace, which follows the old one.
+                // The step was incomplete. A trace that has grown replaces the stored one. A shorter trace was started
+                // by a command within the step, and is appended.
                 if trace.len() >= self.lines.len() - start {
                     self.lines.truncate(start);
                 }
@@ -51,14 +52,14 @@ impl Recent {
         self.lines.extend_from_slice(trace);
     }
 
-    /// Whether the traces of all steps after `from` and up to `to` are kept.
+    /// Whether the traces of all steps after `from` and up to `to` are retained.
     pub(super) fn covers(&self, from: u64, to: u64) -> bool {
         let first = self.steps.first().map(|&(step, _)| step);
         let last = self.steps.last().map(|&(step, _)| step);
         from >= to || (first.is_some_and(|step| step <= from + 1) && last.is_some_and(|step| step >= to))
     }
 
-    /// Forgets the traces of the steps after a position.
+    /// Discards the traces of the steps after a position.
     pub(super) fn cut(&mut self, step: u64) {
         let kept = self.steps.partition_point(|&(last, _)| last <= step);
         if let Some(&(_, start)) = self.steps.get(kept) {

@@ -1,7 +1,7 @@
-//! Lets a run go on until a condition holds.
+//! Advances a run until a condition holds.
 //!
-//! The run stops right after the step that makes the condition hold. The caller says how many steps to take at most, so
-//! that it can show a long search and stop it.
+//! The run stops right after the step that makes the condition hold. The caller limits the number of steps per call, so
+//! that it can show the progress of a long search and cancel it.
 
 use super::{Condition, Session};
 use crate::raft::RoleKind;
@@ -34,7 +34,7 @@ pub enum Search {
     Found,
     /// The condition does not hold yet.
     Going,
-    /// The search cannot go on: nothing is left to do, the run is full, or a safety property was broken.
+    /// The search cannot continue, because nothing is pending, the run is full, or a safety property was violated.
     Ended,
 }
 
@@ -49,7 +49,7 @@ impl Jump {
         }
     }
 
-    /// Whether the last step delivered a message or fired a timer. These events are too many to be marked.
+    /// Whether the last step delivered a message or fired a timer. These events are too frequent to have marks.
     pub(super) fn is_now(self, session: &Session) -> bool {
         session.last_step().iter().any(|event| {
             matches!(
@@ -61,8 +61,8 @@ impl Jump {
 }
 
 impl Session {
-    /// Whether a condition could ever hold if nobody did anything more. Only commits and faults are judged, because
-    /// they need somebody who writes or breaks something. For any other condition the answer is yes.
+    /// Whether a condition could still hold without further user actions. Only commits and faults are checked, because
+    /// they need a write or an injected fault. Any other condition returns true.
     #[must_use]
     pub fn can_come(&self, condition: Condition) -> bool {
         let sim = self.sim();
@@ -84,8 +84,8 @@ impl Session {
         }
     }
 
-    /// Takes at most `most` steps, and stops when the condition holds. Events count only if they happen after the step
-    /// `since`. The search also ends when a safety property is broken.
+    /// Runs at most `most` steps, and stops when the condition holds. Events count only if they happen after the step
+    /// `since`. The search also ends when a safety property is violated.
     pub fn search(&mut self, condition: Condition, since: u64, most: u32) -> Search {
         let broken = self.sim().violations().len();
         for _ in 0..most {
@@ -100,7 +100,8 @@ impl Session {
         Search::Going
     }
 
-    /// The position after the last such event before this moment. It finds only events that are marked.
+    /// The position after the last event of this kind before the current position. Messages and timers have no marks,
+    /// and are never found.
     #[must_use]
     pub fn last_before(&self, jump: Jump) -> Option<u64> {
         let here = self.position();

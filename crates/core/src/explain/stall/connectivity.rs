@@ -14,7 +14,7 @@ fn deciding(sim: &Sim, voters: Voters) -> Voters {
 pub(super) fn prevents_commits(sim: &Sim) -> bool {
     let running = || sim.ids().filter(|&id| is_running(sim, id));
     let replicas = || running().filter_map(|id| sim.replica(id));
-    // A message that is still on its way from a disconnected node can complete or undo a membership change.
+    // A message that is still in flight from a disconnected node can complete or undo a membership change.
     let may_reconfigure = || {
         sim.settings().protocol.changes_voters()
             && replicas().any(|it| it.votes().voters != sim.voters() || it.votes().voters.both().is_some())
@@ -56,7 +56,7 @@ fn start(sim: &Sim, nodes: ReplicaSet) -> Repair {
     Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }
 }
 
-/// What lets messages pass from one node or client to another, if they are lost now.
+/// The repair that lets messages pass from one node or client to another, if all of them are lost now.
 pub(super) fn link_repair(sim: &Sim, from: ReplicaId, to: ReplicaId) -> Option<Repair> {
     if sim.groups().are_apart(from, to) {
         Some(Repair::HealPartition)
@@ -67,7 +67,7 @@ pub(super) fn link_repair(sim: &Sim, from: ReplicaId, to: ReplicaId) -> Option<R
     }
 }
 
-/// What connects more voters with each other.
+/// A repair that connects more voters with each other.
 pub(super) fn repair(sim: &Sim) -> Repair {
     let known = sim.ids().filter_map(|id| sim.votes(id)).map(|it| it.voters.all());
     let members =
@@ -77,7 +77,7 @@ pub(super) fn repair(sim: &Sim) -> Repair {
     links.into_iter().find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| start(sim, members))
 }
 
-/// Why no voter and no leader is connected to a majority of the current voters, if that is so.
+/// The cause, if no voter and no leader is connected to a majority of the current voters.
 pub(super) fn cause(sim: &Sim) -> Option<Cause> {
     let voters = deciding(sim, sim.voters());
     // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.

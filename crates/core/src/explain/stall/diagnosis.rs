@@ -1,4 +1,4 @@
-//! What is reported about a stall, and what it is derived from.
+//! The types that describe a stall, and the history from which it is diagnosed.
 
 use crate::explain::slow_work::SlowNodes;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -12,7 +12,7 @@ pub struct Stall {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symptom {
-    /// Follows from the state. The others are observed.
+    /// This symptom follows from the current state. The others are observed over time.
     CannotCommit,
     NoLeader,
     UnstableLeader,
@@ -26,7 +26,7 @@ pub enum JointSet {
     New,
 }
 
-/// What restores communication between nodes.
+/// An action that restores communication between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repair {
     Start { down: ReplicaSet, paused: ReplicaSet },
@@ -77,11 +77,11 @@ pub enum Cause {
         round_trip: u64,
         timeout: u32,
     },
-    /// The leader lasts, so no timeout is at fault.
+    /// Acknowledgements are slow, but the leader is stable, so no timeout is at fault.
     SlowAcknowledgements {
         round_trip: u64,
     },
-    /// The heartbeat interval, or the time that a Fetch waits at the leader, against the timeout that it must beat.
+    /// The heartbeat interval, or the time that a Fetch waits at the leader, is too long for the timeout.
     IdleInterval {
         interval: u32,
         timeout: u32,
@@ -112,7 +112,7 @@ pub enum Cause {
     },
 }
 
-/// The past of a run up to the moment that is examined.
+/// The history of a run up to the time that is examined.
 #[derive(Clone, Copy)]
 pub struct Past<'a> {
     pub now_us: u64,

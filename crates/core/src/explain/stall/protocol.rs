@@ -104,7 +104,7 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
 
 /// The first cause that applies. Those that can be proven come before those that only make progress unlikely.
 pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
-    // Such a leader holds up nobody, so the question is why the others do not elect its successor.
+    // Such a leader does not block an election, so the question is why the others do not elect a successor.
     if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
         let obstacle = of_candidates(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
         return obstacle.or(Some(Cause::NoSuccessor { leader, repair: repair(sim) }));

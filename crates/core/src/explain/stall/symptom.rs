@@ -36,7 +36,7 @@ impl<'a> Past<'a> {
     }
 }
 
-/// Whether a node that is not the leader now has been the leader in the period of `recent`.
+/// Whether the last elected leader was still the leader when the period of `recent` began.
 fn has_stepped_down(all: &[Mark], recent: &[Mark]) -> bool {
     let Some(election) = all.iter().rposition(is_election) else { return false };
     let leader = all[election].replica;

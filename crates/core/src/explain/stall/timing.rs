@@ -1,7 +1,8 @@
 //! Causes of a stall that only make progress unlikely: slow work, slow or lossy links, and unsuitable timers.
 //!
-//! Several can be present while only one matters, so each has a severity, and the most severe is named. A severity is
-//! the share of a timeout that the cause uses up, in per cent; a cause that is no duration has a comparable number.
+//! Several can be present while only one matters, so each has a severity, and the most severe is reported. A severity
+//! is the share of a timeout that the cause uses up, in per cent. Causes that are not durations get a comparable
+//! number.
 
 use super::diagnosis::{Cause, Symptom};
 use crate::explain::election::{is_running, reach};
@@ -11,7 +12,7 @@ use crate::sim::{PPM, Sim, WorkKind, client_id};
 
 /// The lowest loss that is named as a cause, in parts per million.
 const LOSS_MIN_PPM: u32 = PPM / 10;
-/// The severity of a cause that just stalls a cluster alone.
+/// The lowest severity at which a cause stalls a cluster by itself.
 const CRITICAL: u64 = 100;
 
 type Rated = Option<(u64, Cause)>;
@@ -87,7 +88,7 @@ fn of_latency(sim: &Sim, symptom: Symptom) -> Rated {
     (round_trip >= timeout.into()).then(|| (severity(needed_us(), timeout), cause))
 }
 
-/// A timeout that is too short for the interval at which the leader is heard. It does not hinder an election.
+/// A timeout that is too short for the interval between the leader's messages. It does not hinder an election.
 fn of_idle_interval(sim: &Sim, symptom: Symptom) -> Rated {
     let Timing { idle_interval_ms: interval, idle_timeout_ms: timeout, .. } = sim.settings().protocol.timing();
     let rating = if symptom == Symptom::NoLeader { 0 } else { severity(u64::from(interval) * 1_000, timeout) };

@@ -1,4 +1,4 @@
-//! What the components of a panel get from the shell.
+//! The context that the shell passes to the components of a panel, and their shared buttons.
 
 use crate::app::common::ui::controls::{close_button, toggle};
 use crate::app::common::ui::sentence::SentenceMsg;

@@ -1,4 +1,4 @@
-//! A moment of a run as a picture that does not react.
+//! One moment of a run as a static picture.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod ui;

@@ -16,7 +16,7 @@ use yew::prelude::*;
 #[derive(Properties)]
 pub struct StillProps {
     pub session: Rc<Session>,
-    /// The size for which it is laid out, in pixels. It is then scaled to its room.
+    /// The size for which it is laid out, in pixels. It is then scaled to fit its container.
     pub size: Point,
     #[prop_or_default]
     pub callout: Option<Callout>,

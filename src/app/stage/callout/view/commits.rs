@@ -1,4 +1,4 @@
-//! What a node says when it commits an entry, or cannot.
+//! The callouts of a node that commits an entry, or cannot.
 
 use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::decision::{Decision, Outcome};

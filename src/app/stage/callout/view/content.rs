@@ -21,7 +21,7 @@ pub struct Callout {
     pub first_result: Option<String>,
     pub result: String,
     pub reason: Reason,
-    /// What the standard rules would have decided, unless the result or the reason says that a rule is changed.
+    /// The decision under the standard rules, unless the result or the reason already says that a rule is changed.
     pub departure: Option<String>,
 }
 

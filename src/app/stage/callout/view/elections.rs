@@ -1,4 +1,4 @@
-//! What a node says when it votes, counts votes or steps down.
+//! The callouts of a node that votes, counts votes or steps down.
 
 use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::app::common::view::table_parts::VOTE_KEYS;

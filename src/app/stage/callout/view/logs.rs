@@ -1,4 +1,4 @@
-//! What a node says when it appends, rejects or deletes entries.
+//! The callouts of a node that appends, rejects or deletes entries.
 
 use super::speaker::{Reason, Speaker, Statement};
 use crate::decision::{Compared, Decision};

@@ -33,7 +33,7 @@ const OUTLINE: f64 = 1.12;
 const ARROW_STEP_REM: f64 = 0.6;
 const ARROW_MARGIN_REM: f64 = 0.35;
 
-/// What a place costs, as a tail that is this many rem longer.
+/// The penalties of a position, each expressed as extra length of the tail, in rem.
 mod cost {
     /// A callout that would cost more is too far from its node.
     pub const MAX: f64 = 16.0;
@@ -61,7 +61,7 @@ pub struct Bubble {
 struct Surroundings<'a> {
     floor: &'a Floor,
     speaker: Spot,
-    /// What must stay visible, besides the nodes.
+    /// The areas that must stay visible, besides the nodes.
     reserved: Vec<Rect>,
     routes_ahead: Vec<Rect>,
 }

@@ -11,7 +11,7 @@ use crate::session::Session;
 use crate::sim::Sim;
 use crate::text::{Phrases, Words};
 
-/// Why a node decided so, and where the picture shows the values that it compared.
+/// The reason for a decision, and where the picture shows the values that the node compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reason {
     pub text: String,
@@ -92,7 +92,7 @@ impl Speaker<'_> {
         Reason { entries, ..text.into() }
     }
 
-    /// The message has another term than the node had.
+    /// The reason if the message's term differs from the node's.
     pub fn other_term(self) -> Option<Reason> {
         let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
         let text = if theirs < own {

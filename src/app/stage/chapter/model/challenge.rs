@@ -7,7 +7,7 @@ use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::unit::ChallengeWords;
 use crate::session::Session;
 
-/// What is left of the actions and the time.
+/// The remaining actions and time.
 pub fn limits(attempt: &Attempt, session: &Session) -> String {
     let challenge = &attempt.challenge;
     let left_us = challenge.deadline_us().saturating_sub(session.playhead_us().max(challenge.start_us()));
@@ -32,7 +32,7 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
     }
 }
 
-/// What the goal still lacks, if the text says so.
+/// The unmet part of the goal, if the challenge has a text for it.
 pub fn lack(attempt: &Attempt, words: &ChallengeWords, session: &Session) -> Option<String> {
     let lack = words.lacks.get(attempt.unmet(session)?)?;
     Some(near_miss(&attempt.challenge, session).map_or_else(|| lack.clone(), |reason| language().both(lack, &reason)))

@@ -39,7 +39,7 @@ pub struct Card {
     pub rule: Option<Sentence>,
     /// The question, while it can be answered.
     pub question: Option<String>,
-    /// What to select in the picture, if that answers the question.
+    /// Tells the student what to select in the picture, if a selection answers the question.
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,
     /// Whether the choices are sentences, which need a row each.
@@ -54,7 +54,7 @@ pub struct Card {
     pub successor: Option<Successor>,
     /// The link to a run in which the rule is disabled.
     pub counterexample: Option<&'static str>,
-    /// What follows a finished lesson.
+    /// The next step after a finished lesson.
     pub next_lesson: Option<NextStep>,
     /// The id of the lesson, whose challenge may belong to an assignment.
     pub lesson: Option<String>,
@@ -77,7 +77,7 @@ pub struct BeatText {
 }
 
 impl BeatText {
-    /// Stands in for the first sentence until the run has reached its event.
+    /// The placeholder for the first sentence, until the run has reached its event.
     pub fn invitation() -> Self {
         let after = crate::label!("lessons-watch").into();
         Self { earlier: Vec::new(), before: Sentence::default(), marked: String::new(), after }

@@ -24,7 +24,7 @@ pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence
     Some(label!("lessons-still-a-majority", nodes = names(side, session)).into())
 }
 
-/// Says how many nodes are left to select, or what came of the student's choice.
+/// Says how many nodes are left to select, or gives the result of the student's choice.
 pub fn add_majorities(card: &mut Card, course: &Course, session: &Session) {
     let Some((group, choice)) = course.majorities().filter(|_| course.is_open()) else { return };
     let (chosen, shared) = (choice.nodes(group), choice.shared());

@@ -1,4 +1,4 @@
-//! Explains why something that looks like a safety violation is none.
+//! Explains why a state that resembles a safety violation is not one.
 
 use crate::label;
 use crate::lesson::challenge::{Challenge, Check, Tool};

@@ -6,7 +6,7 @@ use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US};
 use crate::session::Session;
 use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, client_id, client_number};
 
-/// From one steady write to the next, in microseconds.
+/// The interval between continuous writes, in microseconds.
 const STEADILY_US: u32 = 1_000_000;
 
 /// A subject that the user can select.
@@ -81,8 +81,8 @@ pub enum Act {
     Duplicate(FlightName),
 }
 
-/// Everybody's group after some nodes were put into another one. Groups are numbered without gaps, the largest first: whoever joins
-/// later, such as a client, is then with most of the others. `clients` is how many clients have a group.
+/// Builds the command that moves each node, and each of the first `clients` clients, to the partition group that `put`
+/// returns. Groups are numbered without gaps, largest first, so a client that joins later is on the largest side.
 fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8) -> Command {
     let (sim, old) = (session.sim(), session.sim().groups());
     let clients = (0..clients).filter_map(|client| u8::try_from(client).ok()).map(client_id);
@@ -103,7 +103,7 @@ fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8)
     if groups.last() == 0 { Command::Heal } else { Command::Partition { groups } }
 }
 
-/// What an act means for the run, as commands that are done one after the other.
+/// Converts an action into the commands that perform it, in order. Reads and writes use the first client.
 #[must_use]
 pub fn commands(session: &Session, act: Act) -> Vec<Command> {
     commands_for_client(session, act, 0)
@@ -137,7 +137,7 @@ pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Ve
         Act::CutOff { nodes, with_client } => {
             let own = sim.groups().last() + 1;
             let goes = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
-            // A client that nobody has used yet joins the cluster now, to stand on this side.
+            // If there is no client yet, one is added now so that it can be put on this side.
             let clients = sim.clients().len().max(usize::from(with_client));
             let cut = regroup(session, clients, |id, group| if goes(id) { own } else { group });
             join_first().filter(|_| with_client).into_iter().chain([cut]).collect()
@@ -145,7 +145,7 @@ pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Ve
         Act::Join { node, with } => {
             let groups = sim.groups();
             let (mine, theirs) = (groups.of(node), groups.of(with));
-            // The last node takes the clients along: alone on their island they would reach nobody.
+            // The clients move with the last node of their side, because they could otherwise reach no node.
             let is_last = sim.ids().all(|id| id == node || groups.of(id) != mine);
             let goes = |id: ReplicaId, group: u8| id == node || is_last && group == mine;
             vec![regroup(session, sim.clients().len(), |id, group| if goes(id, group) { theirs } else { group })]

@@ -23,43 +23,43 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::{Html, NodeRef};
 
-/// How long a new fuse takes to unroll from its node, in milliseconds.
+/// How long the arc of a restarted timer takes to grow to its length, in milliseconds.
 const UNROLL_MS: f64 = 450.0;
 /// How long a new arrow grows, in milliseconds.
 const GROW_MS: f64 = 220.0;
 /// How long the nodes may take to make room for another one, in milliseconds.
 const REARRANGE_MS: f64 = 700.0;
-/// Below this part a fuse is nearly burnt, which its colour says.
+/// Below this remaining fraction, a timer changes colour to show that it is about to expire.
 const SOON: f64 = 0.34;
 
-/// The elements of a node that move.
+/// The animated elements of a node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FuseRefs {
-    /// The node itself, to be focused.
+    /// The node itself, which can receive the focus.
     pub node: NodeRef,
-    /// Its fuse.
+    /// The arc of its timer.
     pub line: NodeRef,
-    /// The spark at its end.
+    /// The marker at the end of the arc.
     pub spark: NodeRef,
     /// The bar that shows the progress of its work.
     pub work: NodeRef,
 }
 
-/// The elements of a message that move.
+/// The animated elements of a message.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FlightRefs {
-    /// Its head.
+    /// The arrowhead.
     pub head: NodeRef,
-    /// Its trail.
+    /// The line behind the arrowhead.
     pub trail: NodeRef,
 }
 
-/// How a fuse is drawn now: when it is burnt, and since when it unrolls.
+/// The animation state of a timer: its deadline, and the real time at which its arc began to grow.
 #[derive(Clone, Copy, Debug, Default)]
 struct Burning {
     due_us: u64,
     since_ms: f64,
-    /// The part that was left when it was last drawn.
+    /// The remaining fraction when it was last drawn.
     drawn: f64,
 }
 
@@ -78,12 +78,12 @@ struct Parts {
     /// The start and the end of each node's work, by id.
     work_us: Vec<Option<(u64, u64)>>,
     flights: BTreeMap<Key, Moving>,
-    /// What `arrows` was laid out for.
+    /// The scene and the layout for which `arrows` was computed.
     prepared: Option<(Scene, Rc<Floor>)>,
     arrows: Rc<Arrows>,
     /// Messages that a step has delivered. Their arrows still travel to the receiver.
     arriving: Vec<(Rc<Arrow>, Moving)>,
-    /// When the number of nodes last changed.
+    /// When a node was last added.
     rearranged_ms: Option<f64>,
     shipments: Shipments,
     /// The entries of the messages in the scene that is prepared next.
@@ -94,7 +94,7 @@ struct Parts {
     glide: Option<(u64, u64, f64)>,
 }
 
-/// All that moves. Clones share the same node references.
+/// References to all animated elements, with their animation state. Clones share both.
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
     stage: NodeRef,
@@ -111,27 +111,26 @@ impl PartialEq for Motion {
 }
 
 impl Motion {
-    /// The stage.
+    /// The SVG element of the cluster view.
     pub fn stage(&self) -> NodeRef {
         self.stage.clone()
     }
 
-    /// The clock.
     pub fn clock(&self) -> NodeRef {
         self.clock.clone()
     }
 
-    /// The mark of the present on the line of time.
+    /// The playhead of the timeline.
     pub fn now(&self) -> NodeRef {
         self.now.clone()
     }
 
-    /// What covers the past on the line of time: what lies under it is solid, the rest pale.
+    /// The clipping rectangle of the timeline. The past, inside it, is drawn solid, and the rest pale.
     pub fn past(&self) -> NodeRef {
         self.past.clone()
     }
 
-    /// The elements of the node at a place of the scene.
+    /// The elements of the node with this index in the scene.
     pub fn node(&self, place: usize) -> FuseRefs {
         self.parts.borrow().nodes.get(place).cloned().unwrap_or_default()
     }
@@ -169,7 +168,7 @@ impl Motion {
         self.parts.borrow().flights.get(&arrow.key()).map(|moving| moving.refs.clone()).unwrap_or_default()
     }
 
-    /// Whether the nodes are on their way to new places, because their number has changed.
+    /// Whether the nodes are moving to new positions because a node has been added.
     pub fn is_rearranging(&self) -> bool {
         self.parts.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
     }
@@ -183,17 +182,18 @@ impl Motion {
         self.parts.borrow().bundles.view()
     }
 
-    /// Says which entries the messages of the next scene carry.
+    /// Sets the entries that the messages of the next scene carry.
     pub fn load(&self, cargoes: Cargoes) {
         self.parts.borrow_mut().cargoes = cargoes;
     }
 
-    /// Says when the work of each node began and will end.
+    /// Sets the start and the end of each node's work.
     pub fn load_work(&self, work_us: Vec<Option<(u64, u64)>>) {
         self.parts.borrow_mut().work_us = work_us;
     }
 
-    /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be animated.
+    /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be
+    /// animated.
     pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
         let parts = &mut *self.parts.borrow_mut();
         let same_floor = parts.prepared.as_ref().filter(|(_, known)| known.spots == floor.spots);
@@ -201,7 +201,7 @@ impl Motion {
             return;
         }
         let previous = same_floor.map(|_| parts.arrows.clone()).unwrap_or_default();
-        // The arrows of the first picture are simply there.
+        // The arrows of a new layout appear without animation.
         let since_ms = same_floor.is_none().then_some(f64::MIN);
         if parts.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == floor.spots.len()) {
             parts.rearranged_ms = Some(browser::now_ms());
@@ -259,8 +259,8 @@ impl Motion {
         at_us - ((at_us - from_us) as f64 * (1.0 - ease((now_ms - since_ms) / STEP_MS))) as u64
     }
 
-    /// Puts everything where it belongs at a time of the run. `now_ms` is real time. True if something still moves by itself, so
-    /// that another frame is needed though the run stands still.
+    /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time. Returns true if an
+    /// animation is still running, so that another frame is needed even while the run is paused.
     pub fn draw(&self, scene: &Scene, floor: &Floor, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
@@ -279,7 +279,7 @@ impl Motion {
             };
             let burning = &mut parts.burning[place];
             if it.due_us != burning.due_us {
-                // The first fuse of all is there already.
+                // A node's first timer appears without animation.
                 let since_ms = if burning.due_us == 0 { f64::MIN } else { now_ms };
                 *burning = Burning { due_us: it.due_us, since_ms, drawn: 0.0 };
             }

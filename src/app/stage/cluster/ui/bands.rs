@@ -11,7 +11,7 @@ use yew::prelude::*;
 const WIDTH: f64 = 3.3;
 const NARROWING: f64 = 0.5;
 
-/// At most two bands, whose names stand in the upper corners.
+/// Draws at most two bands, with their names in the upper corners.
 pub fn bands(all: &[Band], scene: &Scene, floor: &Floor) -> Html {
     let ground = floor.ground();
     let draw = |(band, index): (&Band, u8)| {

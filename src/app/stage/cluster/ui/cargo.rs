@@ -104,7 +104,8 @@ impl Drop for Shipment {
 }
 
 impl Shipments {
-    /// Takes in the arrows of a new scene. Only while time moves forward do entries leave the table and land in it.
+    /// Updates the entries for the arrows of a new scene. They leave the table and land in it only while time moves
+    /// forward.
     pub fn prepare(&mut self, arrows: &[Rc<Arrow>], cargoes: &Cargoes, delivered: &[MessageId], is_forward: bool) {
         let id = |arrow: &Arrow| (arrow.flight.from, arrow.flight.to, arrow.flight.number);
         let mut before = std::mem::take(&mut self.all);
@@ -137,8 +138,8 @@ impl Shipments {
         }
     }
 
-    /// `arrows` gives the progress of an arrow and the time at which it appeared. Returns true while an entry is between
-    /// the table and an arrow.
+    /// `arrows` gives the progress of an arrow and the time at which it appeared. Returns true while an entry is
+    /// between the table and an arrow.
     pub fn draw(
         &mut self,
         stage: &NodeRef,

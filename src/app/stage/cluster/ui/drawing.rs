@@ -24,7 +24,7 @@ use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What another feature draws below and above the cluster.
+/// The elements that another feature draws below and above the cluster.
 #[derive(Clone, Default, PartialEq)]
 pub struct Annotation {
     pub background: Html,
@@ -38,21 +38,21 @@ pub struct StageProps {
     #[prop_or_default]
     pub names: Rc<[String]>,
     pub floor: Rc<Floor>,
-    /// Through which the frame loop moves what flies and burns.
+    /// The references through which the frame loop animates messages and timers.
     pub motion: Motion,
     pub chosen: Option<Chosen>,
-    /// The nodes that a sentence speaks of, while the pointer is on their names.
+    /// The nodes whose names are under the pointer in a sentence.
     pub pointed: ReplicaSet,
     /// The message whose arrow or row is under the pointer.
     #[prop_or_default]
     pub pointed_message: Option<FlightName>,
-    /// Of a picture that nobody touches: the size for which it is laid out, whatever room it gets.
+    /// For a non-interactive picture, the size for which it is laid out, regardless of its displayed size.
     #[prop_or_default]
     pub size: Option<(f64, f64)>,
-    /// The node that was guessed in a lesson.
+    /// The node that the student chose as the answer in a lesson.
     #[prop_or_default]
     pub flag: Option<ReplicaId>,
-    /// Whether a node is asked for, so that pressing one is an answer.
+    /// Whether selecting a node answers a question.
     #[prop_or_default]
     pub is_asking: bool,
     /// How many messages the user has filtered out of the scene.
@@ -193,7 +193,7 @@ fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
     }
 }
 
-/// A link that is not as usual: slow, with the time it takes, or cut, with a cross.
+/// Draws a slow link with its latency, or a blocked link with a cross.
 fn link_line(scene: &Scene, floor: &Floor, link: &Link) -> Option<Html> {
     let (from, to) = floor.link(scene, link.from, link.to)?;
     let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);

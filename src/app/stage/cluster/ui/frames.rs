@@ -1,4 +1,4 @@
-//! What the frame loop needs to change elements without a render.
+//! Helpers with which the frame loop changes elements without a render.
 
 use yew::NodeRef;
 

@@ -13,14 +13,14 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A press that moves less than this is no line, in pixels.
+/// The least distance that the pointer must move to draw a line, in pixels.
 const SHORTEST: f64 = 30.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LassoProps {
     pub floor: Rc<Floor>,
     pub scene: Rc<Scene>,
-    /// The nodes that are cut off, and whether the client is cut off with them.
+    /// Receives the nodes to partition from the rest, and whether the client is on their side.
     pub on_cut: Callback<(ReplicaSet, bool)>,
 }
 
@@ -31,7 +31,7 @@ pub enum LassoMsg {
     Drop,
 }
 
-/// The line while it is drawn.
+/// The line that the user is drawing.
 pub struct Lasso {
     line: Vec<Point>,
     element: NodeRef,
@@ -96,7 +96,7 @@ impl Component for Lasso {
 }
 
 impl Lasso {
-    /// The stage that this line belongs to: another run beside it has a stage of its own.
+    /// The cluster view that contains this line. A run shown side by side has its own.
     fn stage(&self) -> Option<Element> {
         self.element.cast::<Element>()?.closest(".stage").ok()?
     }
@@ -111,7 +111,7 @@ fn stage_of(event: &Event) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(".stage").ok()?
 }
 
-/// Whether a line can begin here: on a stage, and on nothing that can be pressed.
+/// Whether a line can start here: in a cluster view, and not on a button or a message label.
 fn is_on_paper(event: &PointerEvent) -> bool {
     let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
     let is_thing =
@@ -119,7 +119,8 @@ fn is_on_paper(event: &PointerEvent) -> bool {
     event.is_primary() && event.button() == 0 && !is_thing && stage_of(event).is_some()
 }
 
-/// The nodes that a line catches, and whether it catches the client too, unless that is nobody or everybody.
+/// The nodes that a line separates from the rest, and whether the client is on their side. `None` if that would be no
+/// node or all nodes.
 fn caught(scene: &Scene, floor: &Floor, line: &[Point]) -> Option<(ReplicaSet, bool)> {
     let (places, with_client) = floor.caught(line);
     let nodes: ReplicaSet = places.into_iter().map(|place| scene.nodes[place].id).collect();

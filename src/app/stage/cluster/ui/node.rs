@@ -40,7 +40,7 @@ pub struct NodeProps {
     pub is_chosen: bool,
     /// Whether the text of a lesson is about it.
     pub is_referenced: bool,
-    /// Whether it was guessed in a lesson, and if so, whether its flag points to the left.
+    /// Set if the student chose it as the answer in a lesson. The value says whether its flag points to the left.
     pub flag: Option<bool>,
     pub on_press: Callback<Press>,
 }
@@ -122,7 +122,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
     let is_shown =
         |caption: Caption| caption == Caption::You || has_word && !(word_fits && caption.is_implied_by(node));
-    // Small nodes stand too close for the longest caption, and the lack of a time says the same.
+    // Small nodes are too close together for the longest caption, and omitting the time means the same.
     let last_heard = badges.last_heard.filter(|&heard| has_word || heard != LastHeard::Never);
     let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
     // A vote is the caption, or else a plate above the node.
@@ -143,7 +143,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <path class="spark" ref={refs.spark.clone()} d={spark(radius)} />
             }
             <path class="outline" d={outline} />
-            // A new shape is a new element, so that it comes in by its own animation.
+            // A new shape is a new element, so that its entry animation plays.
             <path key={node.word} class="body" d={shape(node.role, radius)} />
             <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
             if node.is_paused {
@@ -262,7 +262,7 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
     }
 }
 
-/// The flag of a guess. At a node near the top edge it hangs lower, so that it is whole.
+/// The flag on the node that the student chose. Near the top edge it is drawn lower, so that it is not clipped.
 fn flag_of(spot: &Spot, rem: f64, points_left: bool) -> Html {
     let (side, d, x) = if points_left {
         (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")

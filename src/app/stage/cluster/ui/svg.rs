@@ -18,7 +18,7 @@ pub enum Press {
     Background,
 }
 
-/// The class that gives a node the look of its role.
+/// The CSS class of a role. `None` is a node that is down.
 pub const fn look(role: Option<RoleKind>) -> &'static str {
     match role {
         None => "down",

@@ -58,7 +58,7 @@ pub fn show_terms(terms: impl Iterator<Item = u32>) {
     PALETTE.set(PALETTE.get().only(terms));
 }
 
-/// Declares further terms, such as those of a table that stands alone.
+/// Declares further terms, such as those of a standalone table.
 pub fn add_terms(terms: impl Iterator<Item = u32>) {
     PALETTE.set(PALETTE.get().with(&terms.collect::<Vec<_>>()));
 }

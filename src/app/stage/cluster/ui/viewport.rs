@@ -12,18 +12,16 @@ use crate::app::stage::cluster::view::scene::Scene;
 use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 
-/// A stage and where everybody stands on it.
 #[derive(Clone, Debug, Default)]
 pub struct Viewport {
-    /// What moves.
     pub motion: Motion,
-    /// Who stands where, once the size of the stage is known.
+    /// The layout, once the size of the cluster view is known.
     pub floor: Option<Rc<Floor>>,
     /// By node id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
     ground: Option<Ground>,
-    /// The width for which the ring is laid out, which can be less than the ground's.
+    /// The width for which the ring is laid out, which can be less than that of the drawing area.
     ring_width: f64,
 }
 
@@ -47,7 +45,7 @@ impl Viewport {
         self.motion.prepare(scene, floor, at_us, delivered);
     }
 
-    /// Reads the size of the stage and of the letters. True if it has changed.
+    /// Measures the cluster view and the root font size. Returns true if either has changed.
     pub fn measure(&mut self) -> bool {
         let Some(stage) = self.motion.stage().cast::<web_sys::SvgElement>() else { return false };
         let place = stage.get_bounding_client_rect();
@@ -58,7 +56,8 @@ impl Viewport {
             has_nav: false,
             has_client: true,
         };
-        // The styles learn how large the nodes are. The policy allows no style in the markup, but a property may be set.
+        // Pass the node size to the styles. The content security policy forbids inline styles, but allows setting a
+        // property.
         if let Some(floor) = &self.floor {
             let style = stage.style();
             let _ = style.set_property("--r", &format!("{}px", floor.radius));

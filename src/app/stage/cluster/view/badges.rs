@@ -66,7 +66,7 @@ impl Badges {
         PLATE_REM * float(plates.into_iter().filter(|&is_shown| is_shown).count())
     }
 
-    /// The areas of the text around a node of the floor, apart from its ballot.
+    /// The areas of the text around a node, apart from its ballot.
     pub fn text_areas(&self, floor: &Floor, place: usize) -> Vec<Rect> {
         let (Spot { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
         let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };

@@ -15,7 +15,7 @@ const MARK_REM: f64 = 1.125;
 const GAP_REM: f64 = 0.1;
 /// The most marks in a row.
 const ROW_MAX: usize = 5;
-/// In a lower picture, nodes stand too close for a second row of marks.
+/// In a lower picture, nodes are too close together for a second row of marks.
 const TWO_ROWS_FROM_REM: f64 = 24.0;
 /// Beside nodes that are larger than this radius, the marks grow too.
 const USUAL_RADIUS_REM: f64 = 2.1;
@@ -25,7 +25,7 @@ const EDGE: f64 = 3.0;
 /// How many points of each link are compared with a ballot.
 const LINK_SAMPLES: u8 = 16;
 
-/// What covering something costs, in units of the step from one preferred place to the next.
+/// The cost of covering each kind of object, in units of the step from one preferred place to the next.
 mod cost {
     pub const BALLOT: f64 = 200.0;
     pub const NODE: f64 = 100.0;

@@ -1,10 +1,10 @@
-//! A client that is drawn with a name and with the answers that it has received.
+//! A client that is drawn with its name and its receipts, which show the responses that it has received.
 
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReceiptState {
-    /// The client has been promised nothing.
+    /// The request has not been acknowledged.
     Open,
     Saved,
     /// The client was told something that is not true.

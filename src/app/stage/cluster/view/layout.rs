@@ -12,21 +12,21 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
 use std::f64::consts::TAU;
 
-/// Where a node stands.
+/// The position and the size of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
     /// Its centre.
     pub at: Point,
     pub radius: f64,
     pub measures: Measures,
-    /// The direction away from the middle of the stage, as a part of a full turn.
+    /// The direction away from the centre of the cluster view, in turns clockwise from 12 o'clock.
     pub outward: f64,
     /// Whether a flag on its outer side points to the left.
     pub is_left: bool,
 }
 
-/// The line along which a message flies. It runs beside the straight line between the two nodes: messages keep right,
-/// like cars, so that a request and its answer do not hide each other.
+/// The path of a message. It is offset to the right of the line between the two nodes, so that a request and its
+/// response do not overlap.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Track {
     /// Where its trail begins.
@@ -35,12 +35,12 @@ pub struct Track {
     pub first: Point,
     /// Where its head is when it arrives.
     pub last: Point,
-    /// The part of its flight after which the message ends: 1 unless it is lost.
+    /// The fraction of the path at which the message stops: 1 unless it is lost.
     pub ends: f64,
 }
 
 impl Track {
-    /// Where the head is after a part of the flight, from 0 to 1.
+    /// The position of the head at a fraction of the path, from 0 to 1.
     #[must_use]
     pub fn head(&self, gone: f64) -> Point {
         let gone = gone.min(self.ends);
@@ -48,7 +48,7 @@ impl Track {
     }
 }
 
-/// Everything that a floor depends on.
+/// The inputs of a layout.
 #[derive(Clone, Debug, PartialEq)]
 struct Plan {
     ground: Ground,
@@ -68,9 +68,9 @@ pub struct Floor {
     pub radius: f64,
     /// The radius of an observer, which is the same.
     pub low_radius: f64,
-    /// The place of the client; `None` if the nodes stand in rows, which leave no room for it.
+    /// The position of the client; `None` if the nodes are arranged in rows, which leave no space for it.
     pub client: Option<Point>,
-    /// The sides of a partition as islands. The page draws cuts instead.
+    /// The outlines of the sides of a partition. The page draws dividing lines instead.
     pub islands: Islands,
     /// Always empty. Captions name the old and the new voters.
     pub lists: Vec<String>,
@@ -85,7 +85,7 @@ pub struct Floor {
     pub(crate) ring_width: f64,
     /// The ballot of each node of the scene. Empty if there is none.
     pub(crate) ballots: Vec<Option<PlacedBallot>>,
-    /// Set if two clients stand beside the nodes, instead of one inside their ring.
+    /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
     pub(crate) seating: Option<Seating>,
 }
 
@@ -121,8 +121,8 @@ pub(crate) fn rim((x, y): Point, ring: f64, radius: f64) -> f64 {
     radius * ring.max(below) + radius * 0.08 + 3.0
 }
 
-/// A line that is drawn between nodes cuts the network only if it is at least this long, as a part of the stage's
-/// shorter side.
+/// The least length of a drawn line that partitions the network by passing between nodes, as a fraction of the shorter
+/// side of the cluster view.
 const KNIFE: f64 = 0.35;
 /// The least distance of a message from the straight line between its two nodes.
 const ASIDE: f64 = 6.0;
@@ -132,7 +132,7 @@ impl Floor {
         Self::with_clients(scene, ground, &[], ground.width)
     }
 
-    /// The ring is laid out for `ring_width`, in the middle of the ground.
+    /// The ring is laid out for `ring_width`, and centred in the drawing area.
     pub(crate) fn with_clients(scene: &Scene, ground: &Ground, clients: &[NamedClient], ring_width: f64) -> Self {
         let plan = Plan::of(scene, ground);
         let (sides, open) = plan.sides();
@@ -214,24 +214,24 @@ impl Floor {
         self.ballots.iter().flatten().map(|ballot| ballot.rect)
     }
 
-    /// What the seated clients and their receipts can cover.
+    /// The areas that the two clients and their receipts can cover.
     pub(crate) fn seated_areas(&self) -> impl Iterator<Item = Rect> {
         self.seating.iter().flat_map(Seating::areas)
     }
 
-    /// Whether these places suit a scene too, so that no new floor is needed.
+    /// Whether this layout is still valid for a scene and a drawing area.
     #[must_use]
     pub fn suits(&self, scene: &Scene, ground: &Ground) -> bool {
         self.plan == Plan::of(scene, ground)
     }
 
-    /// The size of the stage and of its letters.
+    /// The size of the drawing area, and the font size.
     #[must_use]
     pub const fn ground(&self) -> &Ground {
         &self.plan.ground
     }
 
-    /// The centre of a node or a client, and the size of its ring as a part of its radius.
+    /// The centre of a node or a client, and the radius of its outline as a multiple of the node radius.
     pub(crate) fn end(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
         if let Some(number) = client_number(id) {
             return self.client_place(number).map(|at| (at, 0.7));
@@ -240,7 +240,7 @@ impl Floor {
         Some((self.spots[node].at, if scene.nodes[node].fuse.is_some() { 1.27 } else { 1.05 }))
     }
 
-    /// The line along which a message flies; `None` if its client has no place on the stage.
+    /// The path of a message; `None` if an endpoint is not drawn, or if both are at the same position.
     #[must_use]
     pub fn track(&self, scene: &Scene, flight: &Flight) -> Option<Track> {
         let (from, to) = (self.end(scene, flight.from)?, self.end(scene, flight.to)?);
@@ -254,7 +254,7 @@ impl Floor {
         Some(Track { ends, ..track })
     }
 
-    /// The part of its way at which the network loses a message: at the first cut, or else a little after halfway.
+    /// The fraction of its path at which a lost message disappears: at the first cut, or else a little after halfway.
     pub(crate) fn lost_at(&self, from: Point, to: Point) -> f64 {
         self.cuts.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
@@ -272,8 +272,9 @@ impl Floor {
         Some((from.0 + (to.0 - from.0) * 0.72, from.1 + (to.1 - from.1) * 0.72))
     }
 
-    /// The nodes that a drawn line cuts off: those that it encloses or touches. If it only passes between nodes, they
-    /// are the nodes on the side with fewer of them. The client goes with them if it stands there too.
+    /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.
+    /// They are the nodes that the line encloses or touches. If it only passes between nodes, they are the smaller
+    /// side.
     #[must_use]
     pub fn caught(&self, line: &[Point]) -> (Vec<usize>, bool) {
         let all = |is_it: &dyn Fn(Point, f64) -> bool| -> (Vec<usize>, bool) {
@@ -293,7 +294,7 @@ impl Floor {
     }
 }
 
-/// Whether a closed line goes around a point.
+/// Whether a polygon contains a point.
 fn is_inside(line: &[Point], (x, y): Point) -> bool {
     let mut is_inside = false;
     for (place, &(ax, ay)) in line.iter().enumerate() {
@@ -305,7 +306,7 @@ fn is_inside(line: &[Point], (x, y): Point) -> bool {
     is_inside
 }
 
-/// Whether a point of a line is nearer to a point than a radius.
+/// Whether any vertex of a line is within a radius of a point.
 fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
     line.iter().any(|&(px, py)| (px - x).hypot(py - y) < radius)
 }

@@ -9,7 +9,7 @@ use crate::session::Session;
 use crate::sim::{Command, FlightName, TraceEventKind};
 use std::rc::Rc;
 
-/// How a message looks.
+/// The style in which a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manner {
     /// A request, drawn solid.
@@ -36,29 +36,29 @@ pub struct Flight {
     pub says: String,
     /// Its accessible name.
     pub label: String,
-    /// Whether somebody delayed it, swapped it with another message, or made it as a copy of one.
+    /// Whether an action delayed it, swapped it with another message, or created it as a duplicate.
     pub is_touched: bool,
     /// The terms of the entries that it carries.
     pub entries: Vec<u32>,
-    /// The term that the message names.
+    /// The term in the message.
     pub term: u32,
     /// When it was sent and when it arrives, in global microseconds.
     pub flight_us: (u64, u64),
-    /// Whether it refuses something.
+    /// Whether it is a rejection.
     pub is_no: bool,
-    /// `None` unless the message is lost. If somebody dropped it, the inner value is the part of its flight that it had
-    /// made by then, in thousandths.
+    /// `None` unless the message is lost. If an action dropped it, the inner value is its progress at that time, in
+    /// thousandths.
     pub lost: Option<Option<u16>>,
-    /// The part of its flight that the message had made when somebody held it, in thousandths.
+    /// If the message is held, its progress at the time of the hold, in thousandths.
     pub held: Option<u16>,
-    /// Whether it belongs to the routine of a healthy cluster.
+    /// Whether it is routine traffic of a healthy cluster, such as a heartbeat.
     pub is_quiet: bool,
-    /// Which part of the traffic it belongs to.
+    /// Its category in the message filter.
     pub kind: usize,
 }
 
 impl Flight {
-    /// The part of its flight that the message has made at a time, from 0 to 1.
+    /// The progress of the message at a time, from 0 to 1.
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]
     pub fn gone(&self, at_us: u64) -> f64 {
@@ -108,10 +108,10 @@ pub(crate) fn flight(
     }
 }
 
-/// How many of the last commands are searched for what somebody did to a message.
+/// The number of recent actions that are searched for changes to a message.
 const COMMANDS_BACK: usize = 30;
 
-/// Whether somebody delayed a message, swapped it with another one, or made it as a copy of one.
+/// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
 fn is_touched(session: &Session, name: FlightName) -> bool {
     session.actions().iter().rev().take(COMMANDS_BACK).any(|placed| match placed.command.as_command() {
         Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == name,
@@ -121,8 +121,8 @@ fn is_touched(session: &Session, name: FlightName) -> bool {
     })
 }
 
-/// The messages that somebody dropped. They stay until the next event that is not a drop, at most until they would have
-/// arrived.
+/// The messages that an action has just dropped. They stay until the next event that is not a drop, but no longer than
+/// until they would have arrived.
 fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
     let past = session.actions().iter().rev().skip_while(|placed| placed.step >= session.position());
@@ -147,7 +147,7 @@ fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     })
 }
 
-/// All messages on the stage, in the order in which they arrive.
+/// All messages in the cluster view, in order of arrival.
 pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
     let sim = session.sim();
     let namer = Namer::in_flight(session);

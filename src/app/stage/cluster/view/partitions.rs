@@ -1,4 +1,4 @@
-//! Draws a network partition as cuts around stretches of the ring, so that no node has to move.
+//! Draws a network partition as dividing lines, called cuts, around arcs of the ring, so that no node has to move.
 
 use super::placement::{Ground, Places, Point, along, distance, float};
 use super::ring::Ring;
@@ -15,7 +15,7 @@ pub const CAPTION_HALF_REM: Point = (1.9, 0.55);
 /// One side of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// The nodes, by their places in the scene, from 0.
+    /// The indices of its nodes in the scene.
     pub nodes: Vec<usize>,
     /// Whether the client is on this side.
     pub has_client: bool,
@@ -42,7 +42,7 @@ pub struct Cuts {
     lines: Vec<Vec<Point>>,
     /// The letter of each position's side. Empty if a single cut separates two sides, or if there is no partition.
     pub letters: Vec<char>,
-    /// Where the word "partition" stands, if there is room for it.
+    /// The position of the word "partition", if there is space for it.
     pub caption: Option<Point>,
 }
 
@@ -125,7 +125,7 @@ impl Cuts {
         self.lines.iter().flat_map(|it| ["M".to_owned(), line(it)]).collect()
     }
 
-    /// The parts of the way from one point to another at which it crosses a cut.
+    /// The fractions of the segment between two points at which it crosses a cut.
     pub fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = f64> {
         let side = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
         self.lines.iter().flat_map(|line| line.windows(2)).filter_map(move |piece| {

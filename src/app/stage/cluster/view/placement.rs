@@ -9,15 +9,15 @@ pub(crate) const WORDS_FROM_REM: f64 = 1.5;
 /// With up to this many nodes, no link passes through a third node.
 pub(crate) const CLEAR_LINKS_MAX: usize = 9;
 
-/// A place on the stage.
+/// The x and y coordinates of a point in the cluster view.
 pub type Point = (f64, f64);
 
-/// The stage, and what else stands on it.
+/// The drawing area of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Ground {
     pub width: f64,
     pub height: f64,
-    /// The size of the letters.
+    /// The root font size.
     pub rem: f64,
     /// Whether the buttons at the top right cover a part of it.
     pub has_nav: bool,
@@ -28,15 +28,15 @@ pub struct Ground {
 /// The nodes to place. The voters are numbered from 0, and the observers follow them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crowd {
-    /// How many nodes have a vote.
+    /// The number of voters.
     pub voters: usize,
-    /// How many nodes are observers.
+    /// The number of observers.
     pub observers: usize,
     /// The sides of a partition, which do not affect the result.
     pub groups: Vec<Vec<usize>>,
 }
 
-/// Where everybody stands.
+/// The positions and sizes of the nodes and the client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Places {
     /// The centre of each node, observers last.
@@ -45,16 +45,16 @@ pub struct Places {
     pub radius: f64,
     /// The radius of an observer.
     pub low_radius: f64,
-    /// Where the client stands; `None` if the nodes stand in rows, which leave no room for it.
+    /// The position of the client; `None` if the nodes are arranged in rows, which leave no space for it.
     pub client: Option<Point>,
 }
 
 /// The measures of one node. `ring`, `outer`, `strip` and `foot` are distances from its centre, the others are lengths.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Measures {
-    /// The radius of the fuse.
+    /// The radius of the timer's arc.
     pub ring: f64,
-    /// The outer edge of the fuse.
+    /// The outer edge of the timer's arc.
     pub outer: f64,
     /// The top of a log drawn under the node. The page uses neither this nor `place` and `step`.
     pub strip: f64,
@@ -66,9 +66,9 @@ pub struct Measures {
     pub half: f64,
     /// The lower edge of that tag, below the centre.
     pub foot: f64,
-    /// The width of the land around a node, while the network is cut.
+    /// The padding between a node and the outline of its side of a partition.
     pub coast: f64,
-    /// The width of the water around an island.
+    /// The margin around the outline of a side of a partition.
     pub water: f64,
 }
 
@@ -92,7 +92,7 @@ pub fn measures(radius: f64, rem: f64, has_large_places: bool) -> Measures {
     }
 }
 
-/// Whether logs show four large entries: on small nodes, and where letters are large.
+/// Whether logs show four large entries, as they do on small nodes and with a large font.
 #[must_use]
 pub fn has_large_places(radius: f64, rem: f64) -> bool {
     radius < FULL || rem > 24.0
@@ -106,7 +106,7 @@ pub(crate) fn distance(a: Point, b: Point) -> f64 {
     (a.0 - b.0).hypot(a.1 - b.1)
 }
 
-/// The point after a part of the way from `a` to `b`.
+/// The point at a fraction of the way from `a` to `b`.
 pub(crate) fn along(a: Point, b: Point, part: f64) -> Point {
     (a.0 + (b.0 - a.0) * part, a.1 + (b.1 - a.1) * part)
 }

@@ -24,7 +24,7 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
         (Outcome::Refused, _) => (label!("client-rejected"), ReceiptState::Open),
         (Outcome::Unknown, _) => (label!("client-unknown"), ReceiptState::Open),
     };
-    // A single client stands inside the ring, where there is room for one line.
+    // A single client is drawn inside the ring, where there is space for one line.
     let is_single = sim.clients().len() == 1;
     let lines =
         if is_single { vec![label!("receipt-line", asked = asked, answer = answer)] } else { vec![asked, answer] };
@@ -33,7 +33,8 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
 
 /// `referenced` is the number of the client that the text is about, from 0.
 pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
-    // A single client stands inside the ring, where its arrow would cross the receipt. The arrow shows the wait anyway.
+    // A single client is drawn inside the ring, where its arrow would cross the receipt. The arrow already shows that
+    // it is waiting.
     let has_arrow =
         sim.clients().len() == 1 && sim.flights().any(|(key, _)| [key.from, key.to].contains(&client_id(0)));
     let is_shown = |receipt: &Receipt| !has_arrow || receipt.state != ReceiptState::Open;

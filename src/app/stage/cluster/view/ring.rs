@@ -8,7 +8,7 @@ use super::placement::{
 };
 use super::shapes::on;
 
-/// Below this radius the nodes of a large cluster stand in rows instead of a ring.
+/// Below this radius, the nodes of a large cluster are arranged in rows instead of a ring.
 const RING_RADIUS_MIN: f64 = 12.0;
 /// The height of the buttons at the top right, in units of the root font size.
 const NAV_HEIGHT: f64 = 2.6;
@@ -55,7 +55,7 @@ impl Ring {
 
     /// The point at a position, counted clockwise in nodes from the first, on the ring scaled around its centre.
     pub fn at(&self, position: f64, scale: f64) -> Point {
-        // Two nodes stand side by side above the centre; otherwise the first one is at the top.
+        // Two nodes are placed side by side above the centre; otherwise the first one is at the top.
         let aside = position - 0.5;
         let turn =
             if self.count == 2 { aside * (0.5 + aside.abs()) / 3.0 } else { position / float(self.count.max(1)) };
@@ -148,7 +148,7 @@ fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
     (Places { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
 }
 
-/// Like [`arrange`], but uses only `width` in the middle of the ground.
+/// Like [`arrange`], but uses only `width` in the middle of the drawing area.
 pub(super) fn arrange_within(count: usize, ground: &Ground, width: f64) -> (Places, Option<Ring>) {
     let margin = (ground.width - width).max(0.0) / 2.0;
     let (mut places, mut ring) = arrange(count, &Ground { width: width.min(ground.width), ..*ground });

@@ -23,17 +23,17 @@ const SHORT_NAME: usize = 4;
 /// How many of the newest entries of a log are searched for the highest value written.
 const RECENT_ENTRIES: u64 = 50;
 
-/// The fuse around a node. It shows how much of a timeout is left.
+/// The timer that is drawn as an arc around a node. It shows how much of a timeout remains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fuse {
     /// When the timeout ends, in global microseconds.
     pub due_us: u64,
-    /// The longest timeout that the settings allow, in microseconds. A fuse of this length is a full circle.
+    /// The longest timeout that the settings allow, in microseconds. It is drawn as a full circle.
     pub whole_us: u64,
 }
 
 impl Fuse {
-    /// The part of the fuse that is left at a time, from 0 to 1.
+    /// The time remaining at `at_us`, as a fraction of the longest timeout, from 0 to 1.
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]
     pub fn left(self, at_us: u64) -> f64 {
@@ -47,18 +47,18 @@ pub struct Place {
     pub term: u32,
     /// Whether the node knows that the entry is committed.
     pub is_done: bool,
-    /// Whether another entry is committed in its place.
+    /// Whether a different entry is committed at its offset.
     pub is_cut: bool,
-    /// Whether a snapshot stands for it: the node no longer has the entry itself.
+    /// Whether the node has compacted the entry into a snapshot.
     pub is_folded: bool,
 }
 
 /// The log under a node. All nodes show the same offsets: the last ones at which any node has an entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Strip {
-    /// The entries at these places; `None` where others have one and this node has none.
+    /// The entries at those offsets; `None` where this node has no entry.
     pub places: Vec<Option<Place>>,
-    /// The offset of the first of these places.
+    /// The first of those offsets.
     pub first: u64,
     /// How many entries the node lacks.
     pub behind: u64,
@@ -73,23 +73,23 @@ pub struct Node {
     pub label: String,
     /// Its accessible name.
     pub name: String,
-    /// What its fuse and the water around its island say, in words.
+    /// A description of its timeout and of its side of a partition.
     pub hint: String,
     /// Its role; `None` while it is down.
     pub role: Option<RoleKind>,
     /// The word for its state, such as `leader` or `crashed`.
     pub word: &'static str,
-    /// Whether it is an observer, which copies the log and has no vote.
+    /// Whether it is an observer, which replicates the log but does not vote.
     pub is_observer: bool,
     pub is_paused: bool,
-    /// Whether the node took part in breaking a safety property.
+    /// Whether the node is involved in a safety violation.
     pub is_broken: bool,
     pub term: u32,
     /// The protocol's word for a term.
     pub term_word: &'static str,
-    /// The fuse, if the node waits for a timeout.
+    /// Its timer, if one is running.
     pub fuse: Option<Fuse>,
-    /// While it asks for votes: how many it has, and how many it needs.
+    /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
     pub log: Strip,
 }
@@ -116,7 +116,7 @@ impl Scene {
         self
     }
 
-    /// The scene before time begins: the nodes without fuses and messages.
+    /// The scene without timers and messages, as shown before the run starts.
     #[must_use]
     pub fn at_rest(mut self) -> Self {
         for node in &mut self.nodes {
@@ -127,37 +127,37 @@ impl Scene {
     }
 }
 
-/// A link that is cut or slow.
+/// A link that is blocked or slow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub from: ReplicaId,
     pub to: ReplicaId,
-    /// How long messages take on it; `None` if it is cut.
+    /// Its maximum latency, as text; `None` if it is blocked.
     pub takes: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// The write that the client makes when it is pressed.
+    /// The write that the client sends next.
     pub next: String,
     /// Its accessible name.
     pub name: String,
-    /// Whether it waits for an answer.
+    /// Whether it is waiting for a response.
     pub waits: bool,
-    /// Whether it does not know what became of its last write.
+    /// Whether the outcome of its last request is unknown.
     pub is_unsure: bool,
 }
 
-/// The old or the new voters, while both must agree to a decision.
+/// The old or the new voters during joint consensus.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct List {
-    /// The nodes, by their places in the scene.
+    /// The indices of the nodes in the scene.
     pub nodes: Vec<usize>,
-    /// How many of them must agree: `old voters: 2 of 3`.
+    /// The size of their quorum, as text: `old voters: 2 of 3`.
     pub says: String,
 }
 
-/// Everything on the stage.
+/// The content of the cluster view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
     /// The nodes, observers last.
@@ -166,15 +166,15 @@ pub struct Scene {
     pub observers: usize,
     /// The messages, in the order in which they arrive.
     pub flights: Vec<Rc<Flight>>,
-    /// The groups of nodes that can reach each other while the network is cut, otherwise empty.
+    /// The sides of the partition; empty if there is none.
     pub groups: Vec<Group>,
-    /// The links that are cut or slow.
+    /// The links that are blocked or slow.
     pub links: Vec<Link>,
-    /// The old and the new voters during a change that needs both; otherwise empty.
+    /// The old and the new voters during joint consensus; otherwise empty.
     pub lists: Vec<List>,
-    /// The client. It appears once a node has led.
+    /// The client. It appears once a leader has been elected or a client has been added.
     pub client: Option<Client>,
-    /// Says that a rule of the protocol is switched off; otherwise empty.
+    /// The notice that a rule of the protocol is disabled; otherwise empty.
     pub altered: String,
 }
 
@@ -182,8 +182,8 @@ fn log_of(sim: &Sim, id: ReplicaId) -> Option<&Log> {
     sim.log(id).or_else(|| sim.disk_log(id))
 }
 
-/// The fuse of a node. For a leader it is the timeout after which the leader steps down unless a majority answers. For
-/// any other voter it is the timeout after which the node asks for votes.
+/// The timer that is drawn around a node. For a leader, it is the CheckQuorum timer. For any other voter, it is the
+/// timer that starts an election.
 fn fuse(sim: &Sim, id: ReplicaId) -> Option<Fuse> {
     let replica = sim.replica(id)?;
     let settings = &sim.settings().protocol;
@@ -306,7 +306,7 @@ fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
     (0..=groups.last()).map(group).filter(|group| !group.nodes.is_empty()).collect()
 }
 
-/// The links between nodes that somebody cut, and those that take more than twice as long as any link did at the start.
+/// The blocked links between nodes, and those whose minimum latency is more than twice the initial maximum.
 fn links(session: &Session) -> Vec<Link> {
     let sim = session.sim();
     let usual = session.base().links;
@@ -322,7 +322,7 @@ fn links(session: &Session) -> Vec<Link> {
     links
 }
 
-/// The next value of x that nobody has written yet.
+/// The next value to write to x: one more than the highest in the recent log entries and the clients' requests.
 #[must_use]
 pub fn next_value(sim: &Sim) -> u64 {
     let in_logs = sim.ids().filter_map(|id| log_of(sim, id)).flat_map(|log| {

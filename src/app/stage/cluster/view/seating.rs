@@ -25,7 +25,7 @@ fn node_places(count: usize, ground: &Ground, seating: &Seating, bottom: f64) ->
     let (Ground { width, rem, .. }, unit, top) = (*ground, seating.font_size, seating.clients[0].1);
     let middle = width / 2.0;
     if count <= 2 {
-        // The stored value stands below the node.
+        // The stored value is drawn below the node.
         let radius = (4.2 * unit).min(0.115 * width).min(0.2 * (bottom - top));
         let y = (bottom - 2.2 * radius).min(top + 4.0 * radius);
         let aside = if count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
@@ -33,9 +33,9 @@ fn node_places(count: usize, ground: &Ground, seating: &Seating, bottom: f64) ->
     }
     let radius = (3.2 * unit).min(0.095 * width).min(0.155 * (bottom - top)) * if count > 3 { 0.85 } else { 1.0 };
     let last_y = bottom - 1.1 * radius - 1.5 * rem;
-    // The first node stands as far below the clients as the arrows between the nodes allow.
+    // The first node is as far below the clients as the arrows between the nodes allow.
     let first_y = (last_y - 5.5 * radius).clamp(top - 0.4 * radius, top + radius);
-    // The others stand on the lower part of a ring.
+    // The others are on the lower part of a ring.
     let gap = if count == 3 { 0.36 } else { 0.27 };
     let arc: Vec<Point> =
         (0..count - 1).map(|at| on(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();

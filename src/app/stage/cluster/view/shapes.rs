@@ -6,7 +6,7 @@ use std::f64::consts::TAU;
 use std::fmt::Write;
 use unicode_width::UnicodeWidthStr;
 
-/// Rounds a length to a tenth of a pixel. Nobody can see a smaller difference.
+/// Rounds a length to a tenth of a pixel, because a smaller difference is invisible.
 #[must_use]
 pub fn px(value: f64) -> f64 {
     let tenths = (value * 10.0).round() / 10.0;
@@ -14,14 +14,14 @@ pub fn px(value: f64) -> f64 {
     if tenths == 0.0 { 0.0 } else { tenths }
 }
 
-/// The point at a distance from the origin, in the direction of a part of a full turn: 0 is 12 o'clock, 0.25 is 3.
+/// The point at a distance from the origin and at an angle in turns: 0 is 12 o'clock, and 0.25 is 3 o'clock.
 #[must_use]
 pub fn on(radius: f64, turn: f64) -> Point {
     let (sine, cosine) = (turn * TAU).sin_cos();
     (radius * sine, -radius * cosine)
 }
 
-/// A point as it is written in a path.
+/// Formats a point for an SVG path.
 #[must_use]
 pub fn point((x, y): Point) -> String {
     let mut text = String::with_capacity(16);
@@ -46,7 +46,7 @@ pub fn moved(at: Point) -> String {
     format!("translate({})", point(at))
 }
 
-/// The path of a closed line through some points.
+/// The SVG path of a polygon.
 #[must_use]
 pub fn closed(line: &[Point]) -> String {
     let points: Vec<String> = line.iter().map(|&at| point(at)).collect();
@@ -80,8 +80,8 @@ fn square(side: f64, corner: f64) -> String {
     )
 }
 
-/// The fuse of a node. `left` is the part that is left, from 0 to 1. The fuse burns clockwise up to 12 o'clock, where
-/// it leads into the node.
+/// The arc of a node's timer. `left` is the remaining fraction, from 0 to 1. The arc shrinks clockwise towards 12
+/// o'clock, where it bends into the node.
 #[must_use]
 pub fn fuse(ring: f64, radius: f64, left: f64) -> String {
     let bend = radius * 0.12;
@@ -98,7 +98,7 @@ pub fn fuse(ring: f64, radius: f64, left: f64) -> String {
     )
 }
 
-/// The spark at the end of a fuse.
+/// The star that marks the moving end of a timer's arc.
 #[must_use]
 pub fn spark(radius: f64) -> String {
     let size = (radius * 0.1).max(3.2);
@@ -107,7 +107,7 @@ pub fn spark(radius: f64) -> String {
     closed(&corners)
 }
 
-/// Three short rays outside a ring, in the direction of a part of a turn.
+/// Three short rays outside a ring, at the angle `outward`, in turns.
 #[must_use]
 pub fn rays(ring: f64, outward: f64) -> String {
     let ray = |turn: f64| format!("M{}L{}", point(on(ring + 10.0, turn)), point(on(ring + 22.0, turn)));
@@ -133,13 +133,13 @@ pub(crate) fn cross_at((x, y): Point, half: f64) -> String {
     [half, -half].map(|side| format!("M{}L{}", point((x - half, y - side)), point((x + half, y + side)))).concat()
 }
 
-/// The width and half the height of a label with round ends around some words. `letters` is the size of its letters.
+/// The width and half the height of a label with rounded ends. `letters` is the font size.
 #[must_use]
 pub fn pill(words: &str, letters: f64) -> (f64, f64) {
     (long(words) * 0.46 * letters + 1.3 * letters, 0.8 * letters)
 }
 
-/// How long a text is, in Latin letters. Each letter of Chinese, Japanese or Korean is as wide as two of them.
+/// The width of a text in columns. A Latin letter takes one, and a Chinese, Japanese or Korean character takes two.
 #[must_use]
 pub fn long(text: &str) -> f64 {
     f64::from(u32::try_from(text.width()).unwrap_or(u32::MAX))
@@ -163,7 +163,7 @@ mod tests {
 
     #[test]
     fn a_fuse_ends_where_so_much_of_a_turn_is_left() {
-        // A quarter is left: the spark is at 9 o'clock.
+        // With a quarter remaining, the arc starts at 9 o'clock.
         assert!(fuse(100.0, 80.0, 0.25).starts_with("M-100 0A100 100 0 0 1"), "{}", fuse(100.0, 80.0, 0.25));
         assert!(fuse(100.0, 80.0, 0.75).starts_with("M100 0A100 100 0 1 1"));
     }

@@ -25,16 +25,16 @@ pub struct NarrationProps {
     pub title: String,
     pub narration: Rc<Data>,
     pub names: Rc<[String]>,
-    /// Whether time passes: then there is only time for a short line.
+    /// Whether the run is playing, in which case only the brief description is shown.
     pub is_going: bool,
     /// Whether a callout says the same as the line below the headline.
     pub is_line_replaced: bool,
     /// A screen reader then announces the callout instead of that line.
     pub has_callout: bool,
-    /// What the last step has covered, if that was a run of identical outcomes.
+    /// A summary of the last step, if it covered a series of identical outcomes.
     pub repeats: Option<crate::text::Sentence>,
     pub explained: Option<String>,
-    /// Whether the run is at its start: then the next thing is to let time begin.
+    /// Whether the run is at its start, where the primary action is to begin playback.
     pub is_start: bool,
     /// Whether an event has happened, so that *Why?* has something to explain.
     pub has_past: bool,
@@ -44,9 +44,9 @@ pub struct NarrationProps {
     pub is_answer: bool,
     /// Whether to say how a message is delivered by hand.
     pub invites: bool,
-    /// Whether there is a lesson to go back to.
+    /// Whether there is a paused lesson to resume.
     pub has_lesson: bool,
-    /// What taking back the last act is called, if there is one.
+    /// The label of the *Undo* button, if there is an edit to undo.
     pub undo: Option<String>,
     /// The option with which the run can be replayed.
     pub safeguard: Option<Safeguard>,

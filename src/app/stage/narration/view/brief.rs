@@ -73,13 +73,13 @@ pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
             Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))
         ),
         is_whole: sim.is_whole(),
-        // A run from a link or a lesson brings commands that are not the visitor's. Then there is nothing to undo.
+        // Commands that came with a link or a lesson are not the user's, and cannot be undone.
         is_by_hand: session.to_undo().is_some()
             && session.trace_at(step).is_some_and(|it| is_forced_timeout(it.events)),
     }
 }
 
-/// The brief for a change of the network, unless it is whole or the general wording of a partition fits.
+/// The brief for a change of the network, unless it is fully connected or the general wording of a partition fits.
 fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
     let link = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
@@ -126,7 +126,8 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     id.0 >= session.base().replicas && starts.count() == 1
 }
 
-/// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout started.
+/// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout
+/// started.
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
     let language = wording::language();
     let words = wording::words(session);

@@ -1,4 +1,4 @@
-//! What the headline and the sentence below it say about disks.
+//! The parts of the narration that are about disks.
 
 use crate::explain::slow_work::{SlowNodes, Slowness, current_slowness};
 use crate::sim::{ExtendedNote, Sim, StepTrace, WorkKind};
@@ -21,7 +21,7 @@ pub(super) fn explanation(phrases: Phrases<'_>, slow: SlowNodes) -> (Sentence, S
     }
 }
 
-/// What follows the headline: the disks that lost data before a violation, or else the slow work in progress.
+/// The remark after the headline: the disks that lost data before a violation, or else the slow work in progress.
 pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
     if let Some(violation) = sim.violations().first() {
         return phrases.disk_losses(sim, violation.step);
@@ -30,7 +30,7 @@ pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
     slow.map(|slow| tr!("slow-remark", cause = explanation(phrases, slow).0).capital()).unwrap_or_default()
 }
 
-/// What a disk lost in a step.
+/// Describes the data that a disk lost in a step.
 pub(super) fn loss(phrases: Phrases<'_>, trace: StepTrace<'_>) -> Option<Sentence> {
     let is_loss = |note| {
         matches!(

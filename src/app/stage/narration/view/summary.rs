@@ -10,15 +10,15 @@ use crate::explain::stall::Stall;
 use crate::session::Session;
 use crate::text::Sentence;
 
-/// What is said of a moment.
+/// The text that describes one moment of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Narration {
     pub headline: Sentence,
     /// The name of the lesson that explains the headline, if there is one.
     pub lesson: Option<&'static str>,
-    /// The position after the step that broke a safety property, if one was broken.
+    /// The position after the first step that violated a safety property, if any.
     pub broken: Option<u64>,
-    /// Whether the run stands at that position.
+    /// Whether the run is at that position.
     pub is_at_break: bool,
     /// The last change, in a few words.
     pub brief: Sentence,
@@ -47,8 +47,8 @@ pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
     Safeguard::against(stall(session)?.cause)
 }
 
-/// The words for the present moment. `is_single` says that the visitor has just gone on by a single event. The words
-/// are then about this event, even if it is routine.
+/// Describes the current moment. `is_single` means that the user has just stepped by one event. The text then describes
+/// that event, even if it is routine.
 #[must_use]
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));

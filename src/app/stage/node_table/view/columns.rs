@@ -16,7 +16,7 @@ const COLUMNS_MAX: usize = 64;
 /// How many changes of term are looked for in each log, from its end.
 const TERM_CHANGES_MAX: usize = 6;
 
-/// What a node has at a position of its log.
+/// The state of a position in a node's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     /// The node knows that the entry is committed.
@@ -110,7 +110,8 @@ fn changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, most: usi
     changes(key, low, middle, most, found);
 }
 
-/// The offsets at which the logs begin to differ or change state, most important first, and those at which a term begins.
+/// The offsets at which the logs begin to differ or change state, most important first, and those at which a term
+/// begins.
 fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
     let (mut states, mut terms) = (BTreeSet::new(), BTreeSet::new());
     for row in 0..logs.rows() {

@@ -20,7 +20,7 @@ const CHANGES_MAX: u64 = 64;
 /// A table with less room shows fewer keys and variables.
 const NARROW_REM: f64 = 26.0;
 
-/// What the table should show besides the logs and the state machines.
+/// The options of the table, and its content besides the logs and the state machines.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Request<'a> {
     pub width_rem: f64,
@@ -29,9 +29,9 @@ pub struct Request<'a> {
     /// The state before the last event, to mark what it changed.
     pub before: Option<&'a Sim>,
     pub has_all_variables: bool,
-    /// Whether each node's term and vote stand before its log.
+    /// Whether each node's term and vote are shown before its log.
     pub has_votes: bool,
-    /// Whether the state machine may give way to the logs.
+    /// Whether the state machine may be omitted to make space for the logs.
     pub prefers_logs: bool,
     /// Whether empty logs get a statement instead of empty cells.
     pub omits_empty_logs: bool,

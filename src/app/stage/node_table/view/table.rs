@@ -130,7 +130,7 @@ impl NodeTable {
         let marked_end = outline.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end = logs.end().max(marked_end);
         let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
-        // The roles give way if that lets the whole log fit.
+        // The roles are omitted if that lets the whole log fit.
         let spare = free - variables - ENTRY_MIN_REM * float(end);
         let log_rem = if outline.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
         let has_room = !outline.is_browsing && free - variables - ROLES_REM >= log_rem;

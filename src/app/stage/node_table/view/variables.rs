@@ -72,7 +72,7 @@ impl Reader<'_> {
         self.read(name, |sim, id| Some(contents(sim.replica(id)?.listener().map(), keys)))
     }
 
-    /// What each snapshot covers and contains; `None` if there is no snapshot.
+    /// The last index, the term and the content of each node's snapshot; `None` if no node has one.
     pub fn snapshots(self, keys: usize) -> Option<Variable> {
         let (now, words) = (self.session.sim(), wording::words(self.session));
         now.ids().find_map(|id| now.latest_snapshot(id))?;

@@ -1,4 +1,5 @@
-//! Omits the marks that would answer an open question. The entries themselves stay, because the student reasons from them.
+//! Omits the marks that would answer an open question. The entries themselves stay, because the student reasons from
+//! them.
 
 use super::columns::State;
 use super::table::Outline;

@@ -17,23 +17,25 @@ use crate::raft::checks::ProtocolRule;
 use crate::session::{Condition, Jump, Search, Session};
 use crate::text::Notice;
 
-/// How quickly time gathers speed again, in milliseconds.
+/// The time constant with which playback accelerates, in milliseconds.
 const SPEED_UP_MS: f64 = 150.0;
-/// After a press nothing moves for so long, in milliseconds: the eye is still on its way from the button to the picture.
+/// The pause after a user action, in milliseconds. It gives the user time to look from the button to the cluster.
 const LOOK_MS: f64 = 300.0;
-/// How much of the run passes in a real millisecond in fast forward, in microseconds: ten seconds in one.
+/// The fast-forward speed in virtual microseconds per real millisecond, which is ten times real time.
 const FAST: f64 = 10_000.0;
-/// So many events are too many to watch one by one, and so is a way that takes longer than this, in milliseconds.
+/// Playback to a position fast-forwards if the position is more than this many events away, or once it has played for
+/// the following number of milliseconds.
 const LONG_WAY: u64 = 90;
 const LONG_WAY_MS: f64 = 12_000.0;
-/// How many steps are taken for one tick at most, so that the page stays quick.
+/// The most steps in one tick, so that the page stays responsive.
 const STEPS_A_TICK: u32 = 400;
-/// How long somebody waits for something before the page asks whether to go on, in microseconds of the run.
+/// The virtual time after which a search asks whether to continue, in microseconds.
 const PATIENCE_US: u64 = 60_000_000;
-/// How much real time a tick accounts for at most, in milliseconds: a page that was held up goes on where it stopped.
+/// The most real time that one tick accounts for, in milliseconds. A page that was suspended resumes where it stopped.
 const TICK_MS: f64 = 250.0;
 
-/// In the view of one node: how long its longest timeout takes to play, and the pause at each of its events, in milliseconds.
+/// In the view of one node: how long its longest timeout takes to play, and the pause at each of its events, in
+/// milliseconds.
 const VIEWER_TIMEOUT_MS: f64 = 3_000.0;
 const VIEWER_PAUSE_MS: f64 = 600.0;
 
@@ -60,7 +62,7 @@ impl Pace {
     }
 }
 
-/// What a search waits for.
+/// The condition or rule that ends a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Target {
     Condition(Condition),
@@ -149,19 +151,19 @@ pub struct Ticked {
 }
 
 impl Time {
-    /// Whether it plays until somebody stops it.
+    /// Whether playback continues until the user pauses it.
     #[must_use]
     pub const fn is_playing(&self) -> bool {
         matches!(self.goal, Some(Goal::Ever))
     }
 
-    /// Whether anything moves, so that ticks are needed.
+    /// Whether playback, a search or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
         self.goal.is_some()
     }
 
-    /// How fast time passes.
+    /// The selected playback speed.
     #[must_use]
     pub const fn pace(&self) -> Pace {
         self.pace
@@ -171,13 +173,13 @@ impl Time {
         self.pace = pace;
     }
 
-    /// Whether the narration should tell of the last event, be it routine.
+    /// Whether the narration should describe the last event even if it is routine.
     #[must_use]
     pub const fn is_single(&self) -> bool {
         self.is_single
     }
 
-    /// Stops.
+    /// Stops playback or a search.
     pub const fn stop(&mut self) {
         self.hurries = false;
         self.goal = None;
@@ -186,7 +188,7 @@ impl Time {
         self.stands_ms = 0.0;
     }
 
-    /// Goes on after something was done, when the eye has had time to get there.
+    /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues.
     pub const fn look_first(&mut self) {
         self.stands_ms = LOOK_MS;
         self.speed = 0.0;
@@ -199,7 +201,8 @@ impl Time {
         (self.goal, self.stands_ms) = (Some(Goal::EndOfPause), duration_ms);
     }
 
-    /// After an action, every kind of decision is news again, and a delivery by hand gets its callout.
+    /// Pauses briefly after an action. Decisions that were already shown get callouts again, and so does a manual
+    /// delivery.
     pub(crate) fn follow_action(&mut self, session: &Session) {
         self.look_first();
         self.callouts.shown.clear();
@@ -218,14 +221,14 @@ impl Time {
         self.callouts.position == Some(session.position())
     }
 
-    /// Lets time play on, whatever it did before.
+    /// Starts playback that continues until the user pauses it, replacing any other goal.
     pub const fn play(&mut self) {
         self.hurries = false;
         self.goal = Some(Goal::Ever);
         self.look_first();
     }
 
-    /// Does what is asked; gives what there is to say about it.
+    /// Handles a playback command, and returns the notice to show, if any.
     pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
         if matches!(msg, TimeMsg::Back { .. } | TimeMsg::GoTo(_) | TimeMsg::GoToStep(_) | TimeMsg::Last(_)) {
             self.callouts.shown.clear();
@@ -278,7 +281,7 @@ impl Time {
         None
     }
 
-    /// Begins to go on until something is so. That can be taken back like an act.
+    /// Starts a search for a target. The search can be undone like an action.
     fn wait_for(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
         self.stop();
         self.is_single = false;
@@ -306,7 +309,8 @@ impl Time {
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
     }
 
-    /// Lets some real time pass. `scene` is what is on the stage, `words` how many words the narration has.
+    /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen, and `words` is the number of
+    /// words in the narration.
     pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> Ticked {
         if let Some(Goal::Until(until, since, latest_us)) = self.goal {
             return self.search(until, since, latest_us, session);
@@ -336,7 +340,7 @@ impl Time {
                 ticked.notice = Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
                 break;
             }
-            // What has happened since the scene was drawn may fly at another speed, so one event is enough for a drawing.
+            // The event may have sent messages that need another speed, so the scene is rebuilt before time advances.
             if ticked.has_stepped && !self.is_fast() && due_us > here_us {
                 break;
             }
@@ -371,7 +375,7 @@ impl Time {
             steps += 1;
             let change = change_at(session, session.begun(), session.last_step());
             let is_there = matches!(goal, Goal::Position(step) if session.position() >= step);
-            // A broken promise stops time, but not on the way to a certain position: a lesson's answer may lie beyond it.
+            // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
             let is_break = session.sim().violations().len() > broken && !matches!(goal, Goal::Position(_));
             if is_there || is_break && self.viewer.is_none() {
                 session.look_back();
@@ -391,7 +395,7 @@ impl Time {
         ticked
     }
 
-    /// Goes on as fast as possible, until something is so.
+    /// Runs one frame of a search at full speed, and stops at its target or its time limit.
     fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> Ticked {
         let found = match until {
             Target::Condition(condition) => session.search(condition, since, STEPS_A_SEARCH),
@@ -416,7 +420,7 @@ impl Time {
         matches!(self.pace, Pace::Fast) || self.hurries && !self.never_hurries
     }
 
-    /// Lets time stand at a change.
+    /// Starts the automatic pause at a change.
     fn stand(&mut self, change: Change, words: usize) {
         self.stands_ms = stands_ms(change);
         if self.stands_ms > 0.0 {
@@ -427,7 +431,7 @@ impl Time {
         }
     }
 
-    /// Time slows down at once, and gathers speed slowly.
+    /// Moves the speed towards `wanted`. Playback slows down immediately, but accelerates gradually.
     fn gather(&mut self, wanted: f64, left_ms: f64) {
         let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
         self.speed = wanted.min(self.speed + (wanted - self.speed) * part);

@@ -8,7 +8,7 @@ use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// What the events of a run have in common.
+/// The outcome that consecutive events share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeat {
     PreVoteGranted,
@@ -36,7 +36,7 @@ impl Repeat {
             .iter()
             .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-        // A command is the user's own move, and a node that gives up a role has more to say.
+        // A user's command is never grouped, and neither is a node that gives up a role.
         let is_plain = !trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
             && notes
                 .clone()

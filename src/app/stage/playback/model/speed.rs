@@ -9,14 +9,14 @@ use crate::sim::MarkKind;
 use std::rc::Rc;
 use unicode_width::UnicodeWidthChar;
 
-/// How long the shortest flight takes at least, in milliseconds: of a vote or an entry until somebody has led for the first
-/// time, later, and of a heartbeat.
+/// The real time that the fastest message in flight takes on screen, in milliseconds: for a vote or an entry before the
+/// first leader is elected, for one after that, and for routine messages such as heartbeats.
 const FLIGHT_MS: [f64; 3] = [900.0, 600.0, 400.0];
-/// How long waiting takes at most, in milliseconds: for anything, and for a heartbeat.
+/// The most real time that an idle period takes, in milliseconds: without a leader, and with one.
 const WAIT_MS: [f64; 2] = [2_500.0, 1_200.0];
-/// How many times slower than the run waiting is shown, unless that would take too long.
+/// The factor by which an idle period is slowed down, up to the limit above.
 const WAIT_SLOWER: f64 = 5.0;
-/// How long time stands at a change, in milliseconds.
+/// The length of the automatic pause at a change, in milliseconds.
 pub(crate) const fn stands_ms(change: Change) -> f64 {
     match change {
         Change::Elected { .. } | Change::Cut(_) => 700.0,
@@ -28,7 +28,7 @@ pub(crate) const fn stands_ms(change: Change) -> f64 {
     }
 }
 
-/// Whether a message is of those that people want to see fly.
+/// Whether a message is worth watching: it is not routine, lost or held.
 fn is_news(flight: &Rc<Flight>) -> bool {
     !flight.is_quiet && flight.lost.is_none() && flight.held.is_none()
 }
@@ -38,7 +38,7 @@ pub(crate) const fn float(us: u64) -> f64 {
     us as f64
 }
 
-/// How much of the run should pass in a real millisecond at the present moment, in microseconds.
+/// The playback speed for the current moment, in virtual microseconds per real millisecond.
 pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
     let now_us = session.playhead_us();
     let flying = || scene.flights.iter().filter(|it| it.flight_us.1 > now_us && it.held.is_none());
@@ -55,7 +55,7 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
         return flight_us / FLIGHT_MS[2];
     }
     let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
-    // With a leader the next thing to come is a heartbeat.
+    // With a leader, the next event is usually a heartbeat.
     let most_ms = WAIT_MS[usize::from(session.leader().is_some())];
     gap_us / (gap_us / 1_000.0 * WAIT_SLOWER).min(most_ms).max(1.0)
 }

@@ -11,8 +11,8 @@ use crate::session::{Search, Session};
 /// The most steps that a search takes in one frame.
 pub(super) const STEPS_A_SEARCH: u32 = 4_000;
 
-/// Goes to the next change, notable decision or violation, or else to the next event of `only_node`. Returns false if no
-/// event is left.
+/// Goes to the next change, notable decision or violation, or else to the next event of `only_node`. Returns false if
+/// no event is left.
 pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
     let (start, violations) = (session.position(), session.sim().violations().len());
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
@@ -47,7 +47,7 @@ pub(super) fn step_back(session: &mut Session) {
 /// Continues for as long as the next step would repeat the outcome of the last one.
 pub(super) fn pass_repeats(session: &mut Session) {
     let Some(kind) = Repeat::last(session) else { return };
-    // Looking ahead in the session itself would give it a future that the user has not seen.
+    // Stepping the session itself would record events that the user has not seen.
     let (mut probe, mut end) = (session.clone(), session.position());
     let violations = session.sim().violations().len();
     while probe.position() < session.position() + u64::from(STEPS_A_SEARCH)

@@ -1,6 +1,6 @@
 //! *Add node*: all the steps that make a new node a voter.
 //!
-//! The steps are simulated ahead on a copy of the run, and become its known future only if they succeed. Playback then
+//! The steps are simulated ahead on a copy of the run, and are added to its history only if they succeed. Playback then
 //! shows them like any other events.
 //!
 //! The node comes from the run's reserve, which `Sim::ids` omits until it starts. A run without a reserve is first
@@ -25,7 +25,7 @@ const EVENTS_MAX: u64 = 100_000;
 /// The most events, over all branches, that can be replayed to reserve a node without freezing the page.
 const REPLAY_MAX: u64 = 1_000_000;
 
-/// What the addition is waiting for.
+/// The event that the addition is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     Election,
@@ -82,7 +82,7 @@ pub struct Addition {
 }
 
 impl Addition {
-    /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps as its future.
+    /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps ahead of it.
     pub fn plan(session: &Session) -> Result<(Session, Self), Refusal> {
         check(session)?;
         let mut started = session.clone();
@@ -178,7 +178,8 @@ fn next_step(run: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(
     if members.voters.contains(node) {
         return is_changing.then_some((Phase::Configuration, None));
     }
-    // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log first.
+    // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log
+    // first.
     let is_unknown = is_raft(run) && !members.learners.contains(node);
     let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
     let how = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };

@@ -4,7 +4,7 @@ use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
 use crate::session::Session;
 
-/// How many steps the other run is taken on at once, so that the page stays quick.
+/// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_AT_ONCE: u32 = 2_000;
 
 /// The run to compare with.
@@ -16,13 +16,13 @@ pub enum Which {
     Protocol,
 }
 
-/// Another run beside the one on the page.
+/// A second run, shown side by side with the current one.
 #[derive(Clone, Debug)]
 pub struct Beside {
     which: Which,
     session: Box<Session>,
     scene: Scene,
-    /// Whether it has not come as far as the run on the page.
+    /// Whether it has yet to catch up with the current run.
     is_behind: bool,
     /// Whether it is the second run of a chapter, which [`Which`] cannot name.
     is_pair: bool,
@@ -39,7 +39,7 @@ fn open(session: &Session, which: Which) -> Option<Session> {
 }
 
 impl Beside {
-    /// Lays something beside a run; `None` if it cannot begin.
+    /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
     pub fn new(session: &Session, which: Which) -> Option<Self> {
         let other = open(session, which)?;
@@ -63,31 +63,32 @@ impl Beside {
         self.is_pair
     }
 
-    /// What it is.
+    /// The branch or protocol that is being compared.
     #[must_use]
     pub const fn which(&self) -> Which {
         self.which
     }
 
-    /// The other run.
+    /// The second run.
     #[must_use]
     pub const fn session(&self) -> &Session {
         &self.session
     }
 
-    /// What is on its stage.
+    /// The content of the second run's cluster view.
     #[must_use]
     pub const fn scene(&self) -> &Scene {
         &self.scene
     }
 
-    /// Whether it still has to come as far as the run on the page.
+    /// Whether the second run has yet to catch up with the current one.
     #[must_use]
     pub const fn is_behind(&self) -> bool {
         self.is_behind
     }
 
-    /// Takes the other run to a time, as far as that is quickly done; the rest follows with the next calls.
+    /// Moves the second run towards a virtual time. One call simulates a limited number of steps, so call it again
+    /// while [`is_behind`](Self::is_behind) is true.
     pub fn follow(&mut self, at_us: u64) {
         self.advance(at_us);
         self.scene = self.cluster_scene();
@@ -120,7 +121,7 @@ impl Beside {
         other.set_playhead(at_us);
     }
 
-    /// After something was done in the run on the page, the other protocol's run has the same done to it.
+    /// Rebuilds the other protocol's run so that it has the same actions as `session`. A compared branch is unaffected.
     pub fn renew(&mut self, session: &Session) {
         if self.which == Which::Protocol
             && let Some(beside) = Self::new(session, Which::Protocol)

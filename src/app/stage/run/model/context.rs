@@ -1,4 +1,4 @@
-//! What a feature can read of the run on screen.
+//! Read-only access to the current run and its shared state.
 
 use super::comparison::Beside;
 use super::course::School;
@@ -43,7 +43,7 @@ impl<'a> RunContext<'a> {
         self.look.viewpoint.filter(|it| !it.is_revealed && self.session.is_some()).map(|it| it.node)
     }
 
-    /// The place in the story, if that is on the stage.
+    /// The position in the story, if the story is shown.
     pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
         self.session.and(self.school.course())?.story()
     }

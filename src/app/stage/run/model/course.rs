@@ -49,7 +49,7 @@ pub struct School {
 }
 
 impl School {
-    /// The lesson that is taken.
+    /// The current lesson.
     #[must_use]
     pub const fn course(&self) -> Option<&Course> {
         self.course.as_ref()
@@ -59,7 +59,7 @@ impl School {
         self.course.as_mut()
     }
 
-    /// The lesson that is taken, or the one that was taken last, as long as its run is on the page.
+    /// The current lesson, or else the paused one if its run is still shown.
     #[must_use]
     pub fn latest(&self) -> Option<&Course> {
         self.course.as_ref().or(self.left.as_ref().filter(|_| !self.is_away))
@@ -86,19 +86,19 @@ impl School {
         *self = Self { course: Some(course), ..Self::default() };
     }
 
-    /// What was answered to the question of a link.
+    /// The index of the answer given to the question in a link.
     #[must_use]
     pub const fn answer(&self) -> Option<usize> {
         self.answer
     }
 
-    /// Whether there is a lesson to go back to.
+    /// Whether there is a paused lesson to resume.
     #[must_use]
     pub const fn has_left(&self) -> bool {
         self.left.is_some()
     }
 
-    /// Whether the lesson waits for something to be done by hand.
+    /// Whether the lesson is waiting for the user to complete a task.
     #[must_use]
     pub fn has_task(&self) -> bool {
         self.course.as_ref().is_some_and(Course::has_task)
@@ -127,20 +127,20 @@ impl School {
         self.run.is_empty() && self.course.as_mut().is_some_and(|course| course.watch(session))
     }
 
-    /// Another run comes. What was asked and answered belongs to the one before.
+    /// Pauses the lesson because another run replaces its run, and clears the answer to the previous run's question.
     pub fn go_away(&mut self) {
         self.leave();
         (self.answer, self.is_away) = (None, true);
     }
 
-    /// Somebody does something by hand.
+    /// Pauses the lesson, as when the user performs a manual action.
     pub fn leave(&mut self) {
         self.left = self.course.take().or_else(|| self.left.take());
         self.run.clear();
     }
 
-    /// Time stands: if an answer was awaited, it is seen now. If a task begins, the run is the learner's from here on: nothing of
-    /// what the lesson would have done happens by itself.
+    /// Tells the lesson that playback has stopped, which reveals an answer that it was playing towards. If a task
+    /// begins, the lesson's remaining scripted actions are discarded, so that the student controls the run.
     pub fn arrive(&mut self, session: &mut Session) {
         let Some(course) = self.course.as_mut().filter(|_| self.beat.is_none()) else { return };
         // A step can be between two events, or inside one.
@@ -157,7 +157,7 @@ impl School {
     }
 }
 
-/// Names the lesson or the chapter that a walkthrough refers to in vain.
+/// The message for a lesson or a chapter that a walkthrough refers to, but that does not exist.
 pub fn missing_text(origin: &Origin) -> Option<String> {
     let Origin::Missing(lesson, chapter) = origin else { return None };
     Some(match *chapter {

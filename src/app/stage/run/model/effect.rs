@@ -1,4 +1,5 @@
-//! What a feature can ask of the run on screen. Components emit effects, updates return them, and the shell applies them.
+//! The requests that a feature can make of the current run. Components emit effects, updates return them, and the shell
+//! applies them.
 
 use super::branch_message::FuturesMsg;
 use super::course::{ChallengeMsg, SchoolMsg};

@@ -1,4 +1,4 @@
-//! What the picture points out, and what it withholds until a question is answered.
+//! Decides what the picture highlights, and what it withholds until a question is answered.
 
 use super::context::RunContext;
 use crate::app::common::view::flights::find;

@@ -9,7 +9,7 @@ pub struct Ending {
     pub run: RunIdentity,
 }
 
-/// Changes when another run opens, or when an action changes the future of this one.
+/// Changes when another run opens, or when an action changes the later events of this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RunIdentity {
     pub generation: u64,

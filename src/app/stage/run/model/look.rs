@@ -48,7 +48,7 @@ pub enum Panel {
     Membership,
 }
 
-/// What is open beside the run or covers it. It succeeds [`Panel`], which cannot grow.
+/// The panel beside the run, or the screen that covers it. It succeeds [`Panel`], which cannot grow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Overlay {
     #[default]
@@ -87,7 +87,7 @@ impl Overlay {
 }
 
 impl Panel {
-    /// Whether it is a place of the header, below which the run's panel stays open.
+    /// Whether it is a screen from the page header. The run's panel stays open underneath such a screen.
     const fn is_place(self) -> bool {
         matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
     }
@@ -177,7 +177,7 @@ pub struct Look {
     pub(crate) found_term: Option<usize>,
     /// Whether presentation mode hides the prose of a chapter.
     pub(crate) hides_prose: bool,
-    /// Whether each beat is a still.
+    /// Whether the user prefers reduced motion, so that beats are shown without animation.
     pub(crate) has_reduced_motion: bool,
     pub(crate) viewpoint: Option<Viewpoint>,
     /// The `node` parameter of a link whose run is still opening.
@@ -192,14 +192,14 @@ pub struct Look {
     pub(crate) disk: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.
     holds: bool,
-    /// What is open while `panel` is [`Panel::Menu`].
+    /// The open overlay while `panel` is [`Panel::Menu`].
     unnamed: Overlay,
-    /// The panel that another place covers.
+    /// The panel that a screen is covering.
     covered: Overlay,
 }
 
 impl Look {
-    /// What is open. Programs can assign `panel`, so that field decides.
+    /// The open overlay. Programs can assign `panel`, so that field takes precedence.
     pub(crate) fn overlay(&self) -> Overlay {
         if let Panel::Details(subject) = self.panel {
             return Overlay::Details(subject);
@@ -250,7 +250,7 @@ impl Look {
         (self.chosen, self.timer) = (None, None);
     }
 
-    /// The run's panel, even while another place covers it.
+    /// The run's panel, even while a screen covers it.
     pub(crate) fn run_panel(&self) -> Overlay {
         let is_lesson_screen = matches!(self.overlay(), Overlay::Screen(Screen::Welcome | Screen::PathEnd));
         if self.panel.is_place() || self.panel == Panel::Narration || is_lesson_screen {
@@ -271,12 +271,12 @@ impl Look {
         if overlay == self.overlay() { self.dismiss() } else { self.show(overlay) }
     }
 
-    /// Closes the open overlay. Closing a place uncovers the run's panel.
+    /// Closes the open overlay. Closing a screen uncovers the run's panel.
     fn dismiss(&mut self) {
         if self.panel.is_place() { self.uncover() } else { self.set_panel(Panel::Narration) }
     }
 
-    /// Hides the run's panel until [`uncover`](Self::uncover), for a place that is not an overlay.
+    /// Hides the run's panel until [`uncover`](Self::uncover), for a screen that is not an overlay.
     pub(crate) fn cover(&mut self) {
         let covered = self.run_panel();
         self.close();

@@ -39,6 +39,6 @@ impl Offer {
 pub struct Menu {
     pub subject: Chosen,
     pub offers: Vec<Offer>,
-    /// What it says if there are none.
+    /// The text to show if there are no actions.
     pub note: String,
 }

@@ -1,4 +1,4 @@
-//! What the user has chosen to see in the protocol view.
+//! The selected pane and the display options of the protocol view.
 
 use super::look::{Look, Overlay};
 use crate::app::common::view::message_filter::Spacing;
@@ -45,7 +45,8 @@ pub struct ProtocolView {
     pub spacing: Spacing,
     zoom: usize,
     pub(crate) first_entry: Option<u64>,
-    /// What is selected, and whether its details are open. It outlasts opening *Share*, so that the link can carry it.
+    /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can
+    /// include it.
     pub(crate) selection: Option<(Chosen, bool)>,
     /// The `select` parameter of a link whose run is still being replayed.
     pub(crate) requested: Option<String>,
@@ -53,7 +54,7 @@ pub struct ProtocolView {
     /// The rule that a search has led to, until a tab is selected.
     pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
     pub(crate) is_maximised: bool,
-    /// The executor picture needs the room, so it has a setting of its own, which starts as true.
+    /// The executor picture needs more space, so it has its own setting, which is initially true.
     is_executor_maximised: bool,
 }
 
@@ -115,7 +116,7 @@ impl ProtocolView {
         ((width_rem - 4.0) / EVENT_WIDTHS[self.zoom]).clamp(3.0, 200.0) as usize
     }
 
-    /// Forgets what belongs to the previous run.
+    /// Clears the state that belongs to the previous run.
     pub(crate) fn reset(&mut self) {
         (self.first_entry, self.found_rule) = (None, None);
     }

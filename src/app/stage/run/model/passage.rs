@@ -28,7 +28,8 @@ impl<'a> Passage<'a> {
         self.index + 1 == self.beats.len()
     }
 
-    /// The passage as far as it has happened at a position. While the run plays towards a beat, that is the beat before.
+    /// The passage as far as it has happened at a position. While the run plays towards a beat, that is the beat
+    /// before.
     pub fn told_at(self, position: u64) -> Option<Self> {
         if self.is_finished || position >= self.beat().position {
             return Some(self);

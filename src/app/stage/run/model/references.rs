@@ -1,5 +1,5 @@
-//! The things that the text of each chapter refers to, as its script declares them in `references.json`. They decide which panel a
-//! lesson shows, and what is highlighted.
+//! The things that the text of each chapter refers to, as its script declares them in `references.json`. They decide
+//! which panel a lesson shows, and what is highlighted.
 
 use super::context::RunContext;
 use super::panes::Pane;
@@ -47,7 +47,7 @@ pub struct References {
     pub has_votes: bool,
     /// The node in whose view the chapter opens.
     pub viewer: Option<ReplicaId>,
-    /// Whether the lesson's next run stands beside the chapter's own.
+    /// Whether the lesson's next run is shown beside the chapter's own.
     pub has_pair: bool,
     /// Whether the clients are drawn with the responses that they have received.
     pub has_receipts: bool,

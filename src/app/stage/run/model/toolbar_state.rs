@@ -1,4 +1,4 @@
-//! What the toolbar offers at the moment, and the hint that goes with it.
+//! The actions that the toolbar currently offers, and its hint.
 
 use super::addition::Addition;
 use super::context::RunContext;

@@ -1,4 +1,4 @@
-//! What a link or a file contains, for the command line. It is read by the same code as in the page.
+//! Reads a link or a file for the command line, with the same code as the page.
 
 use super::input::{self, Document};
 use crate::lesson::walkthrough::Walkthrough;

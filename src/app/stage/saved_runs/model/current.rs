@@ -12,7 +12,7 @@ use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};
 use crate::text::{Failure, Notice};
 
-/// How many runs of this visit can be gone back to.
+/// The number of previous runs that are kept in memory for *Back*. Runs that could not be saved are kept in addition.
 const PREVIOUS_MAX: usize = 2;
 /// The origin of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub enum Run {
     Shown(Box<Session>),
 }
 
-/// A run that was on the page before.
+/// A run that is no longer shown, but is kept in memory.
 #[derive(Clone, Debug)]
 struct Previous {
     session: Box<Session>,
@@ -65,7 +65,7 @@ pub enum RunsMsg {
     DeleteSaved(String),
 }
 
-/// The runs.
+/// The current run, the run that is being opened, and the runs to which the user can return.
 #[derive(Clone, Debug)]
 pub struct Runs {
     run: Run,
@@ -74,14 +74,14 @@ pub struct Runs {
     is_attempt: bool,
     /// Whether that attempt was restored from storage, so that *Undo* does not reach its start.
     is_resumed: bool,
-    /// What is being opened, and where it comes from.
+    /// The replay of the run that is being opened, with its origin and its storage entry.
     pending: Option<(Replay, Source, Identity)>,
-    /// The visitor's own run, while a guest is on the page.
+    /// The user's own run, while a guest run is shown.
     own: Option<Previous>,
     previous: Vec<Previous>,
-    /// The entry of the run on the page.
+    /// The storage entry of the current run.
     identity: Identity,
-    /// Whether the link in the URL is the origin of the run on the page.
+    /// Whether the current run came from the link in the URL.
     is_from_address: bool,
     generation: u64,
 }
@@ -103,26 +103,26 @@ impl Default for Runs {
     }
 }
 
-/// Whether there is a run in a text.
+/// Whether a text contains a scenario, a backup or a link to a run.
 #[must_use]
 pub fn is_run(text: &str) -> bool {
     input::branches(text).is_ok()
 }
 
 impl Runs {
-    /// What is on the page.
+    /// The current run, or the reason why there is none.
     #[must_use]
     pub const fn run(&self) -> &Run {
         &self.run
     }
 
-    /// The run on the page, if there is one.
+    /// The session of the current run, if one is open.
     #[must_use]
     pub fn session(&self) -> Option<&Session> {
         if let Run::Shown(session) = &self.run { Some(session) } else { None }
     }
 
-    /// The run on the page, to be changed.
+    /// Like [`session`](Self::session), but mutable.
     pub fn session_mut(&mut self) -> Option<&mut Session> {
         if let Run::Shown(session) = &mut self.run { Some(session) } else { None }
     }
@@ -132,7 +132,8 @@ impl Runs {
         (self.generation, self.pending.is_some())
     }
 
-    /// Whether the run came with a link and nothing has been done in it.
+    /// Whether the run is a guest: it came from a link or a lesson, for example, and is not saved until the user edits
+    /// it.
     #[must_use]
     pub const fn is_guest(&self) -> bool {
         self.is_guest
@@ -146,25 +147,25 @@ impl Runs {
         !self.previous.is_empty() || is_away && (self.own.is_some() || is_kept())
     }
 
-    /// How far a replay is, once it lasts long enough to be noticed.
+    /// The progress of the replay, once it has lasted long enough to be shown or needs confirmation.
     #[must_use]
     pub fn progress(&self) -> Option<Progress> {
         self.pending.as_ref()?.0.progress()
     }
 
-    /// Whether a replay goes on by itself.
+    /// Whether a replay is in progress and is not waiting for confirmation.
     #[must_use]
     pub fn is_replaying(&self) -> bool {
         self.pending.as_ref().is_some_and(|(replay, ..)| replay.is_going())
     }
 
-    /// The saved runs other than the one on the page, including unreadable ones.
+    /// The saved runs other than the current one, including unreadable ones.
     #[must_use]
     pub fn saved(&self, outside: &dyn Outside) -> Vec<SavedRun> {
         store::list(outside).into_iter().filter(|run| Some(run.id.as_str()) != self.id()).collect()
     }
 
-    /// The id under which the run on the page is saved.
+    /// The id under which the current run is saved.
     #[must_use]
     pub fn id(&self) -> Option<&str> {
         self.identity.id()
@@ -176,7 +177,7 @@ impl Runs {
         self.session().filter(|_| self.identity.has_failed()).into_iter().chain(others.map(|run| &*run.session))
     }
 
-    /// Whether the last save of the run on the page failed.
+    /// Whether the last save of the current run failed.
     pub(crate) const fn is_unsaved(&self) -> bool {
         self.identity.has_failed()
     }
@@ -186,7 +187,7 @@ impl Runs {
         self.unsaved().next().map(|_| Notice::NotKept)
     }
 
-    /// Does what is asked; gives what there is to say about it.
+    /// Handles a message, and returns the notice to show, if any.
     pub fn update(&mut self, msg: RunsMsg, outside: &mut dyn Outside) -> Option<Notice> {
         match msg {
             RunsMsg::Address(fragment) => self.open_address(&fragment, outside),
@@ -205,7 +206,7 @@ impl Runs {
                 }
                 self.own.take_if(|run| run.identity.id() == Some(&id));
                 self.previous.retain(|run| run.identity.id() != Some(&id));
-                // There may be room now for a run that did not fit.
+                // There may now be space for a run that did not fit.
                 self.keep(outside);
                 self.warning()
             }
@@ -235,7 +236,7 @@ impl Runs {
         }
     }
 
-    /// The run on the page, if the user has worked on a task in it.
+    /// The current run, if the user has worked on a task in it.
     pub(crate) fn attempt(&self) -> Option<&Session> {
         self.session().filter(|_| self.is_attempt)
     }
@@ -292,7 +293,7 @@ impl Runs {
         }
     }
 
-    /// Opens the visitor's own run: of this visit, of the last one, or a new one.
+    /// Opens the user's own run: the one in memory, or else the latest saved one, or else a new one.
     fn open_own(&mut self, outside: &mut dyn Outside) -> Option<Notice> {
         if let Some(own) = self.own.take() {
             self.put(own);
@@ -314,20 +315,20 @@ impl Runs {
         self.put(Previous { session: Box::new(session), is_guest, identity: Identity::default() });
     }
 
-    /// Shows nothing but what is wrong.
+    /// Shows the error of an invalid link instead of a run.
     fn refuse(&mut self, error: LinkError) {
         self.lay_aside();
         self.run = Run::Bad(error);
     }
 
-    /// Sets the visitor's own run aside while another one is looked at.
+    /// Removes the current run. If it is the user's own, it is kept in memory so that the user can return to it.
     fn lay_aside(&mut self) {
         if let Some(run) = self.take().filter(|run| !run.is_guest) {
             self.own = Some(run);
         }
     }
 
-    /// Takes the run off the page.
+    /// Removes and returns the current run.
     fn take(&mut self) -> Option<Previous> {
         let identity = std::mem::take(&mut self.identity);
         let Run::Shown(session) = std::mem::replace(&mut self.run, Run::Opening) else { return None };
@@ -356,7 +357,7 @@ impl Runs {
         }
     }
 
-    /// Replays on for a while.
+    /// Advances the pending replay by one frame's worth of steps, and shows its run when it finishes.
     pub fn tick(&mut self, elapsed_ms: f64, outside: &mut dyn Outside) -> Option<Notice> {
         let (replay, ..) = self.pending.as_mut().filter(|(replay, ..)| replay.is_going())?;
         let whole = replay.go_on(elapsed_ms);
@@ -419,14 +420,14 @@ impl Runs {
         }
     }
 
-    /// Shows a run that is nobody's own, such as that of a lesson.
+    /// Shows a run as a guest, such as the run of a lesson.
     pub fn visit(&mut self, session: Session) {
         self.pending = None;
         self.lay_aside();
         self.put(Previous { session: Box::new(session), is_guest: true, identity: Identity::default() });
     }
 
-    /// Replaces a guest with the visitor's own run, if that run contains the moment shown.
+    /// Replaces a guest with the user's own run, if that run contains the moment shown.
     pub(crate) fn return_to_own_moment(&mut self) {
         let both = self.own.as_ref().zip(self.session());
         if let Some(session) = both.and_then(|(own, guest)| own.session.find_moment(guest))
@@ -436,7 +437,7 @@ impl Runs {
         }
     }
 
-    /// Shows another run, which is the visitor's own from now on; the one before can be gone back to.
+    /// Shows a run and makes it the user's own. The user can return to the previous one.
     pub fn begin(&mut self, session: Session, outside: &mut dyn Outside) {
         self.replace(session, Identity::default(), outside);
     }
@@ -483,7 +484,7 @@ impl Runs {
         self.warning()
     }
 
-    /// Saves the run after an edit; a guest becomes the visitor's own. Returns false if the edit could not be saved.
+    /// Saves the run after an edit; a guest becomes the user's own. Returns false if the edit could not be saved.
     pub fn acted(&mut self, outside: &mut dyn Outside) -> bool {
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
@@ -495,8 +496,8 @@ impl Runs {
         !self.identity.has_failed()
     }
 
-    /// Saves the visitor's run, and hands its link to the crash screen. Returns false if this save failed and the
-    /// previous one did not.
+    /// Passes the run's link to the crash screen, and saves the run unless it is a guest. Returns false if this save
+    /// failed and the previous one did not.
     pub fn keep(&mut self, outside: &mut dyn Outside) -> bool {
         let Some(run) = self.session().map(Snapshot::of) else { return true };
         outside.hand_over(run.link());

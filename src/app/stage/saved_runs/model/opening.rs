@@ -5,23 +5,23 @@ use super::store::Snapshot;
 use crate::scenario::InputError;
 use crate::session::{Opening, SavedBranch, Session};
 
-/// How many steps are replayed for each tick.
+/// The most steps that are replayed in one tick.
 const STEPS_A_TICK: u64 = 15_000;
-/// How long a replay lasts before it asks whether to go on, in milliseconds.
+/// The time after which a replay asks for confirmation, in milliseconds.
 const ASK_MS: f64 = 2_000.0;
-/// How many steps a replay may have without asking first.
+/// A replay with more steps than this asks for confirmation before it starts.
 const ASK_STEPS: u64 = 2_000_000;
-/// How long a replay lasts before it shows how far it is, in milliseconds.
+/// The time after which a replay shows its progress, in milliseconds.
 const QUIET_MS: f64 = 100.0;
 
-/// How far a replay is.
+/// The progress of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// How many events are replayed.
+    /// The number of events replayed so far.
     pub done: u64,
-    /// Of how many.
+    /// The total number of events.
     pub all: u64,
-    /// Whether the visitor is asked whether to go on.
+    /// Whether the replay is waiting for the user's confirmation.
     pub is_asking: bool,
 }
 
@@ -31,7 +31,7 @@ pub(crate) struct Replay {
     /// The current branch comes first.
     branches: Vec<(SavedBranch, Opening)>,
     lasted_ms: f64,
-    /// Whether the visitor is being asked, and whether that has been done already.
+    /// Whether the replay is waiting for confirmation, and whether the user has already given it.
     is_asking: bool,
     was_asked: bool,
 }
@@ -55,24 +55,24 @@ impl Replay {
             .fold((0, 0), |sum, (done, all)| (sum.0 + done, sum.1 + all))
     }
 
-    /// Whether it goes on by itself.
+    /// Whether the replay may continue without confirmation.
     pub(crate) const fn is_going(&self) -> bool {
         !self.is_asking
     }
 
-    /// How far it is, once it lasts long enough to be noticed.
+    /// The progress, once the replay has lasted long enough to be shown or needs confirmation.
     pub(crate) fn progress(&self) -> Option<Progress> {
         let (done, all) = self.steps();
         let is_noticed = self.is_asking || self.lasted_ms > QUIET_MS;
         is_noticed.then_some(Progress { done, all, is_asking: self.is_asking })
     }
 
-    /// The visitor lets it go on, however long it lasts.
+    /// Records the user's confirmation. The replay does not ask again.
     pub(crate) const fn allow(&mut self) {
         (self.is_asking, self.was_asked) = (false, true);
     }
 
-    /// Replays on for a while; gives whether that was all.
+    /// Replays one tick's worth of steps. Returns true if the replay is complete.
     pub(crate) fn go_on(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
         self.lasted_ms += elapsed_ms;
         let (mut budget, mut is_whole) = (STEPS_A_TICK, true);

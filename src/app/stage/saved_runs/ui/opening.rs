@@ -7,7 +7,7 @@ use crate::label;
 use crate::scenario::link::LinkError;
 use yew::prelude::*;
 
-/// How far a replay is; a long one asks whether to go on.
+/// Shows the progress of a replay. A long one asks for confirmation.
 pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMsg>) -> Html {
     let answer = |goes_on: bool| on.reform(move |_: MouseEvent| RunsMsg::Answer(goes_on));
     html! {
@@ -24,7 +24,7 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
     }
 }
 
-/// What is wrong with a link. Nothing else is shown in its place.
+/// Shows why a link is invalid. No other run is shown instead.
 pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
     let (heading, says) = language().bad_link(error);
     #[expect(clippy::disallowed_types, reason = "the default cluster has no extensions")]

@@ -1,4 +1,4 @@
-//! What the story says and offers at each moment.
+//! The text and the actions of the story at each moment.
 
 pub mod card;
 pub mod menu;

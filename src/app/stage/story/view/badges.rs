@@ -50,7 +50,7 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
     sim.ids().map(badges).collect()
 }
 
-/// Writes the time that is left beside each timer that runs by itself. It is true only while the run stands still.
+/// Writes the remaining time beside each timer that runs by itself. It is accurate only while the run is paused.
 pub fn add_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
     let id = match (is_random, vocabulary) {

@@ -125,7 +125,8 @@ fn flight(bid: Bid, node: ReplicaId, manner: Manner, sent_us: u64, vocabulary: V
     }
 }
 
-/// The bids and the answers in flight. A bid stays while the run stands at its arrival, so that a still shows it.
+/// The bids and the answers in flight. A bid stays while the run is paused at its arrival, so that a static picture
+/// shows it.
 pub fn bid_flights(session: &Session, vocabulary: Vocabulary) -> Vec<Flight> {
     let now_us = session.playhead_us();
     let travelling = bids(session).into_iter().filter(|bid| (now_us..=now_us + TRIP_US).contains(&bid.at_us));

@@ -1,4 +1,4 @@
-//! What a node says about its decision, in the words that the story has introduced.
+//! The callout for a node's decision, in the terms that the story has introduced.
 //!
 //! A rule that has not been invented yet is missing, not changed. The values come from the usual callout and its check.
 

@@ -82,7 +82,7 @@ impl Retelling {
 
     pub fn scene(&self, scene: Scene) -> Scene {
         let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
-        // A heartbeat gives way to a message that matters on the same link.
+        // A heartbeat is hidden if its link has a more important message.
         let gives_way = |flight: &Flight| {
             flight.manner == Manner::Beat
                 && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))

@@ -6,14 +6,14 @@ use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
 
-/// Into how many parts marks divide the line.
+/// The number of intervals between the tick marks of the timeline.
 const PARTS: u64 = 6;
-/// The length of a lesson's line at its start.
+/// The initial length of a lesson's timeline.
 const LESSON_SHORTEST_US: u64 = 500_000;
 /// The most rows of bars.
 const ROWS: usize = 3;
 
-/// The time during which a node led.
+/// A period during which a node was the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub node: ReplicaId,
@@ -22,11 +22,11 @@ pub struct Reign {
     pub term: u32,
     /// When it begins and ends, in global microseconds.
     pub span_us: (u64, u64),
-    /// The row of its bar. Two nodes that lead at the same time have a row each.
+    /// The row of its bar. Leaders whose periods overlap are in different rows.
     pub row: usize,
 }
 
-/// An attempt of a node to be elected.
+/// An election that a candidate started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Campaign {
     /// When it began, in global microseconds.
@@ -36,20 +36,21 @@ pub struct Campaign {
     pub row: usize,
 }
 
-/// The line of time.
+/// The content of the timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reigns {
     pub reigns: Vec<Reign>,
     pub campaigns: Vec<Campaign>,
-    /// When the commands were carried out, in global microseconds.
+    /// The times of the manual actions, in global microseconds.
     pub acts_us: Vec<u64>,
-    /// When a safety property was first broken, in global microseconds.
+    /// When a safety property was first violated, in global microseconds.
     pub broken_us: Option<u64>,
-    /// How far the run is known, in global microseconds.
+    /// The time up to which the run has been simulated, in global microseconds.
     pub known_us: u64,
-    /// The end of the line, in global microseconds. It grows in steps, so that the line rarely moves under the pointer.
+    /// The end of the timeline, in global microseconds. It grows in steps, so that the scale rarely changes under the
+    /// pointer.
     pub until_us: u64,
-    /// The distance from one mark of the scale to the next, in global microseconds.
+    /// The interval between tick marks, in global microseconds.
     pub every_us: u64,
 }
 
@@ -85,8 +86,8 @@ impl Reigns {
         line
     }
 
-    /// Scales the line so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is shorter
-    /// than `shortest_us`.
+    /// Scales the timeline so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is
+    /// shorter than `shortest_us`.
     pub(crate) fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
         self.until_us = shortest_us.max(1_000);
         while self.until_us < ends_us {
@@ -104,8 +105,8 @@ impl Reigns {
 }
 
 impl Reigns {
-    /// The line without the known future, which would give the answer of a lesson away. `next_us` is the time of the
-    /// next event.
+    /// Removes everything after `now_us`, which would reveal the answer of a lesson. `next_us` is the time of the next
+    /// event.
     #[must_use]
     pub fn until_now(mut self, now_us: u64, next_us: u64) -> Self {
         self.reigns.retain(|it| it.span_us.0 <= now_us);
@@ -118,12 +119,12 @@ impl Reigns {
     }
 }
 
-/// The line of time of a whole run, as far as it is known.
+/// The timeline of a run, as far as it has been simulated.
 #[must_use]
 pub fn reigns(session: &Session) -> Reigns {
     let known_us = session.known_us();
-    // A present leader leads at least until the next event, so its bar reaches to there. The page draws the part after
-    // the present pale.
+    // A current leader remains the leader at least until the next event, so its bar extends to that event. The page
+    // draws the part after the playhead in a paler colour.
     let next_us = session.next_due_us();
     let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
     let mut line = Reigns { known_us, ..Reigns::of_marks(session, session.marks(), ends_us) };
@@ -131,7 +132,7 @@ pub fn reigns(session: &Session) -> Reigns {
     line.fitted(session.base().protocol.longest_timeout_us(), ends_us)
 }
 
-/// Each branch on the way from one branch back to the original, with the time at which that way leaves it.
+/// A branch and its ancestors, each with the time up to which the branch shares that ancestor's history.
 fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
     let parent = |&(id, leaves_us): &(u32, u64)| {
         session.fork_of(id).filter(|fork| fork.from < id).map(|fork| (fork.from, fork.at_us.min(leaves_us)))
@@ -139,7 +140,8 @@ fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
     std::iter::successors(Some((id, NEVER)), parent).collect()
 }
 
-/// For each other branch, the time at which it parts from the current one, and the time up to which it is known.
+/// For each other branch, the time at which it diverges from the current one, and the time up to which it has been
+/// simulated.
 pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
     let own = ancestry(session, session.branch());
     let span = |(id, end_us): (u32, u64)| {

@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// Large enough for a finger.
 const ROW_REM: f64 = 2.75;
 
-/// The top left corner of a menu of some size. It stands on the inner side of its subject, and within the view.
+/// The top left corner of a menu of a given size. The menu is on the inner side of its subject, and within the view.
 fn corner(subject: Chosen, (width, height): Point, floor: &Floor) -> Point {
     let ground = floor.ground();
     let middle = (ground.width / 2.0, ground.height / 2.0);

@@ -49,8 +49,8 @@ struct LatestClaims {
 }
 
 /// Another node, drawn from the last message that it sent and the time at which that arrived. A role that precedes
-/// another node's is shown as past. If it precedes only the viewer's own, the time remains, because the silence is why the
-/// viewer started an election.
+/// another node's is shown as past. If it precedes only the viewer's own, the time remains, because the silence is why
+/// the viewer started an election.
 fn other_node(
     session: &Session,
     id: ReplicaId,
@@ -89,7 +89,8 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::open(session.sim(), id)) })
 }
 
-/// A received message is drawn up to the node. A sent one stops halfway, because the node cannot know whether it arrives.
+/// A received message is drawn up to the node. A sent one stops halfway, because the node cannot know whether it
+/// arrives.
 fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
     let namer = Namer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {
@@ -114,8 +115,8 @@ impl Picture {
         Self::with_messages(session, seen, &seen.last_trace(session), None)
     }
 
-    /// With a message that the node has received, but has yet to handle. Its sender keeps the role that it claims, because
-    /// the node has not judged that claim yet.
+    /// With a message that the node has received, but has yet to handle. Its sender keeps the role that it claims,
+    /// because the node has not judged that claim yet.
     pub fn receiving(session: &Session, seen: &Observations, name @ (from, to, ..): FlightName) -> Option<Self> {
         let what = TraceEventKind::Delivered {
             from,

@@ -1,4 +1,4 @@
-//! What one node can say about its situation and its last event.
+//! The narration of one node's situation and last event, limited to what that node knows.
 
 use crate::app::common::view::wording;
 use crate::app::common::view::wording::language;

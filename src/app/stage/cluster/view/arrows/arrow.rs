@@ -46,7 +46,8 @@ impl Arrow {
         0.0
     }
 
-    /// Ranks the arrows at a point: labels first, then the drawn part, then the rest of the route. `None` beyond `reach`.
+    /// Ranks the arrows at a point: labels first, then the drawn part, then the rest of the route. `None` beyond
+    /// `reach`.
     pub(crate) fn remoteness(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
         if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
             return Some(-1.0);

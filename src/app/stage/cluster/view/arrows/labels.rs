@@ -26,7 +26,7 @@ const GAP: f64 = 5.0;
 /// The places that are tried, as parts of the drawn arrow.
 const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 
-/// What a label may cover.
+/// How much a label may overlap the arrows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Fit {
     /// It keeps clear of the other routes.
@@ -217,7 +217,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u
         if is_due && !gives_way(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
             let mut wording = Wording::new(flight, scene, &labelled);
             *copies = count_copies(flight);
-            // A vote is rather labelled in a tight place than without its candidate.
+            // A tight place is better than a vote's label that omits the candidate.
             wording.texts.retain(|text| !(text.is_empty() && wording.names_candidate && fit == Fit::Clear));
             // In a narrow picture, long labels would leave some votes without any.
             if wording.names_candidate && is_narrow && !wording.mark.is_empty() {

@@ -38,7 +38,7 @@ pub struct Arrows {
 }
 
 impl Arrows {
-    /// Lays out a scene. Arrows that are also in `previous`, a layout on the same floor, keep their places.
+    /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, do not move.
     #[must_use]
     pub fn new(scene: &Scene, floor: &Floor, at_us: u64, previous: &Self) -> Self {
         let known: BTreeMap<Key, &Rc<Arrow>> = previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();

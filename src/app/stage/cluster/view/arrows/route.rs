@@ -91,13 +91,13 @@ impl Route {
         (0..segments).map(to_segment).fold(f64::INFINITY, f64::min)
     }
 
-    /// The point after a part of the route, from 0 to 1.
+    /// The point at a fraction of the route, from 0 to 1.
     #[must_use]
     pub fn at(&self, part: f64) -> Point {
         along(along(self.from, self.control, part), along(self.control, self.to, part), part)
     }
 
-    /// The direction at that point, as a unit vector.
+    /// The direction at a fraction of the route, as a unit vector.
     #[must_use]
     pub fn direction(&self, part: f64) -> Point {
         let (a, b) = (along(self.from, self.control, part), along(self.control, self.to, part));
@@ -105,7 +105,7 @@ impl Route {
         ((b.0 - a.0) / length, (b.1 - a.1) / length)
     }
 
-    /// The SVG path of the route up to a part of it.
+    /// The SVG path of the route up to a fraction of it.
     #[must_use]
     pub fn path(&self, part: f64) -> String {
         let (from, to) = (point(self.from), point(self.at(part)));
@@ -116,7 +116,7 @@ impl Route {
         }
     }
 
-    /// The SVG path of an arrowhead there.
+    /// The SVG path of an arrowhead at a fraction of the route.
     #[must_use]
     pub fn head(&self, part: f64, size: f64) -> String {
         arrowhead(self.at(part), self.direction(part), size)

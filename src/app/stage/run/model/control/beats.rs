@@ -51,7 +51,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays to a beat. With reduced motion, it is a still.
+    /// Plays to a beat. With reduced motion, it jumps there.
     pub(super) fn play_beat(&mut self, index: usize) {
         self.school.beat = Some(index);
         let Some((passage, session)) = self.school.passage().zip(self.runs.session_mut()) else { return };
@@ -126,7 +126,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Shows the previous beat as a still. Returns false at the first one.
+    /// Jumps to the previous beat. Returns false at the first one.
     pub(super) fn previous_beat(&mut self) -> bool {
         // From a result, the way back leads to its question.
         let passage = self.school.passage().filter(|passage| {

@@ -8,7 +8,7 @@ use crate::lesson::challenge::Attempt;
 use crate::session::Session;
 use crate::text::Notice;
 
-/// What `School::run` holds while the solution is on the page.
+/// The value of `School::run` while the solution is shown.
 const SOLUTION: &str = "solution";
 
 impl RunControl<'_> {

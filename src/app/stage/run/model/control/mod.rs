@@ -80,7 +80,7 @@ impl RunControl<'_> {
         self.school.go_away();
     }
 
-    /// Saves an edit that is not a command. It makes a shared run the visitor's own, but does not end a lesson.
+    /// Saves an edit that is not a command. It makes a shared run the user's own, but does not end a lesson.
     pub(crate) fn keep_edit(&mut self, outside: &mut dyn Outside) {
         if self.school.course().is_some() {
             self.keep(outside);

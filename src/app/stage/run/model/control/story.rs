@@ -1,4 +1,4 @@
-//! What the story changes about actions and the selection.
+//! Adapts actions and the selection to the story.
 
 use super::RunControl;
 use crate::app::common::model::environment::Outside;

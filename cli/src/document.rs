@@ -1,4 +1,5 @@
-//! Reads the page's links and files for the commands that take a run. What holds no run is named in the error.
+//! Reads the page's links and files for the commands that take a run. If the input holds no run, the error says what it
+//! holds instead.
 
 use crate::input;
 use crate::output::note;
@@ -40,7 +41,8 @@ pub(crate) struct Document {
     pub(crate) design: Option<Design>,
 }
 
-/// Whether an argument is a URL, a query or a bare fragment (a format number, a dot and a payload) rather than a file name.
+/// Whether an argument is a URL, a query or a bare fragment (a format number, a dot and a payload) rather than a file
+/// name.
 fn is_link(text: &str) -> bool {
     let is_fragment = text.split_once('.').is_some_and(|(format, rest)| format.parse::<u8>().is_ok() && rest != "json");
     is_fragment || text.contains('#') || text.contains("://") || text.contains('?') && text.contains('=')
@@ -91,7 +93,8 @@ fn file_error(error: link::LinkError) -> anyhow::Error {
     }
 }
 
-/// The run that starts in a table's state. The editor's findings are warnings if there is such a run, and else the error.
+/// The run that starts in a table's state. The editor's findings are warnings if there is such a run, and else the
+/// error.
 fn start(table: &Table) -> Result<Session> {
     let (outcome, family) = (evaluate(table), table.settings().protocol.family());
     let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();

@@ -1,4 +1,5 @@
-//! Results go to standard output; diagnostics and progress go to standard error. Unlike `println!`, nothing here panics.
+//! Results go to standard output; diagnostics and progress go to standard error. Unlike `println!`, nothing here
+//! panics.
 
 use anyhow::{Context, Result};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};

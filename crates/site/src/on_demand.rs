@@ -1,4 +1,5 @@
-//! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another version.
+//! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another
+//! version.
 
 use crate::files::{READER, Site, hash, on_demand_group};
 use anyhow::{Context, Result};

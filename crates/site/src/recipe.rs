@@ -6,7 +6,7 @@ use crate::wasm::Compiler;
 use anyhow::Result;
 use std::path::Path;
 
-/// What differs between the builds of the site.
+/// The options that differ between builds of the site.
 pub struct Recipe<'a> {
     /// The repository.
     pub root: &'a Path,

@@ -84,7 +84,8 @@ impl Site {
         Ok(html.into_bytes())
     }
 
-    /// Adds what derives from all other files and from the public address: the single file, preview tags and the sitemap.
+    /// Adds what derives from all other files and from the public address: the single file, preview tags and the
+    /// sitemap.
     pub fn finish(&mut self, base: Option<&str>) -> Result<()> {
         self.files.insert(SINGLE_FILE.into(), self.single_file(base)?);
         base.map_or(Ok(()), |base| self.set_base_url(base))

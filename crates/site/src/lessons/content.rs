@@ -1,4 +1,5 @@
-//! Reads the lessons, their figures and the page's labels in one language. `docs/maintaining/lessons.md` describes the fields.
+//! Reads the lessons, their figures and the page's labels in one language. `docs/maintaining/lessons.md` describes the
+//! fields.
 
 use crate::files::Site;
 use anyhow::{Context, Result};

@@ -1,6 +1,7 @@
 //! Writes each lesson into a file of its own, which a link to it downloads beside the program.
 //!
-//! The file also has what `www/opening.js` shows in the meantime. That script gets the titles, so that they need no request.
+//! The file also has what `www/opening.js` shows in the meantime. That script gets the titles, so that they need no
+//! request.
 
 use super::content::{Content, Story, read_json};
 use crate::files::{LINKED_LESSONS, Site, hash};

@@ -3,7 +3,7 @@
 use super::content::{Chapter, Content, Figure};
 use crate::pages::escape;
 
-/// A wider figure, in pixels, stands below its text instead of beside it.
+/// A figure wider than this many pixels is placed below its text instead of beside it.
 const NARROW_FIGURE_MAX: u32 = 600;
 
 /// Escapes a sentence, and keeps each “x = 1” on one line.

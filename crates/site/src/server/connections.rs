@@ -1,8 +1,8 @@
 //! Accepts connections without letting idle ones use up the process's file descriptors.
 //!
-//! A browser keeps six connections open, so 200 of them exceed a common limit of 1,024 descriptors. The server raises its
-//! limit if it may, and keeps connections alive only while they use at most half of it. Beyond that, each response says
-//! `Connection: close`. Closing an idle connection instead could race with the client's next request.
+//! A browser keeps six connections open, so 200 of them exceed a common limit of 1,024 descriptors. The server raises
+//! its limit if it may, and keeps connections alive only while they use at most half of it. Beyond that, each response
+//! says `Connection: close`. Closing an idle connection instead could race with the client's next request.
 
 use super::responses::{Files, respond};
 use anyhow::Result;

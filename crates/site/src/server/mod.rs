@@ -12,7 +12,8 @@ use socket2::SockRef;
 use std::io::ErrorKind;
 use std::net::{SocketAddr, TcpListener};
 
-/// The connections that may wait to be accepted. The default is 128; a client beyond that waits a second or more to retry.
+/// The connections that may wait to be accepted. The default is 128; a client beyond that waits a second or more to
+/// retry.
 const BACKLOG: i32 = 4_096;
 
 /// A listening socket.
@@ -67,7 +68,8 @@ impl Server {
         self.run(move |_| Ok(files.clone()))
     }
 
-    /// Serves until the process ends. `files` gets the path of each request; its errors become responses with status 500.
+    /// Serves until the process ends. `files` gets the path of each request; its errors become responses with status
+    /// 500.
     pub fn run(self, files: impl Fn(&str) -> Result<Files> + Send + Sync + 'static) -> Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(connections::accept(self.listener, std::sync::Arc::new(files)))

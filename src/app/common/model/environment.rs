@@ -6,16 +6,16 @@ use crate::lesson::LessonStart;
 use crate::lesson::unit::Unit;
 use std::rc::Rc;
 
-/// Something that is kept between visits.
+/// A value that is stored between visits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slot {
-    /// The visitor's own run, as the fragment of a link.
+    /// The user's own run, as the fragment of a link.
     Run,
-    /// The runs before it, a line each, the newest first.
+    /// Earlier runs, one per line. By default it also holds the [items](Outside::items).
     Earlier,
-    /// The choices about the page.
+    /// The display preferences.
     Choices,
-    /// The names of the lessons that were finished, or a word if one was begun.
+    /// The names of the finished lessons, separated by spaces.
     Lessons,
 }
 
@@ -24,16 +24,16 @@ pub type Units = Rc<[Unit]>;
 
 /// The environment of the page.
 pub trait Outside {
-    /// What was kept, if anything was.
+    /// The stored text, if there is any.
     fn read(&self, slot: Slot) -> Option<String>;
 
-    /// Keeps a text for the next visit. False if that is not possible.
+    /// Stores a text for the next visit. Returns false if it cannot be stored.
     fn write(&mut self, slot: Slot, text: &str) -> bool;
 
-    /// Takes the link out of the address bar, because another run is shown now.
+    /// Removes the link from the address bar, because another run is now shown.
     fn clear_address(&mut self);
 
-    /// Gives the worker something to do, as JSON; an empty text ends its work.
+    /// Sends the worker a task as JSON. An empty text cancels the current task.
     fn hunt(&mut self, task: &str);
 
     /// Imports logs. By default this happens at once; a browser returns `None` and sends the result as a message.
@@ -42,7 +42,7 @@ pub trait Outside {
         Some(Imported::from_text(text, patterns))
     }
 
-    /// Hands the run over to whoever shows it if the page breaks down.
+    /// Passes the run's link fragment to the crash screen, so that a panic does not lose the run.
     fn hand_over(&mut self, fragment: &str);
 
     /// All stored items, as key and value. Neither contains a tab or a line break.

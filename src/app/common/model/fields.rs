@@ -1,4 +1,5 @@
-//! Numbers in form fields. `unit` is how many of the smallest unit make one of the unit that is typed.
+//! Numbers in form fields. `unit` is the number of stored units in one displayed unit, such as 1000 for microseconds
+//! that are shown as milliseconds.
 
 use crate::scenario::{InputError, number};
 use std::collections::BTreeMap;
@@ -10,7 +11,7 @@ pub fn shown(value: u32, unit: u32) -> String {
     number::shown(value, unit)
 }
 
-/// Parses a field as a number of the smallest unit.
+/// Parses a field and converts its value to the stored unit.
 ///
 /// # Errors
 /// [`InputError`] for the field at `path`.

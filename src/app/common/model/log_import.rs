@@ -4,7 +4,7 @@ use crate::trace::{Excerpts, Import, Importer, ReadError, Verdict};
 use serde::{Deserialize, Serialize};
 use std::io::Read;
 
-/// What the page asks of whoever holds the files.
+/// A request from the page to the worker that holds the log files.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "action", rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -22,7 +22,7 @@ pub enum LogRequest<'a> {
     Cancel,
 }
 
-/// The result of an import, with everything that takes long to compute.
+/// The result of an import, including everything that is expensive to compute.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Imported {
     pub(crate) import: Result<Import, ReadError>,

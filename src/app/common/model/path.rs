@@ -1,4 +1,4 @@
-//! Where a lesson leads: along the path, or else to the next lesson of its list.
+//! The step after a lesson: the next one of the learning path, or else the next lesson of its list.
 
 use super::route::{Route, Screen, Subject};
 use crate::label;
@@ -13,7 +13,7 @@ pub enum NextStep {
 }
 
 impl NextStep {
-    /// A step of the path, or without one, its end.
+    /// A step of the path, or the end of the path for `None`.
     pub fn of_path(step: Option<&str>) -> Self {
         match step {
             Some(path::PLAY_A_NODE) => Self::PlayNode,
@@ -27,7 +27,8 @@ impl NextStep {
         Some(Self::of_path(path::after(name)?.first().copied()))
     }
 
-    /// A class that votes has not read the story. It needs the lessons that the path omits, so it follows the list.
+    /// The step after a lesson. A class that votes on the answers follows the list of lessons: it has not read the
+    /// story, so it needs the lessons that the path omits.
     pub fn after(course: &Course) -> Option<Self> {
         let listed = || (!course.next().is_empty()).then(|| Self::Lesson(course.next().to_owned()));
         Self::after_step(course.name()).filter(|_| !course.start().has_class).or_else(listed)

@@ -1,4 +1,4 @@
-//! Where the user is. The URL, the history and every link to the page are printed from a [`Route`].
+//! The user's location in the page. The URL, the history and every link to the page are formatted from a [`Route`].
 //!
 //! Values stay text: the feature that uses a value validates it, so that its error can quote it.
 
@@ -82,7 +82,7 @@ impl<'a, T: ToString> FromIterator<(&'a str, T)> for Parameters {
     }
 }
 
-/// What a route is about.
+/// The content that a route opens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Subject {
     /// The run or the document in the fragment, or else the user's own run.
@@ -203,8 +203,8 @@ pub struct Route {
     pub other: Parameters,
 }
 
-/// What precedes the query in a URL. A document from `srcdoc`, a blob or a data URL can change only its fragment, so its
-/// query is kept there. The loader of the single file has the same rule.
+/// What precedes the query in a URL. A document from `srcdoc`, a blob or a data URL can change only its fragment, so
+/// its query is kept there. The loader of the single file has the same rule.
 pub fn query_mark(url: &str) -> &'static str {
     if ["about:", "blob:", "data:"].iter().any(|scheme| url.starts_with(scheme)) { "#?" } else { "?" }
 }
@@ -268,7 +268,7 @@ impl Route {
         Self { other: self.other.clone(), ..subject.into() }
     }
 
-    /// The route to another lesson. A class that votes before it sees an answer keeps doing so.
+    /// The route to another lesson. If answers are hidden for a class, they stay hidden.
     #[must_use]
     pub fn to_lesson(&self, name: &str) -> Self {
         let hides_answers = matches!(&self.subject, Subject::Lesson(it) if it.hides_answers);

@@ -10,7 +10,7 @@ use crate::session::Condition;
 use crate::setup::Table;
 use serde::{Deserialize, Serialize};
 
-/// What the worker is asked to do.
+/// A task for the worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Task {
     /// The current run, as the fragment of a link.
@@ -40,7 +40,7 @@ pub(crate) enum Job {
         quorum: [u8; 2],
     },
     Experiment(Design),
-    /// Counts the outcomes of the election at the run's moment.
+    /// Counts the outcomes of the election at the run's current position.
     Shares,
     /// Searches for a history of the table.
     History(Table),
@@ -106,7 +106,7 @@ impl Report {
 pub struct Catch {
     /// The fragment of its link.
     pub run: String,
-    /// What it shows.
+    /// A description of the violation or the condition that the run reaches.
     pub says: String,
     pub acts: usize,
     pub events: u64,

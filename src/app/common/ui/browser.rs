@@ -108,7 +108,7 @@ pub fn ask_before_leaving() -> EventListener {
     EventListener::new_with_options(&window(), "beforeunload", options, web_sys::Event::prevent_default)
 }
 
-/// The address without its fragment.
+/// The page's URL without its query and fragment.
 pub fn address() -> String {
     let href = window().location().href().unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
@@ -119,7 +119,7 @@ pub fn single_file_site() -> Option<String> {
     document().get_element_by_id("raftwerk-site")?.get_attribute("content")
 }
 
-/// Stands for the path of a file in links. The path is of no use to others, and may contain the user's name.
+/// Replaces the path of a local file in links. The path is of no use to others, and may contain the user's name.
 pub const FILE_ADDRESS: &str = "raftwerk.html";
 
 /// The page's address in links for other people.
@@ -131,12 +131,12 @@ pub fn shared_address() -> String {
     }
 }
 
-/// The value of a parameter in the address, if it is there.
+/// The value of a URL parameter, if it is present.
 pub fn query(word: &str) -> Option<String> {
     Route::parse(&window().location().href().ok()?).query().get(word)
 }
 
-/// The language in which `boot.js` has begun.
+/// The document's language, which `boot.js` sets at startup.
 pub fn language() -> String {
     document().document_element().and_then(|root| root.get_attribute("lang")).unwrap_or_default()
 }
@@ -152,7 +152,7 @@ pub fn set_language(code: &str) {
     Bridge::Language.send(code);
 }
 
-/// Whether the page is a figure in another page.
+/// Whether the URL has the `embed` parameter, which marks the page as embedded in another.
 pub fn is_embedded() -> bool {
     static IS_EMBEDDED: LazyLock<bool> = LazyLock::new(|| query("embed").is_some());
     *IS_EMBEDDED
@@ -163,12 +163,12 @@ pub fn now_ms() -> f64 {
     window().performance().map_or(0.0, |it| it.now())
 }
 
-/// Lets `boot.js` know what a panic said. It holds no borrow and reads no state of the page.
+/// Sends panic messages to `boot.js`. The hook borrows nothing and reads no state of the page.
 pub fn report_panics() {
     yew::set_custom_panic_hook(Box::new(|info| Bridge::Panic.send(&info.to_string())));
 }
 
-/// Whether a media query holds.
+/// Whether a media query matches.
 pub fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
@@ -186,7 +186,7 @@ pub fn width_rem() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() / rem()
 }
 
-/// Tells the styles of the colours (light, dark, or as the system has them), and for whom the page is.
+/// Sets the `data-theme` and `data-view` attributes of the root element, which the stylesheets read.
 pub fn set_root(theme: &str, view: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute("data-theme", theme);
@@ -194,7 +194,7 @@ pub fn set_root(theme: &str, view: &str) {
     }
 }
 
-/// A seed that nobody chose.
+/// A random seed below one million.
 pub fn fresh_seed() -> u64 {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "it lies between 0 and a million")]
     let seed = (js_sys::Math::random() * 1e6) as u64;
@@ -217,17 +217,17 @@ pub fn focus_first(selector: &str) {
     }
 }
 
-/// Whether something on the page has the focus.
+/// Whether an element other than the body has the focus.
 pub fn has_focus() -> bool {
     document().active_element().is_some_and(|element| element.tag_name() != "BODY")
 }
 
-/// Whether an element is on the page.
+/// Whether any element matches a selector.
 pub fn has(selector: &str) -> bool {
     document().query_selector(selector).is_ok_and(|element| element.is_some())
 }
 
-/// A pointer on the stage takes the focus from wherever it was, and gives it to nothing: after a click on a node, `Space` plays.
+/// Removes the focus and prevents a click from moving it, so that `Space` starts playback after a click on a node.
 pub fn leave_focus(event: &web_sys::MouseEvent) {
     event.prevent_default();
     if let Some(element) = document().active_element() {
@@ -235,7 +235,7 @@ pub fn leave_focus(event: &web_sys::MouseEvent) {
     }
 }
 
-/// Presses an element as a pointer would.
+/// Dispatches a bubbling `click` event on an element.
 pub fn press(element: &web_sys::Element) {
     let init = web_sys::MouseEventInit::new();
     init.set_bubbles(true);

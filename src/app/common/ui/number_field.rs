@@ -6,12 +6,12 @@ use crate::app::common::view::wording::language;
 use crate::label;
 use yew::prelude::*;
 
-/// What somebody typed into a field.
+/// The current text of the input element that fired an event.
 pub fn typed(event: &InputEvent) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
 }
 
-/// The number in a field, or what is wrong with it.
+/// Parses and validates a numeric field. The error is a message for the user.
 pub fn checked(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
     let number = read(label, text, scale).map_err(|wrong| language().wrong_input(&wrong))?;
     match max.filter(|&max| number > max) {
@@ -24,16 +24,16 @@ pub fn checked(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>
 pub struct NumberProps {
     pub label: String,
     pub unit: &'static str,
-    /// What stands there at first, in the smallest unit.
+    /// The initial value, in the stored unit.
     pub first: u32,
-    /// How many of the smallest unit are one of those that people type.
+    /// The number of stored units in one displayed unit.
     pub scale: u32,
     #[prop_or_default]
     pub max: Option<u32>,
     pub on_set: Callback<u32>,
 }
 
-/// The field keeps what was typed until it is used; what is no number is said beside it, and nothing happens.
+/// The field keeps its text until it is submitted. Invalid input shows an error beside it, and is not applied.
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
     let NumberProps { label, unit, first, scale, max, on_set } = props;

@@ -6,14 +6,14 @@ use crate::app::common::model::fields::shown;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A number that can be typed.
+/// A numeric field of the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
     pub label: String,
     pub unit: &'static str,
-    /// What stands there at first, in the smallest unit.
+    /// The initial value, in the stored unit.
     pub first: u32,
-    /// How many of the smallest unit are one of those that people type.
+    /// The number of stored units in one displayed unit.
     pub scale: u32,
 }
 
@@ -21,10 +21,10 @@ pub struct Field {
 pub struct NumbersProps {
     pub fields: Rc<[Field]>,
     pub buttons: Rc<[String]>,
-    /// The limit of every field, in its smallest unit.
+    /// The maximum of every field, in its stored unit.
     #[prop_or_default]
     pub max: Option<u32>,
-    /// A button was pressed, by its place, and all numbers are good.
+    /// Receives the index of the selected button and the values, if all of them are valid.
     pub on_set: Callback<(usize, Rc<[u32]>)>,
 }
 

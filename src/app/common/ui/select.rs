@@ -12,7 +12,7 @@ pub struct SelectProps {
     /// The accessible name, if no label provides it.
     #[prop_or_default]
     pub label: Option<AttrValue>,
-    /// The id of the element that says what is wrong.
+    /// The id of the element that shows the error.
     #[prop_or_default]
     pub error_id: Option<String>,
 }

@@ -25,14 +25,14 @@ fn breakable(text: &str) -> Html {
     html! { <>{ for text.split_inclusive('.').map(|piece| html! { <>{ piece.to_owned() }<wbr /></> }) }</> }
 }
 
-/// Shows a sentence. A thing and its number never part at the end of a line, and no line begins with punctuation; nodes light up on the
-/// stage while the pointer is on their names; words of the field can be pressed to have them explained.
+/// Renders a sentence. Lines never break between a name and its number, or before punctuation. Hovering over a node's
+/// name highlights it in the cluster view, and selecting a glossary term opens its definition.
 pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
     let is_art = |part: &Part| matches!(part, Part::Thing(Thing::Art(_), _));
     let part = |(place, part): (usize, &Part)| {
         let says = part.shown(names).into_owned();
         match *part {
-            // The button before it has taken its punctuation.
+            // The leading punctuation was rendered with the preceding button.
             Part::Words(_) if place > 0 && is_art(&sentence.parts[place - 1]) => breakable(&says[punctuation(&says)..]),
             Part::Words(_) => breakable(&says),
             Part::Thing(Thing::Art(art), _) => {

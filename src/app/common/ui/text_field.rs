@@ -7,17 +7,17 @@ use yew::prelude::*;
 pub struct TextProps {
     #[prop_or_default]
     pub id: Option<&'static str>,
-    /// The accessible name, where no label says it.
+    /// The accessible name, if no label provides it.
     #[prop_or_default]
     pub label: Option<String>,
-    /// How many letters it may have.
+    /// The maximum length, as in the `maxlength` attribute.
     pub most: u32,
     pub text: String,
-    /// The new text, once the field is left or `Enter` is pressed.
+    /// Receives the new text on blur or `Enter`.
     pub on_change: Callback<String>,
 }
 
-/// The field keeps what is being typed, whatever is drawn again around it.
+/// The field keeps uncommitted text when its parent renders again.
 #[component]
 pub fn Text(props: &TextProps) -> Html {
     let TextProps { id, label, most, text, on_change } = props;

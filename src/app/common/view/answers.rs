@@ -19,9 +19,9 @@ use std::cell::OnceCell;
 #[non_exhaustive]
 pub struct Candidacy {
     pub id: ReplicaId,
-    /// True if it leads already or can win.
+    /// Whether the node is the current leader or can win an election.
     pub can_win: bool,
-    /// Whose votes it would get, or what prevents it from winning. The sentence calls the node "it".
+    /// The votes that the node would receive, or the reason why it cannot win. The sentence calls the node "it".
     pub says: Sentence,
 }
 
@@ -139,7 +139,7 @@ impl<'a> Answerer<'a> {
         self.say.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
     }
 
-    /// Which nodes hold an entry, why it is or is not committed, and its chance.
+    /// Describes which nodes hold an entry, why it is or is not committed, and whether it still can be.
     pub(crate) fn entry(&self, offset: u64, entry: Entry, chance: Option<Chance>) -> Sentence {
         let (sim, say) = (self.sim, self.say);
         let (holders, because) = (holders(sim, offset, entry), commit_status(sim, offset, entry));

@@ -1,11 +1,11 @@
-//! Finds the last change in a run that is worth a sentence.
+//! Finds the last change in a run that the narration reports.
 
 use crate::explain::{Change, change};
 use crate::session::Session;
 use crate::sim::{MarkKind, TraceEvent};
 
-/// How many steps before the present are searched for the last change. The number is fixed, so that the words do not
-/// depend on how many traces are kept.
+/// The number of past steps that are searched for the last change. It is fixed, so that the narration does not depend
+/// on how many traces are retained.
 pub(crate) const STEPS_BACK: u64 = 600;
 
 /// The change that a step made; `None` if the step was routine.

@@ -1,4 +1,4 @@
-//! The consistency checks that the messages in flight ask for or answer (§5.3).
+//! The consistency checks of the requests and responses in flight (§5.3).
 
 use super::rpc::checked;
 use crate::explain::{entry_on, is_same};
@@ -8,13 +8,13 @@ use crate::sim::{FlightName, NetworkMessage, Sim};
 /// A comparison of one position in two logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// The node that names an entry, and the node that compares it with its own.
+    /// The node that identifies an entry, and the node that compares it with its own log.
     pub asker: ReplicaId,
     pub checker: ReplicaId,
     pub offset: u64,
     /// The terms of their entries. The checker may have none.
     pub terms: (u32, Option<u32>),
-    /// Whether the result is on its way back.
+    /// Whether the response is in flight.
     pub is_answered: bool,
 }
 
@@ -23,7 +23,8 @@ impl Check {
         self.terms.1 == Some(self.terms.0)
     }
 
-    /// The check that a message asks for or answers. `None` if the logs have changed since an answer.
+    /// The check that a request asks for or a response reports. `None` if the logs have changed since the response was
+    /// sent.
     pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, mail: &NetworkMessage) -> Option<Self> {
         let (asker, checker, offset, answer) = match checked(mail, from) {
             Some(offset) => (from, to, offset, None),

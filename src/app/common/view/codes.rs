@@ -13,7 +13,7 @@ fn without_rounding(value: Value) -> Value {
     }
 }
 
-/// The name of a reason, and what decided it.
+/// The code of a reason, and its arguments.
 pub fn reason(of: &impl Serialize) -> (String, Map<String, Value>) {
     match serde_json::to_value(of).map(without_rounding) {
         Ok(Value::String(code)) => (code, Map::new()),

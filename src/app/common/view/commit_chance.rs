@@ -40,7 +40,8 @@ impl Chance {
     }
 }
 
-/// Shares one continuation for each node between the entries of a moment.
+/// Computes the chances of entries in one state. It simulates at most one continuation for each node, and reuses it for
+/// all entries.
 pub struct Chances<'a> {
     session: &'a Session,
     runs: Vec<OnceCell<Option<Session>>>,

@@ -20,20 +20,20 @@ pub fn example(family: Family, change: &str) -> &'static str {
     files.iter().find_map(find).unwrap_or_default()
 }
 
-/// That run at its violation.
+/// The stored run of a variant or a disabled rule, advanced to its violation.
 pub fn stored(family: Family, change: &str) -> Option<FoundRun> {
     let mut run = Session::from_run(Run::from_link(example(family, change)).ok()??).ok()?;
     while run.sim().violations().is_empty() && run.actions().iter().any(|it| it.step >= run.position()) && run.step() {}
     FoundRun::here(&run)
 }
 
-/// An act of a run.
+/// An action of a counterexample, and the outcome without it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Need {
-    /// When it was done, in microseconds.
+    /// The time of the action, in microseconds.
     pub at_us: u64,
-    /// What was done.
+    /// A description of the action.
     pub act: String,
-    /// How things stand at the end of the run if it is not done.
+    /// The headline at the end of the run if the action is omitted.
     pub without: String,
 }

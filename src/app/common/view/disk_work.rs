@@ -4,7 +4,7 @@ use crate::app::common::view::wording::language;
 use crate::label;
 use crate::sim::{NodeWork, Work, WorkKind};
 
-/// How far a piece of work is.
+/// The progress of a piece of work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// The work, the time that it has taken, and the time that it will take in all.
@@ -25,7 +25,7 @@ pub fn percent(start_us: u64, end_us: u64, now_us: u64) -> u64 {
     (now_us.min(end_us).saturating_sub(start_us) * 100).checked_div(end_us - start_us).unwrap_or(100)
 }
 
-/// In seconds from one second on.
+/// Formats a duration. One second or more is shown in seconds.
 pub fn duration(us: u64) -> String {
     match u32::try_from(us) {
         Ok(us @ ..1_000) => language().span(us),

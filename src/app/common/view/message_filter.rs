@@ -2,31 +2,31 @@
 
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic};
 
-/// A set of parts of the traffic.
+/// A set of traffic categories, each identified by its index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Kinds(u8);
 
 impl Kinds {
-    /// Whether a part is in the set.
+    /// Whether the set contains a category.
     #[must_use]
     pub const fn has(self, kind: usize) -> bool {
         self.0 >> kind & 1 == 1
     }
 
-    /// The same set with a part added or, if it was in the set, removed.
+    /// The set with a category added, or removed if it was present.
     #[must_use]
     pub const fn toggled(self, kind: usize) -> Self {
         Self(self.0 ^ 1 << kind)
     }
 }
 
-/// Which part of the traffic a message belongs to.
+/// The index of a message's traffic category.
 #[must_use]
 pub fn kind(summary: &MessageSummary<AnyKind>) -> usize {
     summary.traffic() as usize
 }
 
-/// Whether a message belongs to the routine of a healthy cluster.
+/// Whether a message is routine traffic of a healthy cluster, such as a heartbeat.
 #[must_use]
 pub fn is_quiet(summary: &MessageSummary<AnyKind>) -> bool {
     summary.traffic() == Traffic::Quiet
@@ -35,11 +35,11 @@ pub fn is_quiet(summary: &MessageSummary<AnyKind>) -> bool {
 /// The filter of the event list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sieve {
-    /// The kind of events that are shown, by its place in `Labels::event_kinds`.
+    /// The kind of event to show, as an index into `Labels::event_kinds`.
     pub kind: usize,
-    /// If this is set, only steps in which this replica took part are shown.
+    /// If set, only steps that involve this replica are shown.
     pub replica: Option<ReplicaId>,
-    /// Only lines that contain this text are shown. Small and capital letters count as the same.
+    /// Only lines that contain this text are shown. The search is case-insensitive.
     pub search: String,
 }
 

@@ -43,12 +43,13 @@ fn campaigns(sim: &Sim) -> Vec<Campaign> {
     sim.ids().filter_map(campaign).collect()
 }
 
-/// The campaign that the last event has ended. While a rival can still win, only a node that starts again counts.
+/// The election that a candidate lost in the last event. While a rival can still win, it counts only if the candidate
+/// has started another election.
 fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
     let now = campaigns(sim);
     let ended = before.iter().find(|campaign| !now.contains(campaign) && sim.replica(campaign.node).is_some())?;
     let is_defeat = if now.iter().any(|campaign| campaign.node == ended.node) {
-        // After a pre-vote, the next campaign is the election that it has won.
+        // The election that follows a successful pre-vote is not a defeat.
         !ended.is_pre_vote
     } else {
         now.is_empty()
@@ -57,7 +58,7 @@ fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
 }
 
 impl Milestone {
-    /// The most significant one in the last event. `before` are the campaigns before that event.
+    /// The most significant milestone in the last event. `before` lists the elections that were in progress before it.
     fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
         let (position, marks) = (session.position(), session.marks());
         let here = marks[marks.partition_point(|mark| mark.step < position)..].iter();
@@ -85,7 +86,8 @@ impl Milestone {
         Self::reached(&campaigns(&before), session)
     }
 
-    /// Advances a run to its next milestone. `None` if none comes soon; the run is then somewhere in its future.
+    /// Advances a run to its next milestone. Returns `None` if the search reaches its limit; the run has then advanced
+    /// too.
     pub fn advance_to_next(session: &mut Session) -> Option<Self> {
         let timeout_us = session.base().protocol.longest_timeout_us();
         let latest_us = session.playhead_us().saturating_add(TIMEOUTS_MAX * timeout_us);

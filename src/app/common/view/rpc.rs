@@ -68,7 +68,7 @@ pub(crate) fn checked(mail: &NetworkMessage, from: ReplicaId) -> Option<u64> {
     end?.checked_sub(1)
 }
 
-/// How many steps are searched for the request of a reply that has waited for a node's work.
+/// How many steps are searched for the request of a reply that was delayed because its sender was busy.
 const WAITED_STEPS_MAX: usize = 600;
 
 /// The RPC of the last request on a link before `step` that such a reply can answer.
@@ -232,5 +232,5 @@ pub(crate) fn describe(session: &Session, rpc: &Rpc, from: ReplicaId, to: Replic
     wording::plain(session, &crate::tr!("rpc-from-to", rpc = rpc.line(), from = from, to = to))
 }
 
-/// A message: its sender, its receiver and its number on that link.
+/// Identifies a message by its sender, its receiver and its sequence number on that link.
 pub type MessageId = (ReplicaId, ReplicaId, u32);

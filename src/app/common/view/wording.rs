@@ -20,19 +20,19 @@ pub fn speak(code: &str) {
     select_language(code);
 }
 
-/// The present language.
+/// The selected language.
 #[must_use]
 pub fn tongue() -> &'static Tongue {
     current_language()
 }
 
-/// The language that everything is said in.
+/// The message catalogue of the selected language.
 #[must_use]
 pub fn language() -> &'static dyn Language {
     tongue().catalogue
 }
 
-/// The words of a run's protocol.
+/// The terminology of a run's protocol.
 #[must_use]
 pub fn words(session: &Session) -> &'static Words {
     language().words_of(session.sim())
@@ -44,25 +44,26 @@ pub fn plain(session: &Session, sentence: &Sentence) -> String {
     sentence.plain(session.names())
 }
 
-/// The name of a node in a heading: `Node 3`, or the name that somebody gave it.
+/// The name of a node in a heading: `Node 3`, or its custom name.
 #[must_use]
 pub fn node(session: &Session, id: ReplicaId) -> String {
     plain(session, &language().who(id).capital())
 }
 
-/// The name of a node where there is little room: its number, or the name that somebody gave it.
+/// The short name of a node: its number, or its custom name.
 #[must_use]
 pub fn short(session: &Session, id: ReplicaId) -> String {
     plain(session, &language().mark(id))
 }
 
-/// One or two sentences about a step that has been explained.
+/// One or two sentences for the explanation of a step.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
     forgotten_leadership(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
 }
 
-/// The fatal error of the only leader of an epoch. The message that stopped it can have named no other node.
+/// Describes the fatal error of a node that was the only leader of an epoch. The message that caused the error cannot
+/// have named another node as the leader.
 fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<Sentence> {
     let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
     let past = session.marks().iter().take_while(|mark| mark.step <= session.begun());
@@ -79,7 +80,7 @@ fn increment(session: &Session, action: &Action) -> Option<Sentence> {
     is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
 }
 
-/// A request that its client does not send yet.
+/// Describes a request that the client has queued but not yet sent.
 fn queued_request(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
     let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
     let is_sent = trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
@@ -122,7 +123,8 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static>
     phrases(session).in_step(delayed_command(session, trace).unwrap_or(trace))
 }
 
-/// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in between.
+/// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in
+/// between.
 fn delayed_command<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let change =
         trace.iter().find(|it| matches!(it.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
@@ -144,7 +146,8 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
     phrases.join([phrases.violation(violation), phrases.disk_losses(session.sim(), violation.step)])
 }
 
-/// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has none.
+/// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has
+/// none.
 #[doc(hidden)]
 pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
     let protocol = &session.base().protocol;
@@ -170,11 +173,11 @@ pub(crate) fn action(session: &Session, action: &Action) -> String {
 
 /// Says what a command did, as plain text.
 #[must_use]
-pub fn command(session: &Session, done: &Command) -> String {
-    action(session, &(*done).into())
+pub fn command(session: &Session, command: &Command) -> String {
+    action(session, &(*command).into())
 }
 
-/// Why something cannot be done.
+/// Explains why an action was rejected.
 #[must_use]
 pub fn cannot(why: &ActError) -> Sentence {
     match why {
@@ -184,14 +187,14 @@ pub fn cannot(why: &ActError) -> Sentence {
     }
 }
 
-/// The reason that answers a question about this moment.
+/// The reason code that answers a question about the current state.
 #[must_use]
 pub fn because(session: &Session, question: Question) -> Because {
     let steps = session.recent().rev().map(|(_, trace)| trace);
     ask(session.sim(), session.playhead_us(), steps, question)
 }
 
-/// The answer to a question about this moment.
+/// The answer to a question about the current state, as text.
 #[must_use]
 pub fn answer(session: &Session, question: Question) -> Sentence {
     match question {
@@ -204,7 +207,7 @@ pub fn answer(session: &Session, question: Question) -> Sentence {
     }
 }
 
-/// Why a node is in its present state.
+/// Explains why a node is in its current state.
 #[doc(hidden)]
 #[must_use]
 pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
@@ -253,7 +256,7 @@ pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
     items.reduce(|list, next| label!("change-list", list = list, next = next)).unwrap_or_default()
 }
 
-/// Says that the run deviates from its protocol, in a few words and in full; otherwise both are empty.
+/// A short and a full notice that the run deviates from its protocol. Both are empty under the standard rules.
 #[must_use]
 pub fn altered(session: &Session) -> (String, String) {
     let (settings, protocol) = (&session.base().protocol, words(session).protocol);

@@ -5,21 +5,21 @@ use crate::app::stage::timeline::view::reigns::{Reign, reigns};
 use crate::raft::{ReplicaId, TRAFFIC_PARTS};
 use crate::session::Session;
 
-/// What a run has cost from one time to its present moment.
+/// The statistics of a run from a given time to the playhead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Costs {
-    /// Where the counting begins and ends, in global microseconds.
+    /// The start and the end of the interval, in global microseconds.
     pub span_us: (u64, u64),
-    /// The messages that were sent: the name of each part of the traffic, and its number. A name is empty if the
-    /// protocol has no such part.
+    /// The name of each traffic category, and the number of messages sent in it. The name is empty if the protocol has
+    /// no such category.
     pub sent: [(&'static str, u32); TRAFFIC_PARTS],
-    /// Who led, the first leader first, and for how many microseconds.
+    /// Each leader with its total time as leader in microseconds, in the order of their first leadership.
     pub led: Vec<(ReplicaId, u64)>,
-    /// For how many microseconds no node led.
+    /// The time without a leader, in microseconds.
     pub nobody_us: u64,
 }
 
-/// Counts from a time on, in global microseconds.
+/// Computes the statistics from `from_us`, in global microseconds, to the playhead.
 #[must_use]
 pub fn costs(session: &Session, from_us: u64) -> Costs {
     let now_us = session.playhead_us();
@@ -33,7 +33,7 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
         }
     }
     let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
-    // Reigns stand in the order in which they began. Until `known_us` somebody led, or it was counted that nobody did.
+    // Leadership periods are ordered by their start. All time before `known_us` has been accounted for.
     let mut known_us = from_us;
     for Reign { node, span_us: (begins_us, ends_us), .. } in reigns(session).reigns {
         let (begins_us, ends_us) = (begins_us.max(from_us), ends_us.min(now_us));

@@ -105,7 +105,7 @@ pub fn panel(
             <h1 class="headline" tabindex="-1">{ label!("disks") }</h1>
             { choice_of_node(session, node, send) }
             <div>
-                // The fields start again when they would show the values of another node or moment.
+                // The key resets the fields when the node or its disk settings change.
                 <div key={format!("{node:?} {disk:?}")}>
                     if states.iter().any(|it| it.disk != disk) {
                         <p class="note">{ label!("disks-differ") }</p>

@@ -12,15 +12,16 @@ use std::fmt::Write;
 pub struct Line {
     /// The position after the step.
     pub step: u64,
-    /// When it was, in global microseconds.
+    /// The time of the step, in global microseconds.
     pub at_us: u64,
     /// What happened and why.
     pub text: String,
-    /// Where to read more; may be empty.
+    /// The source of the rule, such as a section of the paper; may be empty.
     pub reference: &'static str,
 }
 
-/// The steps from one position to another (by the position after each), as far as the run is known.
+/// The steps from `first` to `last`, each numbered by the position after it. Steps that have not been simulated are
+/// omitted. If the run has changed rules, a notice comes first, as step 0.
 #[must_use]
 pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     let mut all = Vec::new();
@@ -36,7 +37,7 @@ pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     all
 }
 
-/// Lines as plain text: time, position, sentence.
+/// Formats lines as plain text, each with its time, position and sentence.
 #[must_use]
 pub fn as_text(lines: &[Line]) -> String {
     let mut out = String::new();
@@ -47,7 +48,7 @@ pub fn as_text(lines: &[Line]) -> String {
     out
 }
 
-/// Lines as JSON, one object per line. Numbers of 64 bits are written as text.
+/// Formats lines as JSON Lines. 64-bit numbers are written as strings.
 #[must_use]
 pub fn as_json_lines(lines: &[Line]) -> String {
     let mut out = String::new();
@@ -60,7 +61,7 @@ pub fn as_json_lines(lines: &[Line]) -> String {
     out
 }
 
-/// Escapes a text for a Mermaid diagram: characters that could mean something there are written as their numbers.
+/// Escapes text for a Mermaid diagram. Characters that could be syntax are written as numeric entities.
 fn mermaid_text(text: &str) -> String {
     let mut out = String::new();
     for letter in text.chars() {
@@ -71,7 +72,7 @@ fn mermaid_text(text: &str) -> String {
             let _ = write!(out, "#{};", u32::from(letter));
         }
     }
-    // The word `end` would end a block of the diagram, so its first letter is written as a number too.
+    // The word `end` would close a block of the diagram, so its first letter is escaped too.
     if out.split(|letter: char| !letter.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case("end")) {
         out = out.replace("end", "#101;nd").replace("End", "#69;nd").replace("END", "#69;ND");
     }
@@ -158,7 +159,7 @@ const fn is_of_all(command: &Command) -> bool {
     )
 }
 
-/// What caused a step, as one word for programs.
+/// The trigger of a step, as a machine-readable code.
 #[must_use]
 pub fn kind(trace: &[TraceEvent]) -> &'static str {
     step_kind(StepTrace::new(trace, &[]))

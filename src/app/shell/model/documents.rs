@@ -22,7 +22,7 @@ use crate::scenario::link::LinkError;
 use crate::session::Session;
 use crate::setup::Table;
 
-/// The per-tab item that holds a [`OpenDocument`]. `www/early.js` also looks for it.
+/// The per-tab item that holds an [`OpenDocument`]. `www/early.js` also looks for it.
 const TAB_SCREEN: &str = "screen.1";
 
 /// Whether this tab has ever shown a document. Then a reload is not a first visit, although no run may be saved.
@@ -90,7 +90,7 @@ impl Page {
         }
     }
 
-    /// Handles Ctrl+Z and its opposite. The run stays visible beside the walkthrough editor; unless the focus is in the
+    /// Handles the undo and redo keys. The run stays visible beside the walkthrough editor; unless the focus is in the
     /// editor, the keys apply to whichever was edited last.
     pub(super) fn undo_or_redo(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
         if self.open_editor().is_some_and(|kind| kind == Kind::Table || is_in_editor || !self.documents.run_has_keys) {

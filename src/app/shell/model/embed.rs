@@ -14,11 +14,11 @@ const NO_RUN: &str = "no run is open";
 /// The longest replay for which a host waits, in steps.
 const STEPS_MAX: u64 = 200_000;
 
-/// Why something was not done.
+/// Why a request was rejected.
 enum Refusal {
-    /// What was sent is wrong.
+    /// The request is invalid.
     Wrong(InputError),
-    /// It cannot be done here.
+    /// The request failed for another reason, given as an error code and a message.
     Cannot(&'static str, String),
 }
 
@@ -39,11 +39,12 @@ impl Refusal {
     }
 }
 
-/// Does what a host asks for, and answers. The request has a number, by which the answer finds its way back.
+/// Handles a host's request and returns the response. The response repeats the request's number, so that the caller can
+/// match them.
 pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Option<String> {
     let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
     let request: Value = serde_json::from_str(&request).unwrap_or_default();
-    // A word, or an object with one field.
+    // A request is a string, or an object with one field.
     let (word, what) = match &request {
         Value::String(word) => (word.as_str(), &Value::Null),
         Value::Object(fields) if fields.len() == 1 => {
@@ -61,7 +62,7 @@ fn is_playing(page: &Page) -> bool {
     page.time.is_playing() || page.time.is_going() && is_guided
 }
 
-/// Where the run stands.
+/// The current state of the run, as the host receives it.
 fn state(page: &Page) -> Value {
     let Some(session) = page.session() else {
         return Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()).answer();
@@ -132,7 +133,7 @@ fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusa
         }
         ("apply", command) => {
             let command = action_from_wire(&read_json("command", &command.to_string())?)?;
-            // A host has one future to speak of.
+            // The embed interface has no branches, so only the current one is kept.
             session.forget_others();
             session.perform(command).map_err(cannot)?;
         }
@@ -142,7 +143,8 @@ fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusa
     Ok(())
 }
 
-/// Opens a run at once. One with a long replay goes into the address of the frame: there the page asks.
+/// Opens a run synchronously. A run with a long replay is rejected: the host must put it in the frame's URL, where the
+/// page asks the user first.
 fn open_for_host(page: &mut Page, record: Run, outside: &mut dyn Outside) -> Result<(), Refusal> {
     let mut opening = Opening::of(record)?;
     let (_, steps) = opening.progress();

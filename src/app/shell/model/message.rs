@@ -45,7 +45,7 @@ pub enum PageMsg {
     IncludedChapter(ChapterMsg),
     /// A message for the editor that is open.
     Document(DocumentMsg),
-    /// Ctrl+Z or its opposite. The flag says that the focus is in an editor.
+    /// The undo or redo key. The flag says that the focus is in an editor.
     HistoryKey(Direction, bool),
     /// Starts or resumes a lesson.
     BeginLesson(Box<Unit>, LessonStart),

@@ -38,7 +38,7 @@ impl Page {
                 Err(error) => return self.notice = self.runs.fail(source, error),
             }
         }
-        // What is neither a run nor a link may be what a real cluster has printed.
+        // Text that is neither a run nor a link may be the log of a real cluster.
         if let RunsMsg::Given(text) = &mut msg
             && !current::is_run(text)
         {

@@ -1,4 +1,4 @@
-//! The places of the header, and what they have set aside.
+//! The places of the header, and the state that each keeps while another is shown.
 
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;

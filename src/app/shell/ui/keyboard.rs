@@ -8,7 +8,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// Whether the element in focus wants a key for itself.
+/// Whether the focused element handles the key itself.
 fn is_taken(event: &KeyboardEvent) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) else {
         return false;
@@ -20,7 +20,7 @@ fn is_taken(event: &KeyboardEvent) -> bool {
         || is("button, a, summary") && matches!(key.as_str(), " " | "Enter")
 }
 
-/// The thing on the stage that has the focus.
+/// The SVG button that has the focus, such as a node in the cluster view.
 fn thing(event: &KeyboardEvent) -> Option<web_sys::Element> {
     let element = event.target()?.dyn_into::<web_sys::SvgElement>().ok()?;
     element.closest("[role=button]").ok()?

@@ -40,7 +40,7 @@ fn render_after_input() -> [EventListener; 6] {
         .map(|name| EventListener::new(&window(), name, move |_| spawn_local(render())))
 }
 
-/// Listens. Dropping the listeners ends that.
+/// Registers the page's event listeners. Dropping them unregisters them.
 pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
     let on = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {
         let tell = tell.clone();
@@ -70,7 +70,7 @@ pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
         on(&document(), Bridge::LogsReread.name(), |event| imported(event, TraceMsg::Reread)),
         on(&document(), Bridge::Filmed.name(), |_| send(PageMsg::Recorded)),
         on(&document(), Bridge::Host.name(), |event| send(PageMsg::Host(payload(event)))),
-        // For the test of what is shown when the page breaks down.
+        // Lets a test trigger the crash screen.
         on(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
         on(&document(), Bridge::Link.name(), |event| send(AppMsg::Received(payload(event)))),
         on(&document(), Bridge::Results.name(), |event| {

@@ -14,7 +14,7 @@ use yew::prelude::*;
 struct Column {
     pub name: String,
     pub costs: Costs,
-    /// Who led: the names of the nodes, in the order of `costs.led`.
+    /// The names of the leaders, in the order of `costs.led`.
     pub leaders: Vec<String>,
 }
 
@@ -36,7 +36,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
     let row = |name: String, value: &dyn Fn(&Column) -> String| {
         html! { <tr><th scope="row">{ name }</th>{ for runs.iter().map(|run| html! { <td>{ value(run) }</td> }) }</tr> }
     };
-    // The protocols name their parts of the traffic differently, and some have no such part.
+    // The protocols name their traffic categories differently, and a protocol may lack a category.
     let sent = |part: usize| {
         let mut names: Vec<&str> = runs.iter().map(|run| run.costs.sent[part].0).filter(|it| !it.is_empty()).collect();
         names.dedup();

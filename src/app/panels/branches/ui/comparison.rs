@@ -19,13 +19,13 @@ use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a future is called.
+/// The name of a branch, or its default name if it has none.
 pub fn name_of(session: &Session, id: u32) -> String {
     let branch = session.branches().into_iter().find(|branch| branch.id == id);
     branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
 }
 
-/// What the run on the page and the one beside it are called while there are two.
+/// The headings of the current run and the compared run, while two are shown side by side.
 pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
     let (beside, session) = (run.beside?, run.session?);
     let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
@@ -36,7 +36,7 @@ pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
     })
 }
 
-/// The heading above the run on the page while another one lies beside.
+/// The heading above the current run during a comparison.
 pub fn here(run: RunContext<'_>) -> Html {
     let name = headings(run).map(|(here, _)| here);
     html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }

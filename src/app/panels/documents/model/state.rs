@@ -35,7 +35,7 @@ pub(crate) enum Kind {
     Table,
 }
 
-/// What a reload returns to.
+/// The document that a reload restores.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct OpenDocument {

@@ -1,5 +1,5 @@
-//! The storage keys of documents; `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Histories and deleted
-//! drafts belong to one tab.
+//! The storage keys of documents; `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Histories and
+//! deleted drafts belong to one tab.
 
 use crate::app::common::model::environment::Outside;
 

@@ -1,4 +1,4 @@
-//! The event list: one line for each step around the present position, the newest first.
+//! The event list: one line for each step around the current position, newest first.
 
 use crate::app::common::view::message_filter::Sieve;
 use crate::app::common::view::wording;
@@ -11,13 +11,13 @@ use crate::sim::{StepTrace, TraceEventKind};
 pub struct EventLine {
     /// The position after the step.
     pub step: u64,
-    /// When it was, in global microseconds.
+    /// The time of the step, in global microseconds.
     pub at_us: u64,
-    /// What happened, in a line.
+    /// A one-line description.
     pub text: String,
-    /// Whether the run stands right after this step.
+    /// Whether this is the step at the current position.
     pub is_here: bool,
-    /// Whether the step comes after the present position.
+    /// Whether the step comes after the current position.
     pub is_ahead: bool,
 }
 
@@ -56,9 +56,9 @@ impl Sieve {
     }
 }
 
-/// The event list, with at most `most` lines up to the present position and at most `ahead` lines after it.
+/// The event list, with at most `limit` lines up to the current position and at most `ahead` lines after it.
 #[must_use]
-pub fn events(session: &Session, sieve: &Sieve, most: usize, ahead: usize) -> Vec<EventLine> {
+pub fn events(session: &Session, sieve: &Sieve, limit: usize, ahead: usize) -> Vec<EventLine> {
     let here = session.begun();
     let search = sieve.search.trim().to_lowercase();
     let line = |(step, trace): (u64, StepTrace<'_>)| {
@@ -75,6 +75,6 @@ pub fn events(session: &Session, sieve: &Sieve, most: usize, ahead: usize) -> Ve
     let mut lines: Vec<EventLine> =
         session.traces().skip_while(|&(step, _)| step <= here).filter_map(line).take(ahead).collect();
     lines.reverse();
-    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > here).filter_map(line).take(most));
+    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > here).filter_map(line).take(limit));
     lines
 }

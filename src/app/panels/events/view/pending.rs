@@ -8,24 +8,24 @@ use crate::sim::{EventName, Sim};
 use crate::text::Sentence;
 use crate::tr;
 
-/// One line of the list.
+/// A pending event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PendingItem {
     /// The name by which commands refer to the event.
     pub name: EventName,
-    /// A key that no other line has.
+    /// A key that is unique within the list.
     pub key: String,
     /// When it is due, in global microseconds.
     pub at_us: u64,
-    /// What it is, in one line.
+    /// A one-line description.
     pub text: String,
     /// Whether it is a delivery, which can be dropped.
     pub is_delivery: bool,
-    /// Why the event is not due, if it is not: somebody holds the message, or its receiver is paused.
+    /// Why the event has no due time: the message is held, or its node is paused.
     pub waits: Option<&'static str>,
 }
 
-/// The event that is named after a task whose work is in progress.
+/// Describes the pending event of a task whose work is in progress.
 fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sentence> {
     let sim = session.sim();
     let node = sim.node_work(replica, sim.now_us());
@@ -59,17 +59,17 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
     wording::plain(session, &text)
 }
 
-/// A task that waits on a replica's executor.
+/// A task that is queued on a replica's executor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QueuedTask {
     pub number: u64,
     /// When it is due, in global microseconds.
     pub due_us: u64,
-    /// What it will do, in a few words.
+    /// A short description of the task.
     pub says: Sentence,
 }
 
-/// The tasks that wait on the executor of a running replica, in order.
+/// The tasks that are queued on a replica's executor, in order; empty if the replica is down.
 #[must_use]
 pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
     let Some(client) = sim.raft_client(replica) else {
@@ -89,15 +89,15 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
     queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: what(kind, due_us) }).collect()
 }
 
-/// The first `most` events that can happen next, in order, and how many events there are in all.
+/// The first `limit` pending events in the order in which they are due, and the total number of pending events.
 #[must_use]
-pub fn pending(session: &Session, most: usize) -> (Vec<PendingItem>, usize) {
+pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
     let sim = session.sim();
     let all = sim.pending();
     let count = all.len();
     let shown = all
         .into_iter()
-        .take(most)
+        .take(limit)
         .map(|event| {
             let flight = match event.name {
                 EventName::Delivery { from, to, number, is_copy } => sim

@@ -43,7 +43,7 @@ impl Effects<'_> {
         Some((granted.len(), tally.voters.needed_with(granted)))
     }
 
-    /// The end of a leadership or of a campaign.
+    /// Describes a leader or a candidate that has stepped down.
     fn lost_role(&self, node: Sentence) -> Option<Sentence> {
         let has_withdrawn = matches!(self.is.role, RoleKind::Follower | RoleKind::Unattached);
         Some(match self.was.role {

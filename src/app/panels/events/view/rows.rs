@@ -113,10 +113,10 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
     next
 }
 
-/// The first `most` events in the order in which they are due, and the number of the rest.
+/// The first `limit` events in the order in which they are due, and the number of remaining events.
 #[must_use]
-pub fn next_events(session: &Session, most: usize) -> (Vec<NextEvent>, usize) {
-    let (items, count) = pending(session, most);
+pub fn next_events(session: &Session, limit: usize) -> (Vec<NextEvent>, usize) {
+    let (items, count) = pending(session, limit);
     let namer = Namer::in_flight(session);
-    (items.into_iter().map(|item| next_event(session, &namer, item)).collect(), count.saturating_sub(most))
+    (items.into_iter().map(|item| next_event(session, &namer, item)).collect(), count.saturating_sub(limit))
 }

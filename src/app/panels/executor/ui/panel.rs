@@ -33,7 +33,8 @@ pub struct ExecutorProps {
     pub on: Callback<Effect>,
 }
 
-/// The two moves of a test. They take turns, so the unavailable one must be able to keep the focus.
+/// The buttons that run a task and advance the clock. They are enabled in turn, so the disabled one must be able to
+/// keep the focus.
 fn moves(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> Html {
     let button = |name: String, needs_due_task: bool, effect: Effect| {
         let is_enabled = *can_run && picture.next_us.is_some_and(|at_us| (at_us <= picture.now_us) == needs_due_task);

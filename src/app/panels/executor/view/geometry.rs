@@ -275,7 +275,7 @@ impl<'a> Layout<'a> {
         };
         let down = (end.1 - sender.1).signum();
         let (from, to) = ((sender.0, sender.1 + down * CARD_HEIGHT / 2.0), (end.0, end.1 - down * distance));
-        // The label stands in the gap beside the receiver's lane, unless the card has the message's name.
+        // The label is placed in the gap beside the receiver's lane, unless the card has the message's name.
         let lane_height = (self.size.1 - AXIS_HEIGHT) / float(self.rows.len());
         let places = [0.0, 1.125, -1.125]
             .into_iter()

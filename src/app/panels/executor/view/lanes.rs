@@ -64,7 +64,7 @@ pub struct Lane {
     pub name: String,
     /// The role (`None` while the node is down) and the term.
     pub phase: (Option<RoleKind>, u32),
-    /// The role in words, or what the lane stands for.
+    /// The name of the role, or a description of the lane.
     pub subtitle: String,
     /// What the cards cannot show, such as the `RaftMessageQueue`.
     pub notes: Vec<String>,

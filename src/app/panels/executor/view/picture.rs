@@ -13,7 +13,7 @@ use crate::sim::{TraceEvent, TraceEventKind};
 /// How many events supply the tasks that have run. No screen has room for more.
 const PAST_EVENTS: usize = 6;
 
-/// What a picture shows.
+/// The content of the executor picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     Executors,
@@ -45,7 +45,7 @@ fn design_name(form: Form) -> String {
     label!(if form == Form::OnePoll { "executor-poll" } else { "executor-separate" })
 }
 
-/// What the text of a lesson or the selection points at.
+/// The nodes and the task that a lesson's text or the selection refers to.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Focus {
     pub nodes: ReplicaSet,

@@ -20,25 +20,22 @@ use crate::sim::{ClientOperation, Command, EventName, FlightName, LinkConditions
 use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
 
-/// A table.
+/// A table in the inspector.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// What it is about.
     pub caption: String,
-    /// The heads of its columns.
+    /// The column headings.
     pub heads: Vec<String>,
-    /// Its cells, row by row.
+    /// The cells, row by row.
     pub rows: Vec<Vec<String>>,
 }
 
-/// Buttons below each other.
+/// A vertical list of buttons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct List {
-    /// What they are.
     pub heading: &'static str,
-    /// What there is to say of all of them.
+    /// A note on the whole list.
     pub note: String,
-    /// The buttons.
     pub buttons: Vec<Button>,
 }
 
@@ -52,34 +49,34 @@ pub enum Deed {
     Look(Chosen),
 }
 
-/// A button.
+/// A button in the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Button {
-    /// What it says.
+    /// The label.
     pub text: String,
-    /// What it does.
+    /// The effect of selecting the button.
     pub does: Deed,
 }
 
-/// What a number is for.
+/// The parameter that a numeric field sets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// A message arrives so much later.
+    /// The delay to add to a message, in microseconds.
     Delay(FlightName),
-    /// A message arrives again, so much later.
+    /// The time between a message and its duplicate, in microseconds. The fields are its sender, receiver and number.
     Again(ReplicaId, ReplicaId, u32),
-    /// A node's clock goes so fast.
+    /// The rate of a node's clock, in local microseconds per million global ones.
     Clock(ReplicaId),
-    /// A client has something to write so often.
+    /// The interval between a client's periodic writes, in microseconds.
     Steadily(u8),
-    /// Timeouts end so far apart.
+    /// The spacing between the voters' election timeouts, in microseconds.
     Apart,
-    /// A timer goes off so much later.
+    /// The delay to add to a timer, in microseconds.
     PushBack(EventName),
 }
 
 impl Purpose {
-    /// The command, with a number of the smallest unit.
+    /// The command that applies a value, which is given in the stored unit.
     #[must_use]
     pub const fn command(self, number: u32) -> Command {
         match self {
@@ -92,7 +89,7 @@ impl Purpose {
         }
     }
 
-    /// The number that stands there at first, and how many of the smallest unit are one of those that people type.
+    /// The initial value in the stored unit, and the number of stored units in one displayed unit.
     #[must_use]
     pub const fn first(self) -> (u32, u32) {
         match self {
@@ -105,26 +102,25 @@ impl Purpose {
     }
 }
 
-/// Everything about a thing.
+/// The details of the selected subject.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Details {
-    /// What it is.
     pub title: String,
-    /// Why it is as it is.
+    /// An explanation of its current state.
     pub reason: Sentence,
-    /// Its fields, by the protocol's own names.
+    /// Its fields, under the protocol's own names.
     pub rows: Vec<Row>,
-    /// What it knows of others.
+    /// Its tables, such as a leader's replication state or a client's requests.
     pub tables: Vec<Table>,
-    /// What can be done to it.
+    /// The actions that apply to it.
     pub acts: Vec<Button>,
-    /// What can be done to it with a number.
+    /// The actions that take a numeric value.
     pub numbers: Vec<Purpose>,
-    /// How its link treats messages, where that can be set.
+    /// For a link: its sender, its receiver and its editable conditions.
     pub conditions: Option<(ReplicaId, ReplicaId, LinkConditions)>,
-    /// What it came of, or what waits for it, each with where that leads.
+    /// The causes of a message, or the tasks that are queued on a node's executor.
     pub list: Option<List>,
-    /// Other things to look into.
+    /// Buttons that select related subjects.
     pub links: Vec<Button>,
 }
 
@@ -132,7 +128,7 @@ fn button(text: String, command: Command) -> Button {
     Button { text, does: Deed::Do(vec![command]) }
 }
 
-/// Everything about a thing; `None` if it is not there.
+/// The details of a subject; `None` if it does not exist.
 #[must_use]
 pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
     match chosen {
@@ -205,7 +201,7 @@ fn node_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
     acts
 }
 
-/// What can be done to a log, and to where the voters stand.
+/// The actions that take a snapshot and upgrade to a dynamic quorum.
 fn log_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let settings = &sim.settings().protocol;
@@ -216,7 +212,7 @@ fn log_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
     acts
 }
 
-/// The answer in which a node gave or refused its vote last.
+/// The last response in which a node granted or rejected a vote.
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
     let answers = session.sent().filter_map(|event| match event.what {
         TraceEventKind::Sent { to, number, summary, .. }
@@ -229,7 +225,7 @@ fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
     answers.last()
 }
 
-/// What a leader knows of the others.
+/// A leader's replication state for each other replica.
 fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
     let lines = fields::peers(session.sim(), id);
     let pushes = lines.iter().any(|line| line.next.is_some());
@@ -246,7 +242,7 @@ fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
     (!rows.is_empty()).then(|| Table { caption, heads: heads.map(str::to_owned).collect(), rows })
 }
 
-/// The tasks that wait on a node's executor. Each can be made to run now, and be cancelled in the menu of the event.
+/// The tasks that are queued on a node's executor, each with a button that runs it now.
 fn executor(session: &Session, id: ReplicaId) -> Option<List> {
     let sim = session.sim();
     let client = sim.raft_client(id)?;
@@ -385,7 +381,8 @@ fn client(session: &Session, client: u8) -> Option<Details> {
     })
 }
 
-/// Describes the entry of the node `on`. Without one, or once that node has deleted it, the offset alone identifies the entry.
+/// Describes the entry that the node `on` holds. Without a node, or once that node has deleted the entry, the offset
+/// alone identifies it.
 fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
     let (sim, words) = (session.sim(), wording::words(session));
     let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));

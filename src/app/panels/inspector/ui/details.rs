@@ -20,7 +20,7 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
     }
 }
 
-/// A number that does something.
+/// A numeric field that applies its value as a command.
 pub fn number(purpose: Purpose, send: &Callback<Effect>) -> Html {
     let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
     let on_set = send.reform(move |number: u32| Effect::perform([purpose.command(number)]));

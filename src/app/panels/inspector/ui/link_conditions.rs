@@ -7,7 +7,7 @@ use crate::sim::{Command, LinkConditions};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Lets the conditions of a link's direction be set; without a link, those of all links.
+/// The form for the conditions of one direction of a link, or of all links if `link` is `None`.
 pub fn conditions(link: Option<(ReplicaId, ReplicaId)>, now: &LinkConditions, on_set: &Callback<Vec<Command>>) -> Html {
     let latency = |label, first| Field { label, unit: "ms", first, scale: 1_000 };
     let probability = |label, first| Field { label, unit: "%", first, scale: 10_000 };

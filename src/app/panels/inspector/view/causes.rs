@@ -6,7 +6,7 @@ use crate::app::common::view::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// A message's part in a thread.
+/// The role of a message in a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// The selected message itself.
@@ -27,14 +27,14 @@ pub struct Thread {
     pub consequences: Vec<MessageId>,
     /// The positions after the steps in which the selected message and its causes were sent, the nearest first.
     pub cause_steps: Vec<u64>,
-    /// The position after the step in which it arrived.
+    /// The position after the step in which the selected message was delivered.
     pub arrived: Option<u64>,
 }
 
-/// The most consequences that a thread holds.
+/// No further consequences are collected once a chain has this many.
 const CONSEQUENCES_MAX: usize = 300;
 
-/// The message that caused a step by its arrival, if one did.
+/// The message whose delivery caused a step, if there is one.
 fn trigger(trace: &[TraceEvent]) -> Option<MessageId> {
     trace.iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
@@ -50,7 +50,7 @@ fn sent(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
 }
 
 impl Thread {
-    /// The thread of a message, as far as traces are kept.
+    /// The causal chain of a message, within the retained traces.
     #[must_use]
     pub fn of(session: &Session, pinned: MessageId) -> Self {
         let here = session.begun();
@@ -80,7 +80,7 @@ impl Thread {
         thread
     }
 
-    /// The part of a message in this thread; `None` if it is not in it.
+    /// The role of a message in this chain; `None` if it is not part of it.
     #[must_use]
     pub fn part(&self, id: MessageId) -> Option<Part> {
         if self.pinned == Some(id) {

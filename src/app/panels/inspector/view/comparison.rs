@@ -22,7 +22,7 @@ pub enum Topic {
     /// One position in both logs.
     Consistency,
     Entries,
-    /// The place at which both logs diverge.
+    /// The position at which the logs diverge.
     Conflict,
     Commit,
     /// A vote, and those that the receiver has counted.

@@ -13,7 +13,7 @@ pub struct Row {
     /// The protocol's name for it.
     pub name: &'static str,
     pub value: String,
-    /// Whether it differs from what it was before the last step.
+    /// Whether the last step changed the value.
     pub is_changed: bool,
 }
 
@@ -97,22 +97,22 @@ fn value(language: &dyn Language, session: &Session, value: Value) -> String {
     wording::plain(session, &language.value(language.words_of(session.sim()), value))
 }
 
-/// What a leader knows of another replica, in the order of [`crate::text::Words::peers`].
+/// A leader's replication state for another replica, in the order of [`crate::text::Words::peers`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerLine {
     pub id: ReplicaId,
     pub is_voter: bool,
-    /// Up to where its log is known to match the leader's.
+    /// How far the replica's log is known to match the leader's: matchIndex, or the end offset in KRaft.
     pub matched: String,
-    /// The next entry that the leader sends to it. It is `None` if followers fetch entries themselves.
+    /// The nextIndex; `None` in KRaft, where followers fetch entries themselves.
     pub next: Option<String>,
-    /// How long ago it was last heard.
+    /// The time since the leader last heard from the replica.
     pub heard: String,
-    /// Whether the leader has heard it since it last checked for a majority.
+    /// Whether the leader has heard from the replica since its last quorum check.
     pub is_counted: bool,
 }
 
-/// What a leader knows of each other replica; empty if the replica does not lead.
+/// A leader's replication state for each other replica; empty if the replica is not a leader.
 #[must_use]
 pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
     let words = language().words_of(sim);
@@ -131,17 +131,17 @@ pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
         .collect()
 }
 
-/// A message that was sent: its line, whether it refuses something, and its fields.
+/// The description and the fields of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
-    /// What it is, in one line.
+    /// A one-line description.
     pub line: String,
-    /// Whether it refuses something.
+    /// Whether it is a response that rejects a request.
     pub is_refusal: bool,
     pub rows: Vec<Row>,
 }
 
-/// A message in flight, or one that was sent in a step whose trace is kept. `None` for earlier messages.
+/// Describes a message that is in flight, or was sent in a step whose trace is retained. `None` for earlier messages.
 #[must_use]
 pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
     in_flight(session, session.sim(), name).or_else(|| {
@@ -168,7 +168,7 @@ pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
     })
 }
 
-/// A message in flight in a cluster, which may be another than the one of the session.
+/// Describes a message that is in flight in `sim`, which need not be the session's current simulation.
 #[must_use]
 pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
     in_flight_in(language(), session, sim, name)

@@ -7,7 +7,7 @@ use crate::session::Session;
 
 #[derive(Clone, Debug)]
 pub enum NewClusterMsg {
-    /// Selects the cluster, and shows it on the stage.
+    /// Selects the cluster, and previews it in the cluster view.
     Choose(Option<Box<Run>>),
     /// Opens or edits *All settings*.
     Settings(Box<Draft>),

@@ -15,28 +15,27 @@ use crate::sim::{LinkConditions, Property};
 
 /// A field of the form.
 pub struct Field {
-    /// Its path in a record, by which errors name it.
+    /// Its path in a scenario, by which errors identify it.
     pub path: &'static str,
-    /// What can be put in.
     pub kind: Kind,
 }
 
-/// What can be put into a field.
+/// The type of a field, with its getter and setter. A getter returns `None` if the protocol lacks the setting.
 #[derive(Clone, Copy)]
 pub enum Kind {
-    /// A number: how many of the record's units a shown one is, and how it gets there and back.
+    /// A number. The first value is the number of stored units in one displayed unit.
     Number(u32, fn(&Record) -> Option<u32>, fn(&mut Record, u32)),
     Seed,
-    /// Yes or no.
+    /// A checkbox.
     Tick(fn(&Record) -> Option<bool>, fn(&mut Record, bool)),
-    /// One of what the catalogue lists for the field.
+    /// An index into the options that the message catalogue lists for the field.
     Choice(fn(&Record) -> Option<usize>, fn(&mut Record, usize)),
 }
 
-/// How a part of a record is read and written.
+/// The getter and the setter of a setting.
 type Part<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
 
-/// A part of a protocol's settings.
+/// The getter and the setter of a protocol-specific setting.
 macro_rules! part {
     ($family:ident, $settings:ident => $place:expr) => {
         (
@@ -61,7 +60,7 @@ const fn tick(path: &'static str, (get, set): Part<bool>) -> Field {
     Field { path, kind: Kind::Tick(get, set) }
 }
 
-/// The fields that come first, whatever the protocol.
+/// The fields that precede the protocol's own.
 const FIRST: [Field; 2] = [
     Field {
         path: "replicas",
@@ -74,7 +73,7 @@ const FIRST: [Field; 2] = [
     Field { path: "seed", kind: Kind::Seed },
 ];
 
-/// The fields that come last.
+/// The fields that follow the protocol's own.
 const LAST: [Field; 5] = [
     Field {
         path: "links.latency_min_us",
@@ -113,7 +112,7 @@ const LAST: [Field; 5] = [
     },
 ];
 
-/// In the order of the choice.
+/// In the order of the field's options.
 const VOTERS_FROM: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
 
 const KRAFT: [Field; 8] = [
@@ -270,14 +269,14 @@ const BACKTRACKING: [Backtracking; 3] = [Backtracking::OneByOne, Backtracking::T
 
 const READS: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
 
-/// The last `count` of so many nodes.
+/// The last `count` nodes of a cluster of `replicas` nodes.
 fn last_of(replicas: u8, count: u32) -> ReplicaSet {
     let replicas = replicas.min(NODES_MAX);
     let count = u8::try_from(count).unwrap_or(u8::MAX).min(replicas);
     ReplicaSet::first(replicas).without(ReplicaSet::first(replicas - count))
 }
 
-/// The file with the runs that show what breaks without a rule.
+/// The path of the file with a stored run for each rule that can be disabled.
 #[must_use]
 pub const fn broken_runs(family: Family) -> &'static str {
     match family {
@@ -286,7 +285,8 @@ pub const fn broken_runs(family: Family) -> &'static str {
     }
 }
 
-/// The promise that a rule keeps, by its name in files; nothing if without it the cluster only gets less done.
+/// The safety property that a rule protects, given the rule's name in scenario files. `None` if disabling the rule
+/// affects only liveness.
 #[must_use]
 pub fn keeps(rule: &str) -> Option<Property> {
     Some(match rule {
@@ -314,21 +314,21 @@ pub fn fields(family: Family) -> impl Iterator<Item = &'static Field> {
     FIRST.iter().chain(own).chain(&LAST)
 }
 
-/// What is typed.
+/// The unvalidated content of the form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Draft {
-    /// For which protocol.
+    /// The protocol, which determines the fields.
     pub family: Family,
-    /// One text a field: what was typed; `true` or `false`; the place of the choice.
+    /// One text for each of the [`fields`]: the typed text, `true` or `false`, or the index of the selected option.
     pub texts: Vec<String>,
-    /// The rules that are switched off, by their names in files.
+    /// The disabled rules, by their names in scenario files.
     pub off: Vec<&'static str>,
-    /// What is wrong.
+    /// The validation error, if there is one.
     pub error: Option<InputError>,
 }
 
 impl Draft {
-    /// The form for a record.
+    /// The form filled with a record's settings.
     #[must_use]
     pub fn of(record: &Record) -> Self {
         let family = record.protocol.family();
@@ -354,7 +354,7 @@ impl Draft {
         Ok(run)
     }
 
-    /// The record that is meant: `base` with the fields of the form.
+    /// A validated copy of `base` with the values of the form.
     ///
     /// # Errors
     /// [`InputError`] that names the field.
@@ -375,7 +375,7 @@ impl Draft {
             record.protocol.switch(rule, !self.off.contains(&rule));
         }
         if record.replicas != base.replicas {
-            // A smaller cluster may lack whom they are about.
+            // They may refer to nodes that the resized cluster lacks.
             (record.plans, record.starts, record.names) = (Vec::new(), Vec::new(), Vec::new());
         }
         validate(&record)?;
@@ -396,23 +396,23 @@ fn seed(text: &str) -> Result<u64, InputError> {
     })
 }
 
-/// What the network of a new cluster is like, in a word.
+/// A preset for the network of a new cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Network {
-    /// Messages take about a tenth of a second.
+    /// The latency is 60 to 120 ms.
     #[default]
     Good,
-    /// They take up to a second.
+    /// The latency is 300 to 700 ms.
     Slow,
-    /// Every fifth one is lost.
+    /// Each message is lost with a probability of 20%.
     Lossy,
 }
 
 impl Network {
-    /// All of them.
+    /// All presets.
     pub const ALL: [Self; 3] = [Self::Good, Self::Slow, Self::Lossy];
 
-    /// What it does to messages.
+    /// The link conditions of the preset.
     #[must_use]
     pub fn links(self) -> LinkConditions {
         let good = LinkConditions::default();
@@ -424,21 +424,21 @@ impl Network {
     }
 }
 
-/// A new cluster by what matters first; everything else is as it usually is.
+/// A new cluster with the given protocol, size, network and seed. All other settings have their defaults.
 #[must_use]
 pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
     let newcomer = Record::newcomer();
     let usual = if newcomer.protocol.family() == family { newcomer } else { Record::of(family) };
     let mut record = Record { title: String::new(), replicas: nodes, links: network.links(), seed, ..usual };
     if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
-        // So that voters can be added and removed, as in clusters that people set up today.
+        // A dynamic quorum allows voters to be added and removed, as in current Kafka clusters.
         kraft.voters_from = VoterSource::Log;
     }
     record.into_new_run()
 }
 
-/// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which no
-/// node could be added.
+/// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
+/// no node could be added.
 pub(crate) fn switched(start: &Run, family: Family) -> Run {
     let mut run = start.under(family).into_new_run();
     if let ProtocolSettings::KRaft(kraft) = &mut run.protocol

@@ -41,7 +41,7 @@ pub fn heading(is_custom: bool, on: &Callback<Effect>) -> Html {
     }
 }
 
-/// What matters first: the protocol, the number of nodes, and the network.
+/// The basic settings: the protocol, the number of nodes and the network.
 fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
     let family = record.protocol.family();
     let network = Network::ALL.into_iter().find(|network| network.links() == record.links);

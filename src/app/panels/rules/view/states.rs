@@ -14,7 +14,7 @@ pub const ANY_STATE: Point = (58.0, 90.0);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edge {
-    /// `None` stands for every state.
+    /// `None` means every state.
     pub from: Option<RoleKind>,
     pub to: RoleKind,
     /// The Fluent id of its condition.
@@ -96,7 +96,7 @@ pub struct StateDiagram {
     pub caption: String,
 }
 
-/// The changes of role in the last event. A start is none, and only a candidate enters its own state again.
+/// The role changes in the last event. A start does not count, and only a candidate can re-enter its own state.
 fn transitions(session: &Session) -> impl Iterator<Item = (ReplicaId, RoleKind, RoleKind)> {
     session.last_step().iter().filter_map(|event| {
         let TraceEventKind::Note(note) = event.what else { return None };

@@ -222,7 +222,7 @@ impl<'a> Diagram<'a> {
         best
     }
 
-    /// Puts a text at the first free one of some places.
+    /// Places a text at the first of the given positions that is free.
     pub(crate) fn place(&mut self, text: String, places: &[Point]) -> Option<Text> {
         let half = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
         let inside = |&(x, y): &Point| Rect { centre: (x.min(self.size.0 - half.0).max(self.left + half.0), y), half };
@@ -264,7 +264,7 @@ impl<'a> Diagram<'a> {
                 route.at(0.6),
                 route.at(0.35),
             ];
-            // Markers and their captions stand at the arrowheads.
+            // Markers and their captions occupy the arrowheads.
             places.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
             let text = message.rpc.outcome.as_ref().unwrap_or(&message.rpc.title);
             let choices = if message.end == End::InFlight { 1 } else { places.len() };

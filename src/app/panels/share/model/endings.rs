@@ -1,4 +1,4 @@
-//! The places at which a sender can let the answer to a question stop.
+//! The positions at which the sender of a question can let playback of the answer stop.
 
 use crate::app::common::view::milestone::Milestone;
 use crate::app::common::view::wording::{self, language};

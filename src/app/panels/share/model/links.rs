@@ -8,14 +8,14 @@ use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, Run, plain};
 use crate::session::Session;
 
-/// The most answers that can be chosen from.
+/// The maximum number of choices in a question.
 const CHOICES_MAX: usize = 4;
 /// The width and the height of an embedded run and of an embedded lesson, in pixels.
 pub(crate) const FIGURE_SIZE: (u32, u32) = (640, 460);
 pub(crate) const LESSON_SIZE: (u32, u32) = (900, 560);
 
-/// The question for whoever opens a link, as a chapter at that moment. Its answers are sorted, so that their order does not tell
-/// which is right.
+/// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
+/// does not reveal the correct one.
 fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
     let right = asks.right.trim();
     let answers = [right].into_iter().chain(asks.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
@@ -49,15 +49,16 @@ pub(super) fn with_question(mut run: Run, asks: &Asks, is_answering: bool) -> Ru
     run
 }
 
-/// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the page.
+/// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the
+/// page.
 #[must_use]
 pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
     [session.run(), session.run().rewound()]
         .map(|run| url(address, |route| route.fragment = with_question(run, asks, false).to_link()))
 }
 
-/// What can be copied of a lesson: the link to its chapter, the same for a class that votes before it sees an answer, and what the
-/// learner answered, with a link to the run.
+/// The texts that can be copied for a lesson: the link to its chapter, the same link with hidden answers for a class,
+/// and the student's answers with a link to the run.
 #[must_use]
 pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
     let variant = course.variant() + 1;
@@ -92,12 +93,12 @@ fn url(address: &str, change: impl FnOnce(&mut Route)) -> String {
     route.to_url(address.split(['?', '#']).next().unwrap_or_default())
 }
 
-/// Text as an attribute of HTML.
+/// Escapes text for an HTML attribute.
 fn attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
 }
 
-/// The code that puts this moment into another page.
+/// The HTML that embeds the run, at its current position, in another page.
 #[must_use]
 pub fn figure(session: &Session, address: &str) -> String {
     embed_code(&session.base().title, &session.run().to_link(), address, FIGURE_SIZE)
@@ -146,7 +147,7 @@ mod tests {
         let sorted = "it is copied|it stays|lost, as it must be".to_owned();
         assert_eq!(ask(&text(), lost, rest), Some((text(), sorted.clone(), Some(2))));
         assert_eq!(ask(&text(), "", &format!("{lost}\n{rest}")), Some((text(), sorted, None)));
-        // One answer is no choice, and neither is the same one twice.
+        // A question needs at least two distinct choices.
         assert_eq!(ask(&text(), lost, lost), Some((text(), String::new(), None)));
         assert_eq!(ask("", "yes", "no"), Some((label!("share-what-happens-next"), "no|yes".to_owned(), Some(1))));
         assert_eq!(ask(" ", "yes", ""), None);

@@ -53,7 +53,7 @@ impl Target {
     }
 }
 
-/// What there is to share.
+/// The content that can be shared.
 pub struct Shareable<'a> {
     pub run: RunContext<'a>,
     pub session: &'a Session,

@@ -48,7 +48,8 @@ pub fn answers(run: RunContext<'_>) {
     }
 }
 
-/// Gives the visitor a file or a picture. For a video it gives the events from which and to which the page has to play.
+/// Starts the download of a file or an image. For a video, it returns the first and the last event that the page must
+/// play.
 ///
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.

@@ -212,7 +212,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
     }
 }
 
-/// A line that opens what stands below it, and scrolls there: it may lie below what is seen.
+/// A collapsible section. It scrolls into view when it opens, because its content may be off screen.
 fn row(says: String, what: String, inside: Html) -> Html {
     let show = Callback::from(|event: Event| {
         let opened = event.target_dyn_into::<Element>().filter(|row| row.has_attribute("open"));
@@ -263,11 +263,11 @@ struct TakesProps {
     copied: UseStateHandle<String>,
 }
 
-/// Three lines, each of which opens what can be taken away.
+/// The three collapsible sections with the export options.
 #[component]
 fn Takes(props: &TakesProps) -> Html {
     let TakesProps { here_us, title, on_title, on_take, on_open, code, copied } = props;
-    // In seconds, as the clock shows them: the last five.
+    // The default range is the last five seconds of virtual time.
     let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
     let form = use_form();
     let from = form.field("from", shown(now_ms.saturating_sub(5_000), 1_000));

@@ -29,7 +29,7 @@ impl Editor {
     pub(super) fn of(sheet: &Sheet, pasted: &Pasted) -> Self {
         let mut outcome = evaluate(&sheet.table);
         if pasted.is_pending() {
-            // A violation may come from a wrong reading, so only malformed cells are reported.
+            // A violation may come from misread input, so only malformed cells are reported.
             use Problem::{NotADelay, NotANumber, NotATime, UnknownNode};
             outcome.run = None;
             outcome

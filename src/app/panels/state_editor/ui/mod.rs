@@ -37,7 +37,7 @@ struct TableFormProps {
     pub on_edit: Callback<EditorMsg>,
     pub on: Callback<StateEditorMsg>,
     pub send: Callback<Effect>,
-    /// What to know about the draft, its undo and redo buttons, and the list of drafts.
+    /// The status of the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
     pub history: Html,
     pub drafts: Html,

@@ -1,5 +1,5 @@
-//! The chapters of an included lesson. The draft holds one reference for all of them, but each is a numbered step when the
-//! walkthrough plays, and so also in the editor.
+//! The chapters of an included lesson. The draft holds one reference for all of them, but each is a numbered step when
+//! the walkthrough plays, and so also in the editor.
 
 use super::lessons::unit_of;
 use crate::lesson::unit::Unit;
@@ -13,8 +13,8 @@ pub enum ChapterMsg {
     Delete,
 }
 
-/// The numbers of the included chapters; none for a moment or an unknown lesson. One number stands for all chapters that
-/// the lesson lacks.
+/// The numbers of the included chapters; none for a moment or an unknown lesson. All chapters that the lesson lacks are
+/// represented by a single number.
 pub fn numbers(step: &Step, units: &[Unit]) -> Vec<u16> {
     let Some(count) = unit_of(step, units).and_then(|unit| u16::try_from(unit.step_count()).ok()) else {
         return Vec::new();
@@ -33,7 +33,8 @@ pub fn step_count(walkthrough: &Walkthrough, units: &[Unit]) -> usize {
     walkthrough.steps.iter().map(|step| length(step, units)).sum()
 }
 
-/// A reference to those of a step's chapters that `is_kept` accepts, which must be consecutive. `None` if there are none.
+/// A reference to those of a step's chapters that `is_kept` accepts, which must be consecutive. `None` if there are
+/// none.
 pub fn narrowed(step: &Step, units: &[Unit], is_kept: impl Fn(u16) -> bool) -> Option<Step> {
     let kept: Vec<u16> = numbers(step, units).into_iter().filter(|&number| is_kept(number)).collect();
     Some(Step { chapters: Some([*kept.first()?, *kept.last()?]), ..step.clone() })

@@ -55,7 +55,7 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
             hops.push(hop);
         }
     }
-    // Of the messages that were lost between two nodes, the last stands for all.
+    // Of the messages that were lost between two nodes, only the last is drawn.
     let delivered = hops.len();
     for &hop in chain.links.iter().flat_map(|link| link.lost.iter().rev()) {
         if hops[delivered..].iter().all(|it| (it.from, it.to) != (hop.from, hop.to)) {
@@ -73,7 +73,7 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
         chain.links.iter().any(|link| link.node == Some(id) || names(link))
             || hops.iter().any(|hop| hop.from == id || hop.to == id)
     };
-    // A stall is about how many of all nodes are left.
+    // A stall depends on how many nodes remain available, so its diagram keeps all lifelines.
     if lifelines.len() > 3
         && chain.topic != Topic::Stall
         && lifelines.iter().filter(|line| is_involved(line.id)).count() > 1

@@ -1,4 +1,4 @@
-//! The sentence about messages that did not come.
+//! The sentence about messages that did not arrive.
 
 use crate::app::common::view::wording;
 use crate::cause::{Hop, Obstacle};

@@ -42,7 +42,8 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     report(&inquiry, topic.or(topics.first().copied())?, &topics)
 }
 
-/// Like [`causes`], but the default topic and the list of topics do not follow the headline, which any release may change.
+/// Like [`causes`], but the default topic and the list of topics do not follow the headline, which any release may
+/// change.
 #[must_use]
 pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let focused = inquire(session);

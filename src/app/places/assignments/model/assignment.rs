@@ -127,9 +127,9 @@ impl Assignment {
         format!("{:06}", self.serial)
     }
 
-    /// Two digits for each of the first five counts, six for the serial number, five for each challenge, and two for the
-    /// runs of *Play a node* if there are any. Version 4 ends with a further 1, and version 5 with a 2.
-    /// They identify the assignment in results and storage.
+    /// Two digits for each of the first five counts, six for the serial number, five for each challenge, and two for
+    /// the runs of *Play a node* if there are any. Version 4 ends with a further 1, and version 5 with a 2. They
+    /// identify the assignment in results and storage.
     pub fn digits(&self) -> String {
         let [single @ .., runs] = self.counts.map(|count| format!("{count:02}"));
         let digits =

@@ -1,7 +1,8 @@
-//! The results that a lecturer has collected for one assignment: what was received, which results count, and their marks.
+//! The results that a lecturer has collected for one assignment: what was received, which results count, and their
+//! marks.
 //!
-//! Only the received text is stored. Grading generates each problem again, one per step, so the caller can spread it over
-//! time.
+//! Only the received text is stored. Grading generates each problem again, one per step, so the caller can spread it
+//! over time.
 
 use super::assignment::{Assignment, problem};
 use super::challenges::is_solved;

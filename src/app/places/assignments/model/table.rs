@@ -30,11 +30,13 @@ impl Cell {
     fn csv(&self, has_plain_ids: bool) -> String {
         match self {
             Self::Number(number) => number.to_string(),
-            // Where the semicolon is the separator, a spreadsheet would start a new cell, and possibly a formula, there.
+            // Where the semicolon is the separator, a spreadsheet would start a new cell, and possibly a formula,
+            // there.
             Self::Text(text) => quoted(&text.replace(';', ",")),
             // An id that could start a formula, in its cell or after a semicolon, is never plain.
             Self::Id(id) if has_plain_ids && id.starts_with(char::is_alphanumeric) && !id.contains(';') => quoted(id),
-            // Spreadsheets convert even quoted fields to numbers, dates and formulas, but leave a string constant alone.
+            // Spreadsheets convert even quoted fields to numbers, dates and formulas, but leave a string constant
+            // alone.
             Self::Id(id) => quoted(&format!("={}", quoted(id))),
         }
     }

@@ -21,7 +21,7 @@ use crate::session::Session;
 use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
 use std::rc::Rc;
 
-/// How long an event is looked at, in milliseconds: one that changes something, and any other.
+/// How long playback shows an event, in milliseconds: a significant event, and any other.
 const LOOK_MS: [f64; 2] = [450.0, 30.0];
 /// The most search results that are listed.
 pub const FOUND_MAX: usize = 30;
@@ -31,7 +31,7 @@ pub const FINDINGS_MAX: usize = 50;
 pub const ROWS: usize = 50;
 const SECTIONS_MAX: usize = 2_000;
 
-/// The log of a cluster in which a node votes for another whose log is behind, for people without one at hand.
+/// An example log, in which a node votes for a candidate whose log is less up-to-date than its own.
 pub const EXAMPLE: &str = include_str!("example.log");
 
 /// A message for the import or the replay of logs.
@@ -45,9 +45,9 @@ pub enum TraceMsg {
     Find(String),
     /// Starts a simulation from the current state.
     TakeOver,
-    /// Back to the run.
+    /// Closes the logs and returns to the run.
     Close,
-    /// From the replay back to the report.
+    /// Returns from the replay to the report.
     Report,
     /// Selects a test run or Raft group.
     Section(usize),
@@ -76,11 +76,11 @@ pub struct Traced {
     verdicts: Vec<Verdict>,
     is_test_output: bool,
     section: usize,
-    /// What explains its lines, if they are prints.
+    /// The patterns that parse free-form log lines.
     pub patterns: String,
     /// Whether no line was understood without patterns.
     pub needs_patterns: bool,
-    /// What is searched for.
+    /// The search text.
     pub wanted: String,
     /// The selected section.
     pub read: Result<Box<Replay>, ReadError>,
@@ -99,7 +99,7 @@ pub struct Traced {
 }
 
 impl Traced {
-    /// A text that is a trace, or may become one by patterns; `None` if it is something else.
+    /// Imports a text that is a log, or may be one with suitable patterns. `None` for any other text.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
         may_be_log(text).then(|| Self::from_import(Imported::from_text(text, ""), Some(text.to_owned())))
@@ -180,7 +180,7 @@ impl Traced {
         self.patterns = patterns;
     }
 
-    /// Whether it plays.
+    /// Whether the replay is playing.
     #[must_use]
     pub const fn is_going(&self) -> bool {
         self.is_going
@@ -192,7 +192,7 @@ impl Traced {
         self.section
     }
 
-    /// The sections on offer with their labels, and whether these are all.
+    /// The selectable sections with their labels, and whether the list is complete.
     #[must_use]
     pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
         let all = 0..self.verdicts.len();
@@ -354,7 +354,7 @@ impl Traced {
         self.state = Rc::new(state_table(replay, &before));
     }
 
-    /// Moves time.
+    /// Applies a playback command to the replay.
     pub fn move_time(&mut self, msg: TimeMsg) {
         let Ok(replay) = &mut self.read else { return };
         self.shows_report = false;
@@ -382,7 +382,7 @@ impl Traced {
         self.go_to(there);
     }
 
-    /// Lets some real time pass. True if something has happened.
+    /// Advances playback by `elapsed_ms` of real time. Returns true if the replay moved to the next event.
     pub fn tick(&mut self, elapsed_ms: f64) -> bool {
         let Ok(replay) = &mut self.read else { return false };
         if !self.is_going {
@@ -399,10 +399,11 @@ impl Traced {
         true
     }
 
-    /// A run of ours in which the cluster is as it is at this moment, as far as that is known.
+    /// A simulation that starts in the replay's current state, as far as the log shows it. `None` if no section was
+    /// read.
     ///
     /// # Errors
-    /// [`InputError`] if there can be no such cluster.
+    /// [`InputError`] if that state is not a valid cluster.
     pub fn take_over(&self) -> Result<Option<Session>, InputError> {
         self.read.as_deref().ok().map(simulate).transpose()
     }

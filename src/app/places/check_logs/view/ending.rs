@@ -21,7 +21,7 @@ pub struct LastEvent {
     pub before_end_ms: Option<f64>,
     pub term: Option<u32>,
     pub leader: Option<String>,
-    /// The voters of a campaign, by their answer.
+    /// The voters in an election, grouped by their response.
     pub granted: Vec<String>,
     pub rejected: Vec<String>,
     pub unreachable: Vec<String>,
@@ -66,7 +66,7 @@ impl Writer<'_> {
     }
 
     fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
-        // Servers do not log heartbeats, so they may have heard the leader long after naming it.
+        // Nodes do not log heartbeats, so they may have heard from the leader long after naming it.
         let is_heard = matches!(&self.trace.events[event].what, What::Receive(it) if Some(it.from) == leader);
         let (code, what) = match leader.map(|leader| node_name(self.trace, leader)) {
             _ if leader == Some(id) => ("led", label!("trace-last-led")),

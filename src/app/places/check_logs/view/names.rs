@@ -1,4 +1,4 @@
-//! The names of a log's nodes where there is little room.
+//! Shortens the names of a log's nodes where space is limited.
 
 /// Enough for any IPv4 address with a port.
 const HEADING_MAX: usize = 21;
@@ -10,7 +10,7 @@ fn shared(names: &[String], name: &str) -> usize {
     names.iter().filter(|other| *other != name).map(with).min().unwrap_or(0)
 }
 
-/// A name as the heading of a column or lifeline. A long one is cut around the part that differs from the others.
+/// A name as the heading of a column or lifeline. A long name is shortened to the part that differs from the others.
 pub(crate) fn heading(names: &[String], name: &str) -> String {
     let cut = |name: &str| {
         let length = name.chars().count();
@@ -23,7 +23,7 @@ pub(crate) fn heading(names: &[String], name: &str) -> String {
     if own != name && names.iter().any(|other| other != name && cut(other) == own) { name.to_owned() } else { own }
 }
 
-/// The text inside a node on the stage, below its name: `1` for `etcd-1.example.org:2380`.
+/// The text inside a node in the cluster view, below its name: `1` for `etcd-1.example.org:2380`.
 pub(crate) fn label(names: &[String], name: &str) -> String {
     if names.iter().all(|name| name.chars().count() <= LABEL_MAX) {
         return name.to_owned();

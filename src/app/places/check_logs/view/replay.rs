@@ -18,7 +18,7 @@ const MARKS: u64 = 400;
 /// The scale divides the timeline into this many parts, each of whole seconds.
 const SCALE_PARTS: u64 = 6;
 
-/// The words of the protocol that wrote a trace.
+/// The terminology of the protocol that wrote a trace.
 #[must_use]
 pub fn words(replay: &Replay) -> &'static Words {
     trace_words(&replay.trace)
@@ -51,7 +51,7 @@ pub(crate) fn stopped() -> &'static str {
 #[must_use]
 pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     let says = sentence.plain(&names(trace));
-    // Somebody's own name stays as it is.
+    // A custom node name keeps its case.
     if says.starts_with(&label!("details-node")) { capital(&says) } else { says }
 }
 
@@ -80,7 +80,8 @@ pub(crate) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>
     }
 }
 
-/// Who votes: as the leader says, else as whoever knows most says; if nobody says it, all.
+/// The voters according to the node with the highest term that has logged them; the leader takes precedence within a
+/// term. If no node has logged them, all nodes are voters.
 pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
     let says = replay.minds().iter().filter(|mind| mind.voters.is_some_and(|voters| !voters.is_empty()));
     let said = says
@@ -90,7 +91,7 @@ pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
     said.filter(|_| replay.trace.format != Format::Hashicorp).unwrap_or_else(|| ids(replay).map(|(id, _)| id).collect())
 }
 
-/// What is on the stage.
+/// The content of the cluster view at the replay's position.
 #[must_use]
 pub fn scene(replay: &Replay) -> Scene {
     let (words, voters) = (words(replay), voters(replay));
@@ -116,7 +117,7 @@ pub fn scene(replay: &Replay) -> Scene {
             label: super::names::label(&replay.trace.names, name),
             name: plain(&replay.trace, &language().replica_name(words, id, word, known_term, false, None)),
             hint: String::new(),
-            // Somebody of whom nothing is known is drawn as waiting.
+            // A node whose role is unknown is drawn as unattached.
             role: role.or(is_unknown.then_some(RoleKind::Unattached)),
             word,
             is_observer,
@@ -207,7 +208,7 @@ fn flight(replay: &Replay, flying: &Flying) -> Flight {
     }
 }
 
-/// The words beside the stage.
+/// The narration at the replay's position.
 #[must_use]
 pub fn narration(replay: &Replay) -> Narration {
     let leads = |(id, _): (ReplicaId, &Mind)| match role_and_term(replay, id) {

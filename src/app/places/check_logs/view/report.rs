@@ -37,7 +37,7 @@ pub struct ElectionRow {
     pub cause_text: String,
     /// Since the first sign of the cause. This is an estimate, not a bound.
     pub leaderless_ms: Option<f64>,
-    /// Since the first node gave up on the previous leader.
+    /// Since the first node detected the loss of the previous leader.
     pub since_detection_ms: Option<f64>,
     /// The bounds of the time without a leader, and their lines.
     pub leaderless_min_ms: Option<f64>,
@@ -78,7 +78,7 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::Timeout => ("timeout", label!("trace-cause-timeout", leader = leader)),
         Cause::Unreachable => ("unreachable", label!("trace-cause-unreachable", leader = leader)),
         Cause::Transfer => ("transfer", label!("trace-cause-transfer", leader = leader)),
-        // A program's own `stop` line may stand for a crash.
+        // A program's own `stop` line may mean a crash.
         Cause::Shutdown if !trace.format.is_known_system() => {
             ("shutdown", label!("trace-cause-stopped", leader = leader))
         }
@@ -270,7 +270,7 @@ pub struct SectionReport {
     /// For a failed test: the tester's message, and what the recording can say about it.
     pub test_message: Option<String>,
     pub test_advice: Option<String>,
-    /// The first violations, and the number of all.
+    /// The first violations, and the total number.
     pub faults: Vec<Finding>,
     pub violations: usize,
     pub hints: Vec<HintRow>,

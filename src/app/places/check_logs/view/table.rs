@@ -92,7 +92,7 @@ fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) 
         Outline { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
     NodeTable {
         active: replay.last().map(|event| event.node),
-        // Empty places would claim that the logs end here.
+        // Empty cells would imply that the logs end here.
         spare: 0,
         notes: vec![label!(if replay.calls().is_recording() {
             "trace-recorded-legend"

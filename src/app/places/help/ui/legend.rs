@@ -50,7 +50,7 @@ fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
     }
 }
 
-/// The drawing of a sign, around the middle of a picture of 120 by 80.
+/// Draws a symbol of the legend, centred in a picture of 120 by 80.
 fn draw(sign: Sign) -> Html {
     use State::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
     let drawing = match sign {

@@ -11,7 +11,7 @@ use crate::session::Session;
 
 const PREFIX: &str = "attempt.1.";
 
-/// Whose attempt it is.
+/// Identifies the task and the owner of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AttemptKey {
     /// A chapter's, and for an assigned challenge also a student's.

@@ -13,7 +13,7 @@ use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Guess, LessonStart};
 use crate::session::Session;
 
-/// Where a chapter continues.
+/// The state in which a chapter resumes.
 #[derive(Default)]
 pub struct Resumption {
     pub attempt: Option<Session>,
@@ -21,7 +21,7 @@ pub struct Resumption {
     pub answer: Option<Guess>,
 }
 
-/// What has been written so far, so that only changes are written.
+/// Tracks the stored progress, so that only changes are written.
 #[derive(Clone, Debug, Default)]
 pub struct Bookmark {
     /// The lessons that walkthroughs include; empty until they have loaded in the current language.
@@ -65,7 +65,8 @@ impl Bookmark {
         std::mem::replace(&mut self.student, student) != self.student
     }
 
-    /// Gives the challenge the definition and the earlier help of its student. Returns true if the open run is outdated.
+    /// Gives the challenge the definition and the earlier help of its student. Returns true if the open run is
+    /// outdated.
     pub fn assign_challenge(&self, course: &mut Course, outside: &dyn Outside) -> bool {
         let before = course.attempt().map(Attempt::seed);
         let help = help::load(challenge_key(course.name()), self.student(), outside);
@@ -130,7 +131,8 @@ impl Bookmark {
         is_saved
     }
 
-    /// Writes what has changed about the reader's place. Returns false if this save failed and the previous one did not.
+    /// Writes what has changed about the reader's place. Returns false if this save failed and the previous one did
+    /// not.
     pub fn save_progress(&mut self, school: &School, runs: &Runs, outside: &mut dyn Outside) -> bool {
         let progress = self.progress(school, runs);
         // A lesson that was left stays in the URL until there is another run to reload.

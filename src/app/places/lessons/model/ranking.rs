@@ -60,7 +60,7 @@ struct Document {
     is_kafka: bool,
 }
 
-/// Something to look for among the terms of a text.
+/// A pattern that is matched against the terms of a text.
 struct Pattern {
     text: String,
     /// Includes its rarity.

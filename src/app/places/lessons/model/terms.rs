@@ -1,7 +1,7 @@
 //! Splits English and Chinese text into the terms that the search compares.
 //!
-//! English words are stemmed by a few suffix rules, and Chinese text is split into pairs of characters. A stemming crate
-//! would add the tables of all its languages to the download.
+//! English words are stemmed by a few suffix rules, and Chinese text is split into pairs of characters. A stemming
+//! crate would add the tables of all its languages to the download.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -19,8 +19,8 @@ const STOP_WORDS: &str = "a an and are as at be by can could do does for from ha
 
 const KAFKA_WORDS: &str = "kafka kraft kip controller broker observer epoch fetch offset watermark 控制器 观察者 纪元 偏移量 水位 zookeeper zk isr";
 
-/// Each line starts with the word that replaces the others. The Chinese words also divide a sentence into terms, and let
-/// English terms find Chinese text.
+/// Each line starts with the word that replaces the others. The Chinese words also divide a sentence into terms, and
+/// let English terms find Chinese text.
 const SYNONYMS: &str = include_str!("synonyms.txt");
 
 /// Phrases that mean something other than their words.

@@ -15,7 +15,7 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
         }
     };
     let answer = |(place, words, _): (usize, &ChapterWords, Option<Guess>)| {
-        // Which choice is true, the text says itself.
+        // The text already names the correct choice, so only an answer that is a node is added.
         let node = course.answer(place).filter(|guess| words.choices.is_empty() && matches!(guess, Guess::Node(_)));
         let node = node.map(|guess| wording::plain(session, &language().guess(guess, &[]).capital()));
         html! { <li value={(place + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ words.then.clone() }</li> }

@@ -38,7 +38,7 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
     (6, "lessons-scenarios", "lessons-scenarios-about"),
 ];
 
-/// Loads all lessons. `None` if they cannot be had.
+/// Loads all lessons. Returns `None` if that fails.
 pub async fn load() -> Option<Units> {
     loop {
         let code = tongue().code;
@@ -55,7 +55,7 @@ pub async fn load() -> Option<Units> {
     }
 }
 
-/// The size of a picture before it is made as small as its card, in pixels.
+/// The size of a thumbnail before it is scaled down to its card, in pixels.
 const SIZE: (f64, f64) = (640.0, 450.0);
 
 #[derive(Clone, PartialEq, Properties)]

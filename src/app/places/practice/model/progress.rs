@@ -70,7 +70,8 @@ impl Progress {
         self.count(kind, seed, is_correct, &[kind.case(seed).rule()], outside);
     }
 
-    /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it reviews.
+    /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it
+    /// reviews.
     pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn Outside) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
@@ -126,8 +127,8 @@ impl Progress {
         })
     }
 
-    /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if that
-    /// applies and has more reviews.
+    /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if
+    /// that applies and has more reviews.
     #[must_use]
     pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn Outside) -> u64 {
         let (scores, mut draws) = (self.scores(kind, outside), Draws::new(entropy, u8::MAX));

@@ -95,7 +95,8 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
     }
 }
 
-/// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the feedback.
+/// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the
+/// feedback.
 pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, on: &Callback<AnswerMsg>) -> Html {
     let (board, is_open) = (Board::of(attempt), attempt.answer().is_none());
     let response = html! {

@@ -1,4 +1,4 @@
-//! An election by hand: the visitor makes a node time out, and delivers each message. Time stands still.
+//! A manual election: the visitor makes a node time out, and delivers each message. The clock does not advance.
 
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::messages::{Flight, Manner};
@@ -78,7 +78,7 @@ impl Election {
         leaders(sim).find(|&(_, term)| Some(term) == latest)
     }
 
-    /// What the node says that has received the last message.
+    /// The callout of the node that received the last message.
     pub fn callout(&self) -> Option<Callout> {
         story_callout(&self.session, self.vocabulary()).filter(|_| self.last_candidate().is_none())
     }

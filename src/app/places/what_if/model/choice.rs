@@ -66,7 +66,8 @@ impl Choice {
         }
     }
 
-    /// Whether an experiment can show its effect. No preset restarts a node, or reaches the rules that can be disabled safely.
+    /// Whether an experiment can show its effect. No preset restarts a node, or reaches the rules that can be disabled
+    /// safely.
     pub fn has_comparison(self) -> bool {
         let is_reached = self.name == QUORUM || self.variant().is_some_and(|it| it != Variant::PersistentCommit);
         self.impact() != Impact::Unsafe && is_reached

@@ -4,7 +4,7 @@ use crate::app::common::model::worker::{Catch, Job, Report, Task};
 use crate::scenario::Run;
 use crate::session::Condition;
 
-/// What can be looked for; without a condition, any safety property that is broken.
+/// The conditions that can be searched for. `None` means a violation of any safety property.
 pub const AIMS: [Option<Condition>; 5] = [
     None,
     Some(Condition::Leaders(2)),
@@ -66,7 +66,7 @@ pub struct Hunting {
 }
 
 impl Hunting {
-    /// Whether the worker works.
+    /// Whether the worker is searching or shrinking.
     #[must_use]
     pub const fn is_going(&self) -> bool {
         matches!(self.progress, Progress::Looks { .. } | Progress::Shrinks)
@@ -99,14 +99,14 @@ impl Hunting {
         Some(Task::new(run, job).to_json())
     }
 
-    /// Ends all work; what was found stays. False if there was none.
+    /// Marks the search as stopped, and keeps its result. Returns whether it was running.
     pub fn stop(&mut self) -> bool {
         let was_going = self.is_going();
         self.progress = Progress::Rests;
         was_going
     }
 
-    /// Takes a report of the worker; `None` if the worker crashed.
+    /// Handles a report from the worker; `None` means that the worker crashed.
     pub(crate) fn receive(&mut self, report: Option<Report>, now_ms: f64) {
         match report {
             Some(Report::Searching { events, runs }) => {

@@ -145,7 +145,7 @@ impl WhatIf {
         (self.tab, self.measure) = (shown, measure);
     }
 
-    /// Takes a report of the worker; `None` if the worker crashed.
+    /// Handles a report from the worker; `None` means that the worker crashed.
     pub(crate) fn receive(&mut self, report: Option<worker::Report>, outside: &mut dyn Outside) {
         use worker::Report::{NotFound, Playing, Rejected, Results, Searching, Shrinking, Shrunk};
 

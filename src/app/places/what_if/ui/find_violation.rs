@@ -12,7 +12,7 @@ use crate::label;
 use crate::raft::ProtocolSettings;
 use yew::prelude::*;
 
-/// A choice among texts, by their places.
+/// A drop-down list whose options are identified by index.
 fn choice(label: String, all: &[String], now: usize, is_off: bool, on: &Callback<usize>) -> Html {
     let onchange = on.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
@@ -86,7 +86,7 @@ pub fn panel(
     };
     html! {
         <section aria-label={label!("search-find-a-violation")}>
-            // What comes of it stands first, where it is seen without scrolling.
+            // The result comes first, so that it is visible without scrolling.
             <div role="status">
                 if let Some(catch) = &state.catch {
                     { found(catch, !is_going, on_open) }

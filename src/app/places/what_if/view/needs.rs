@@ -6,10 +6,10 @@ use crate::app::stage::narration::view::summary::narration;
 use crate::hunt::without_action;
 use crate::session::Session;
 
-/// All acts of a run before the present moment, in order.
+/// Each action before the current position, in order, with the outcome of the run without it.
 ///
 /// # Panics
-/// If the run cannot be played again.
+/// If the run cannot be replayed without one of its actions.
 #[must_use]
 pub fn needs(session: &Session) -> Vec<Need> {
     let record = session.run();

@@ -11,7 +11,7 @@ use crate::session::Session;
 /// Address bars show about this many characters, and copy a longer URL unreliably.
 pub const ADDRESS_MAX: usize = 32_000;
 
-/// What the browser has to do with its history.
+/// The pending changes to the browser's history.
 pub struct HistoryWork {
     pub changes: Vec<HistoryChange>,
     /// After how many milliseconds to ask again, because the address is not yet up to date.

@@ -1,4 +1,4 @@
-//! Shows what a route names. Whatever the page already has of it stays as it is.
+//! Opens the content that a route names. Content that is already open is left unchanged.
 
 use super::history::Cause;
 use super::{App, Download, PracticePage};

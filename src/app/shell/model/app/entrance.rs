@@ -1,4 +1,5 @@
-//! Decides where a visit without a link begins: on the first screen, in the lesson that the user left, or in the sandbox.
+//! Decides where a visit without a link begins: on the first screen, in the lesson that the user left, or in the
+//! sandbox.
 //!
 //! `www/early.js` makes the first of these decisions again, before the first paint.
 

@@ -3,8 +3,8 @@
 use super::entry::Entry;
 use crate::app::common::model::route::{Parameters, Route, Screen};
 
-/// Browsers reject frequent changes of the history. The strictest limit is 100 in 30 seconds, so the address follows the
-/// run at once for this many changes, and then only at this interval, in milliseconds.
+/// Browsers reject frequent changes of the history. The strictest limit is 100 in 30 seconds, so the address follows
+/// the run at once for this many changes, and then only at this interval, in milliseconds.
 const BURST: f64 = 30.0;
 const INTERVAL_MS: f64 = 500.0;
 

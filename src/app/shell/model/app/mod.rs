@@ -74,7 +74,7 @@ impl<T: Into<PageMsg>> From<T> for AppMsg {
     }
 }
 
-/// What the place *Practice* shows.
+/// The content of the place *Practice*.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PracticePage {
     Problems(Request),
@@ -91,7 +91,7 @@ pub enum Download {
     Complete,
 }
 
-/// What the model must know about the browser before it opens a link.
+/// The facts about the browser that the model needs before it opens a link.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Surroundings {
     /// Whether the page is in a frame of another page.

@@ -1,4 +1,4 @@
-//! Does the worker's tasks.
+//! Runs the worker's tasks.
 
 use crate::app::common::model::worker::{Catch, Job, Report, Task};
 use crate::app::common::view::{counterexample, wording};

@@ -50,7 +50,7 @@ impl Root {
         self.contents = source.contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
         let narration = source.narration().unwrap_or_default();
         if *self.narration != narration {
-            // The names under the pointer are others now.
+            // The text has changed, so the pointer may no longer be over the same node names.
             self.pointed = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
@@ -108,7 +108,7 @@ impl Root {
         self.app.page().choices.is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
     }
 
-    /// Reads the sizes of what is drawn by size. True if one has changed.
+    /// Measures the elements whose drawings depend on their size. Returns true if a size has changed.
     pub(super) fn measure(&mut self) -> bool {
         let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
         let has_main = self.main.measure();
@@ -118,7 +118,7 @@ impl Root {
 
     pub(super) fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.frame = None;
-        // The first frame after a rest has no time behind it.
+        // No time elapses in the first frame after an idle period.
         let elapsed_ms = self.frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
         self.frame_ms = Some(now_ms);
         let is_due = !self.app.page().is_moving() || now_ms - self.measured_ms >= MEASURE_MS;

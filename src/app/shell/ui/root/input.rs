@@ -23,7 +23,7 @@ use gloo_utils::document;
 use wasm_bindgen::JsCast;
 
 impl Root {
-    /// Whether a lesson asks for a node, so that pressing one is an answer.
+    /// Whether a lesson asks for a node, so that selecting one answers the question.
     pub(super) fn asks_for_node(&self) -> bool {
         self.app.page().school.course().is_some_and(|course| {
             course.has_question() && course.is_about_nodes() || course.is_open() && course.majorities().is_some()

@@ -255,7 +255,7 @@ impl Root {
         });
     }
 
-    /// Does what the model is waiting for.
+    /// Performs the browser work that the model is waiting for, such as history changes and downloads.
     fn serve_model(&mut self) {
         self.serve_history();
         let places = self.app.places();

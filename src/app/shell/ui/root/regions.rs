@@ -144,7 +144,7 @@ impl Root {
         self.app.page().scene.as_ref().map_or(0, |scene| scene.nodes.len())
     }
 
-    /// What stands on paper below the picture: the time, all logs, and the link.
+    /// The content that is printed below the picture: the time, all logs and the link, or a lesson's handout.
     pub(super) fn sheet(&self, session: &Session) -> Html {
         if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);

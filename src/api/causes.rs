@@ -1,4 +1,4 @@
-//! Causes, outcomes and histories. The command gives the same JSON.
+//! Causes, outcomes and histories. The `raftwerk` command produces the same JSON.
 
 use super::{Simulation, error, read, write};
 use crate::cause::Topic;
@@ -26,7 +26,8 @@ extern "C" {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// The chain of events behind a topic of this moment, or behind the most pressing one; `null` if there is none.
+    /// Returns the chain of events that caused a topic in the current state, by default the most important topic.
+    /// Returns `null` if there is none.
     ///
     /// # Errors
     /// A `RaftwerkError` if there is no such topic.
@@ -37,7 +38,8 @@ impl Simulation {
         write(&crate::reports::stable_causes(&self.0, topic))
     }
 
-    /// How the election in progress, or the next one, can end. The counts come from `runs` continuations, 1,000 by default.
+    /// Lists the possible outcomes of the current or next election. The counts come from `runs` continuations, 1,000 by
+    /// default.
     ///
     /// # Errors
     /// A `RaftwerkError` for more than 10,000 runs.

@@ -1,4 +1,4 @@
-//! The cluster at a moment, as plain data, and acts that take many commands.
+//! The state of the cluster as plain data, and actions that consist of many commands.
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
@@ -29,7 +29,7 @@ extern "C" {
     pub type LinksValue;
 }
 
-/// A log as runs of records of one epoch.
+/// Run-length encodes a log as pairs of an epoch and a number of entries.
 fn runs(log: &Log) -> Vec<(u32, u32)> {
     let mut runs: Vec<(u32, u32)> = Vec::new();
     for entry in (log.start().end_offset..).map_while(|offset| log.get(offset)) {
@@ -41,7 +41,7 @@ fn runs(log: &Log) -> Vec<(u32, u32)> {
     runs
 }
 
-/// What a leader knows of a node; of itself it knows no next entry.
+/// Converts a leader's replication state for a node. The leader has no next index for itself.
 fn peer(view: &PeerView, leader: ReplicaId, first: u64) -> Peer {
     Peer {
         node: view.id.0 + 1,
@@ -152,7 +152,7 @@ impl Simulation {
         }
     }
 
-    /// The cluster at this moment.
+    /// Returns the current state of the cluster.
     ///
     /// # Errors
     /// None.
@@ -174,7 +174,7 @@ impl Simulation {
         })
     }
 
-    /// What a node would send if it heard a message that nobody has sent. Nothing changes.
+    /// Returns the messages that a node would send if it received a hypothetical request. The simulation is unchanged.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -202,7 +202,7 @@ impl Simulation {
         write(&then.flights().filter(is_new).map(|flight| self.message(&then, flight)).collect::<Vec<_>>())
     }
 
-    /// The entries of a node's log, from one on, counted as the protocol does; 10,000 at most.
+    /// Lists up to 10,000 entries of a node's log, starting at the Raft index or KRaft offset `from`.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -221,7 +221,7 @@ impl Simulation {
         write(&(start..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
     }
 
-    /// Lets all messages arrive that are on their way, of some nodes or to some if that is wanted. Gives how many.
+    /// Delivers all messages in flight, or those that match a sender or receiver. Returns the number delivered.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -231,10 +231,10 @@ impl Simulation {
         self.0.transaction(|session| deliver(session, &ends))
     }
 
-    /// Lets messages arrive until none is on its way. No time passes. Gives how many.
+    /// Delivers messages until none is in flight, without advancing time. Returns the number delivered.
     ///
     /// # Errors
-    /// A `RaftwerkError` if they never end.
+    /// A `RaftwerkError` if the network never becomes idle.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         let overloaded =
             |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|it| it.fault == Fault::TaskLoop).count();
@@ -252,7 +252,7 @@ impl Simulation {
         })
     }
 
-    /// Cuts all links between nodes but these, each a sender and a receiver.
+    /// Blocks all links between nodes except the given ones, which are restored. Each link is a sender and a receiver.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.

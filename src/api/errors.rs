@@ -1,4 +1,5 @@
-//! What the package throws: an `Error` with the name `RaftwerkError`, a code, and the path of the field.
+//! The errors that the package throws. Each is an `Error` named `RaftwerkError`, with a code and the path of the
+//! invalid field.
 
 use crate::reports::wording;
 use crate::scenario::link::LinkError;
@@ -7,7 +8,7 @@ use crate::session::{ActError, Session};
 use js_sys::{Error, Reflect};
 use wasm_bindgen::JsValue;
 
-/// An error.
+/// Creates a `RaftwerkError`. A non-empty path is prefixed to the message.
 pub fn error(code: &str, path: &str, message: &str) -> JsValue {
     let shown = if path.is_empty() { message.to_owned() } else { format!("{path}: {message}") };
     let error = Error::new(&shown);

@@ -1,4 +1,4 @@
-//! Experiments, played in pieces so that the caller can stop them. `package/hunt.js` makes a promise of that.
+//! Runs experiments incrementally, so that the caller can cancel them. `package/hunt.js` wraps this in a promise.
 
 use super::{Simulation, input_error, read};
 use crate::experiment::{Design, Report, Study};
@@ -29,7 +29,7 @@ impl Experimenter {
             .map_err(|error| input_error(&error))
     }
 
-    /// Plays trials of about this many events, and returns whether all have been played.
+    /// Runs trials for about `events` events, and returns whether all trials are complete.
     ///
     /// # Errors
     /// A `RaftwerkError` if the limit on events is exceeded.

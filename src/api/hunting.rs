@@ -1,4 +1,5 @@
-//! Hunting and shrinking, piece by piece, so that whoever asked can stop. `package/hunt.js` makes a promise of each.
+//! Searches for runs and shrinks them incrementally, so that the caller can cancel. `package/hunt.js` wraps each
+//! operation in a promise.
 
 use super::shapes::{Need, Wanted};
 use super::{Simulation, error, input_error, no_entry, read, write};
@@ -10,7 +11,7 @@ use crate::scenario::{Code, from_current, v1};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;
 
-/// More nodes than any cluster has that a hunt draws itself.
+/// An upper bound on the number of nodes in the clusters that a search generates.
 const NODES: u8 = 9;
 
 #[wasm_bindgen]
@@ -35,7 +36,7 @@ fn suits(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
     if suits { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
 }
 
-/// Looks for a run that breaks a safety property, or in which something is so.
+/// Searches for a run that violates a safety property, or in which a condition holds.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Hunter(Hunt);
@@ -50,7 +51,7 @@ impl Hunter {
         let cluster = scenario.map(from_current).transpose().map_err(|error| input_error(&error))?;
         suits(condition, cluster.as_ref().map_or(NODES, |cluster| cluster.replicas))?;
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
-        // Entries are counted as the protocol does; without one, as KRaft does.
+        // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
         let first = family.map_or(0, |family| language().words(family).first);
         let condition = condition.map(|it| it.counted_from(first).ok_or_else(no_entry)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
@@ -69,7 +70,7 @@ impl Hunter {
         ))
     }
 
-    /// Looks at about so many events more, and gives what was found.
+    /// Continues the search for about `events` events, and returns the run if one is found.
     ///
     /// # Errors
     /// None.
@@ -77,20 +78,20 @@ impl Hunter {
         self.0.search(events.into()).as_ref().map(simulation).transpose()
     }
 
-    /// How many events have been checked.
+    /// The number of events checked so far.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.0.events()
     }
 
-    /// How many runs have been begun.
+    /// The number of runs started so far.
     #[must_use]
     pub fn runs(&self) -> u64 {
         self.0.runs()
     }
 }
 
-/// Makes a run smaller that shows something.
+/// Shrinks a run while preserving its violation or condition.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Shrinker(Shrink);
@@ -98,7 +99,8 @@ pub struct Shrinker(Shrink);
 #[wasm_bindgen]
 impl Shrinker {
     /// # Errors
-    /// A `RaftwerkError` if nothing is shown at the moment of the run.
+    /// A `RaftwerkError` if the condition does not hold at the run's position or, without a condition, if no safety
+    /// property is violated.
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Simulation, condition: Option<ConditionValue>) -> Result<Self, JsValue> {
         let condition: Option<Condition> =
@@ -117,12 +119,12 @@ impl Shrinker {
         Ok(Self(Shrink::of(found.ok_or_else(nothing)?)))
     }
 
-    /// Tries one thing. False if nothing is left to try.
+    /// Tries one simplification. Returns false if none is left to try.
     pub fn step(&mut self) -> bool {
         self.0.step()
     }
 
-    /// How many acts are left.
+    /// The number of actions in the smallest run so far.
     #[must_use]
     pub fn acts(&self) -> usize {
         self.0.smallest().run.commands.len()
@@ -139,7 +141,7 @@ impl Shrinker {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// What was done so far, and how things would stand now without each of these acts.
+    /// Lists the actions so far, each with the outcome that the run would have had without it.
     ///
     /// # Errors
     /// None.

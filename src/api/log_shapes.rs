@@ -4,7 +4,7 @@ use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, Las
 use serde::Serialize;
 use tsify::Tsify;
 
-/// What was found in the logs of a real cluster.
+/// The elections and violations found in the logs of a real cluster.
 #[derive(Serialize, Tsify)]
 pub struct Judgement {
     /// The elections of all sections, in order.
@@ -13,13 +13,13 @@ pub struct Judgement {
     pub faults: Vec<Verdict>,
     /// The test runs and Raft groups, which are checked separately.
     pub sections: Vec<LogSection>,
-    /// How many lines were understood.
+    /// The number of lines that were understood.
     pub events: u32,
     /// The names of the nodes of all sections.
     pub nodes: Vec<String>,
-    /// How many lines were left out.
+    /// The number of other lines, which were skipped.
     pub others: u32,
-    /// How many of those are invalid trace lines. Unless this is 0, the result is incomplete.
+    /// The number of skipped lines that are invalid trace lines. Unless this is 0, the result is incomplete.
     pub rejected: u32,
     /// The first 100 rejected lines, with reasons.
     pub unread: Vec<Unread>,
@@ -81,7 +81,7 @@ pub struct LoggedElection {
     pub cause_at: Option<LogLine>,
 }
 
-/// What a node did wrong.
+/// A proven violation.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Verdict {
@@ -92,11 +92,11 @@ pub struct Verdict {
     pub line: u32,
     pub node: String,
     pub text: String,
-    /// The rule that forbids it, and its source.
+    /// The violated rule, and its source.
     pub rule: String,
     /// All lines of the proof.
     pub evidence: Vec<LogLine>,
-    /// What each of those lines says.
+    /// A description of each of those lines.
     pub evidence_text: Vec<String>,
     /// A code from `traces.md`.
     pub code: String,
@@ -135,7 +135,7 @@ pub struct LogHint {
     pub terms: Option<u32>,
     /// The first and the last line of the pattern.
     pub evidence: Vec<LogLine>,
-    /// What those lines say, if they are messages.
+    /// A description of each of those lines, if they are messages.
     pub evidence_text: Vec<String>,
 }
 
@@ -161,7 +161,7 @@ impl From<HintRow> for LogHint {
     }
 }
 
-/// The last time that a node did something.
+/// A node's last event of one kind.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct LogLastEvent {
@@ -173,7 +173,7 @@ pub struct LogLastEvent {
     pub before_end_ms: Option<f64>,
     pub term: Option<u32>,
     pub leader: Option<String>,
-    /// The voters of a campaign, by their answer.
+    /// The voters in the node's last election, grouped by their response.
     pub granted: Vec<String>,
     pub rejected: Vec<String>,
     pub unreachable: Vec<String>,
@@ -211,7 +211,7 @@ pub struct LogSection {
     pub test: Option<String>,
     /// The tester's message about a failure, or a panic with its first frame.
     pub test_message: Option<String>,
-    /// What the recording can say about the failure, beyond violations and hints.
+    /// Advice about the failure that the recording supports, beyond violations and hints.
     pub test_advice: Option<String>,
     /// The number of violations, including those that `faults` omits.
     pub violations: u32,
@@ -230,7 +230,7 @@ pub struct SkippedCheck {
     pub text: String,
 }
 
-/// A line that was left out.
+/// A rejected line, with the reason.
 #[derive(Serialize, Tsify)]
 pub struct Unread {
     pub file: String,

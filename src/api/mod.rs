@@ -1,7 +1,7 @@
-//! The JavaScript package: a run without a page. `docs/reference/api.md` shows it.
+//! The JavaScript package, which runs simulations without the page. `docs/reference/api.md` documents it.
 //!
-//! Plain data goes in and comes out; what goes in passes the one validator. 64-bit numbers are text in data and `bigint` where
-//! they stand alone. Every call either does all it says or throws and changes nothing.
+//! Arguments and results are plain data, and all input passes the shared validator. A 64-bit number is a decimal string
+//! within an object, and a `bigint` on its own. Every call either succeeds completely, or throws and changes nothing.
 
 mod causes;
 mod cluster;
@@ -32,9 +32,9 @@ use shapes::{
 };
 use wasm_bindgen::prelude::*;
 
-/// Steps at most in one `run` that names no number.
+/// The default for the maximum number of events in one call of `run`.
 const RUN_STEPS: u64 = 1_000_000;
-/// The most events listed as pending, and steps as trace.
+/// The maximum number of pending events, steps or log entries that one call returns.
 const LIST_MAX: usize = 10_000;
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -51,10 +51,10 @@ extern "C" {
     /// `bigint | number | string`
     #[wasm_bindgen(typescript_type = "Whole")]
     pub type Whole;
-    /// `RunOptions`
+    /// `Options`
     #[wasm_bindgen(typescript_type = "Options")]
     pub type OptionsValue;
-    /// `Question`
+    /// `Asked`
     #[wasm_bindgen(typescript_type = "Asked")]
     pub type QuestionValue;
     /// `State`
@@ -92,15 +92,15 @@ extern "C" {
     pub type DiffersValue;
 }
 
-/// Reads plain data. It goes through JSON text, a `bigint` as decimal text: so the one reader of the house, with its limits,
-/// finds what is too deep, too long, misspelt or goes round in a circle.
+/// Deserializes plain data through JSON text, in which a `bigint` becomes a decimal string. The shared JSON reader and
+/// its limits then reject input that is too deep, too long or misspelt. A cyclic value fails the conversion to JSON.
 fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, JsValue> {
     read_json(what, &json_text(what, value)?).map_err(|problem| input_error(&problem))
 }
 
 fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
     let mut replace = |_, value: JsValue| {
-        // JSON would make nothing of it.
+        // JSON would turn NaN and the infinities into `null`.
         if value.as_f64().is_some_and(|number| !number.is_finite()) {
             return Err(JsError::new("expected a number"));
         }
@@ -111,7 +111,7 @@ fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
     text.ok_or_else(|| error(Code::Shape.name(), what, "expected JSON-compatible data"))
 }
 
-/// Writes plain data: objects, arrays, text, numbers that JavaScript does not round.
+/// Serializes a value as plain data: objects, arrays, strings, and numbers that JavaScript represents exactly.
 fn write<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     Ok(value
@@ -131,7 +131,7 @@ fn add_alias(object: &JsValue, key: &str, alias: &str) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// What is wrong with entry 0 where the first one is 1.
+/// The error for index 0 in a protocol whose indexes start at 1.
 fn no_entry() -> JsValue {
     error(Code::Range.name(), "offset", "log indexes start at 1")
 }
@@ -141,13 +141,14 @@ fn node(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
     id.map(ReplicaId).ok_or_else(|| error(Code::NoSuch.name(), path, &format!("there is no node {number}")))
 }
 
-/// A run: a cluster, its network and its clock.
+/// A simulated cluster, with its network and its virtual clock.
 #[wasm_bindgen]
 pub struct Simulation(Session);
 
 #[wasm_bindgen]
 impl Simulation {
-    /// A run at the moment its scenario names; without one, a first election of the paper's Raft.
+    /// Creates a simulation at the position that the scenario specifies. The default is a new Raft cluster before its
+    /// first election.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -163,10 +164,10 @@ impl Simulation {
         Session::from_run(record).map(Self).map_err(|error| input_error(&error))
     }
 
-    /// The run of a link: a whole address, or what stands behind its `#`.
+    /// Opens the run in a shared link, given as a full URL or as the fragment after its `#`.
     ///
     /// # Errors
-    /// A `RaftwerkError`; also if there is no run in the address.
+    /// A `RaftwerkError` if the link is invalid or contains no run.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
         let record = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
@@ -174,7 +175,8 @@ impl Simulation {
         Session::from_run(record).map(Self).map_err(|error| input_error(&error))
     }
 
-    /// Where a link's replay first differs from the run that was shared; `null` if it does not.
+    /// Returns the first point at which the replay of a link differs from the run that was shared, or `null` if they
+    /// match.
     ///
     /// # Errors
     /// None.
@@ -185,7 +187,7 @@ impl Simulation {
         }))
     }
 
-    /// What can happen next, in order.
+    /// Lists the pending events in the order in which they will run, up to 10,000.
     ///
     /// # Errors
     /// None.
@@ -206,10 +208,10 @@ impl Simulation {
         write(&all)
     }
 
-    /// Takes the next step, or runs the pending event of that name now. False if nothing is left to do.
+    /// Runs the next event, or the pending event with the given name. Returns false if no event is left.
     ///
     /// # Errors
-    /// A `RaftwerkError` if no event of that name is to come.
+    /// A `RaftwerkError` if no event with that name is pending.
     pub fn step(&mut self, name: Option<String>) -> Result<bool, JsValue> {
         let Some(name) = name else { return Ok(self.0.step()) };
         let events = self.0.sim().pending();
@@ -221,13 +223,14 @@ impl Simulation {
         Ok(true)
     }
 
-    /// Takes one step back.
+    /// Goes back by one event.
     #[wasm_bindgen(js_name = stepBack)]
     pub fn step_back(&mut self) {
         self.0.step_back();
     }
 
-    /// Goes on until a time, for so many events, or until something is so; says why it stopped.
+    /// Runs until a time, an event count or a condition is reached, a safety property is violated, or no event is left.
+    /// Returns the reason for stopping.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -268,10 +271,11 @@ impl Simulation {
         write(&Stopped { reason, events: v1::Big(self.0.position() - begin) })
     }
 
-    /// Does something to the cluster, here, and says what came of it. A node may refuse what it is asked for.
+    /// Applies a command at the current position, and returns its result. If a node rejects the request, the result's
+    /// `refused` gives the reason.
     ///
     /// # Errors
-    /// A `RaftwerkError` if it cannot be done; then nothing has changed.
+    /// A `RaftwerkError` if the command is invalid or cannot be executed. The simulation is then unchanged.
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
         let command = action_from_wire(&read("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(command)?;
@@ -284,10 +288,10 @@ impl Simulation {
         })
     }
 
-    /// Lets a node campaign until it leads. Time passes meanwhile.
+    /// Makes a node start an election, and runs until it is the leader. Virtual time advances meanwhile.
     ///
     /// # Errors
-    /// A `RaftwerkError` if it is not elected, with the reason.
+    /// A `RaftwerkError` with the reason if the node is not elected.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
         let id = node("node", of, self.0.sim().replicas())?;
         self.0.forget_others();
@@ -300,47 +304,48 @@ impl Simulation {
         })
     }
 
-    /// Goes to a position, back or forward, as far as the run is known.
+    /// Seeks backward or forward to a position, which is limited to `length()`.
     ///
     /// # Errors
-    /// A `RaftwerkError` if it is no whole number.
+    /// A `RaftwerkError` if the position is not a non-negative integer.
     pub fn seek(&mut self, position: Whole) -> Result<(), JsValue> {
         let step = read::<Number>("position", &position)?.0;
         self.0.seek(step.min(self.0.length()));
         Ok(())
     }
 
-    /// How many events have happened.
+    /// The current position, which is the number of events that have run.
     #[must_use]
     pub fn position(&self) -> u64 {
         self.0.position()
     }
 
-    /// How many events are known.
+    /// The number of known events, including those after the current position.
     #[must_use]
     pub fn length(&self) -> u64 {
         self.0.length()
     }
 
-    /// The time, in microseconds.
+    /// The current virtual time, in microseconds.
     #[must_use]
     pub fn now(&self) -> u64 {
         self.0.playhead_us()
     }
 
-    /// The steps from one position to another (by the position after each). A negative start counts back from the end.
+    /// Lists the steps from `from` to `to`, inclusive. A step is identified by the position after it. A negative `from`
+    /// counts back from `to`.
     ///
     /// # Errors
-    /// A `RaftwerkError` if one is no whole number, or they are too many.
+    /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn trace(&self, from: Whole, to: Whole) -> Result<LinesValue, JsValue> {
         let (first, last) = self.span(&from, &to)?;
         write(&self.lines(first, last))
     }
 
-    /// What happened in the step that ends at a position, and why.
+    /// Explains the step that ends at a position.
     ///
     /// # Errors
-    /// A `RaftwerkError` if there is none.
+    /// A `RaftwerkError` if no step ends at that position.
     pub fn explain(&self, position: Whole) -> Result<SaidValue, JsValue> {
         let step = read::<Number>("position", &position)?.0;
         let mut said = None;
@@ -359,7 +364,8 @@ impl Simulation {
         write(&said)
     }
 
-    /// Asks why something is not so at this moment.
+    /// Explains why an entry is not committed, or why a node or the cluster cannot elect a leader, in the current
+    /// state.
     ///
     /// # Errors
     /// A `RaftwerkError` that names the field.
@@ -385,7 +391,7 @@ impl Simulation {
     /// Message counts and leadership times since a time in microseconds, or since the start.
     ///
     /// # Errors
-    /// A `RaftwerkError` if it is no whole number.
+    /// A `RaftwerkError` if the time is not a non-negative integer.
     pub fn costs(&self, since: Option<Whole>) -> Result<CostsValue, JsValue> {
         let since = since.map_or(Ok(0), |since| read::<Number>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.0, since);
@@ -399,7 +405,7 @@ impl Simulation {
         Ok(result)
     }
 
-    /// The safety properties that were broken so far.
+    /// Lists the violations of safety properties so far.
     ///
     /// # Errors
     /// None.
@@ -420,7 +426,7 @@ impl Simulation {
         write(&all)
     }
 
-    /// The digests here: of the state, of what the protocol did, and of the whole run.
+    /// Returns the digests of the current state, of the protocol's behaviour, and of the whole run.
     ///
     /// # Errors
     /// None.
@@ -430,7 +436,7 @@ impl Simulation {
         write(&Digest { state: hex(digests.state), protocol: hex(digests.protocol), run: hex(digests.run) })
     }
 
-    /// The run as a scenario, at this moment.
+    /// Returns the run as a scenario that opens at the current position.
     ///
     /// # Errors
     /// None.
@@ -438,7 +444,7 @@ impl Simulation {
         write(&to_current(&self.0.run()))
     }
 
-    /// A link to the run at this moment: a whole address.
+    /// Returns a URL that opens the run at the current position. `base` is the address of the page.
     #[must_use]
     pub fn link(&self, base: Option<String>) -> String {
         let base = base.unwrap_or_else(|| "https://raftwerk.example/".into());
@@ -447,10 +453,10 @@ impl Simulation {
         format!("{base}#{}", record.to_link())
     }
 
-    /// The steps from one position to another as a Mermaid sequence diagram.
+    /// Returns the steps from `from` to `to` as a Mermaid sequence diagram. A negative `from` counts back from `to`.
     ///
     /// # Errors
-    /// A `RaftwerkError` if one is no whole number, or they are too many.
+    /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {
         let (first, last) = self.span(&from, &to)?;
         Ok(export::mermaid(&self.0, first, last))
@@ -458,13 +464,13 @@ impl Simulation {
 }
 
 impl Simulation {
-    /// There is one future here: what was known of another is forgotten.
+    /// Performs an action. The package has no branches or undo, so it first discards those of the session.
     fn act(&mut self, action: impl Into<Action>) -> Result<(), JsValue> {
         self.0.forget_others();
         self.0.perform(action.into()).map_err(|error| act_error(&self.0, &error))
     }
 
-    /// A condition of somebody who counts entries as the protocol does.
+    /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.
     fn condition(&self, condition: Condition) -> Result<Condition, JsValue> {
         if !condition.suits(self.0.sim().replicas()) {
             return Err(error(Code::NoSuch.name(), "condition", "there is no such node"));
@@ -472,7 +478,7 @@ impl Simulation {
         condition.counted_from(wording::words(&self.0).first).ok_or_else(no_entry)
     }
 
-    /// The first and the last of some steps. A negative start counts back from the last one.
+    /// Reads the first and last step of a range. A negative start counts back from the last step.
     fn span(&self, from: &JsValue, to: &JsValue) -> Result<(u64, u64), JsValue> {
         let last = read::<Number>("to", to)?.0;
         let first = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {

@@ -1,4 +1,4 @@
-//! Why something happened, as codes and numbers: sentences may be worded anew, these stay.
+//! Converts reasons to codes and arguments, which stay stable when the sentences are reworded.
 
 use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
@@ -7,7 +7,7 @@ use crate::session::Session;
 use crate::sim::{StepTrace, TraceEvent, TraceEventKind};
 use serde::Serialize;
 
-/// The name of the reason why a node refused what it was asked for.
+/// The reason code for a request that a node rejected.
 pub fn refusal(why: &RequestError) -> String {
     match why {
         RequestError::Append(why) => reason(why).0,
@@ -21,7 +21,7 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
     Noted { node: node.0 + 1, code, args, text: wording::plain(session, says), reference: says.reference }
 }
 
-/// Everything that a step said, in order.
+/// Returns all notes of a step, in order.
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let phrases = wording::step_phrases(session, trace.events);
     let note = |event: &TraceEvent| match event.what {

@@ -1,4 +1,4 @@
-//! What comes out of the package, and small things that go in, as plain data. `types.d.ts` holds the scenario's own.
+//! The package's results and small arguments, as plain data. `types.d.ts` declares the types that are not generated.
 
 use crate::raft::RoleKind;
 use crate::scenario::v1::{self, Big};
@@ -9,29 +9,29 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use tsify::Tsify;
 
-/// Something that can happen next.
+/// An event that can run next.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Pending {
-    /// Its name: `link 2>3 #17`, `timer 3 election timeout #4`.
+    /// The event's name: `link 2>3 #17`, `timer 3 election timeout #4`.
     pub name: String,
-    /// When it is due, in microseconds.
+    /// The time at which it is due, in microseconds.
     #[tsify(type = "Big")]
     pub at_us: Big,
-    /// What it is.
+    /// A description of the event.
     pub text: String,
-    /// Where it happens: a node, or a client from 101 on.
+    /// The node at which it runs. Clients are numbered from 101.
     pub node: u8,
-    /// Who sent it; `null` if it is no message.
+    /// The sender; `null` if the event is not a message delivery.
     pub from: Option<u8>,
-    /// Its number on its link, or how often its timer was armed.
+    /// The message's sequence number on its link, or the number of times that the timer has been set.
     pub number: u32,
-    /// The command that makes it happen now.
+    /// The command that runs the event now.
     #[tsify(type = "Command")]
     pub run_now: v1::CurrentCommand,
 }
 
-/// A whole number below 2^64, as a number or as text.
+/// A non-negative integer below 2^64, given as a number or a decimal string.
 #[derive(Clone, Copy)]
 pub struct Whole(pub u64);
 
@@ -53,17 +53,17 @@ impl<'de> Deserialize<'de> for Whole {
     }
 }
 
-/// When a run stops. The first that is so counts.
+/// The limits of `run`, which stops at the first one that it reaches.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Options {
-    /// At this time, in microseconds.
+    /// The virtual time at which to stop, in microseconds.
     #[tsify(optional, type = "Whole")]
     pub until: Option<Whole>,
-    /// After so many events; a million without.
+    /// The maximum number of events. The default is 1,000,000.
     #[tsify(optional)]
     pub max_events: Option<u32>,
-    /// When this is so.
+    /// A condition on which to stop.
     #[serde(deserialize_with = "super::preview::condition")]
     #[tsify(optional, type = "Condition | PreviewCondition")]
     pub condition: Option<Condition>,
@@ -79,23 +79,23 @@ pub struct Stopped {
     pub events: Big,
 }
 
-/// A question about this moment.
+/// A question about the current state.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[expect(clippy::enum_variant_names, reason = "these are the questions as JavaScript has them")]
 pub enum Asked {
-    /// Why is this entry not committed? Entries are counted as the protocol does.
+    /// Why is this entry not committed? `offset` is a Raft index from 1, or a KRaft offset from 0.
     WhyNotCommitted {
         #[tsify(type = "Whole")]
         offset: Whole,
     },
     /// Why can this node not be elected?
     WhyNotElected { node: u32 },
-    /// Why can nobody be elected?
+    /// Why can no node be elected?
     WhyNobodyElected,
 }
 
-/// The cluster at a moment.
+/// The state of the cluster.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct State {
@@ -104,7 +104,7 @@ pub struct State {
     pub position: Big,
     #[tsify(type = "Big")]
     pub now_us: Big,
-    /// Who leads: the leader with the highest epoch.
+    /// The leader with the highest term or epoch; `null` if there is none.
     pub leader: Option<u8>,
     pub nodes: Vec<Node>,
     /// The messages in flight.
@@ -112,27 +112,27 @@ pub struct State {
     pub clients: Vec<Client>,
 }
 
-/// What a leader knows of a node.
+/// A leader's replication state for one node.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Peer {
     pub node: u8,
     pub is_voter: bool,
-    /// How much of its log is known to be the leader's.
+    /// The number of entries known to match the leader's log: Raft's matchIndex, or KRaft's end offset.
     #[tsify(type = "Big | null")]
     pub matched: Option<Big>,
-    /// The next entry that is sent to it; `null` where nodes fetch entries themselves.
+    /// Raft's nextIndex; `null` for the leader itself, and in KRaft, where followers fetch.
     #[tsify(type = "Big | null")]
     pub next: Option<Big>,
-    /// When it was last heard, by the leader's clock.
+    /// When the leader last heard from the node, in microseconds on the leader's clock.
     #[tsify(type = "Big | null")]
     pub heard_us: Option<Big>,
 }
 
-/// A client of the cluster, and what it knows of its requests.
+/// A client of the cluster, and the outcomes of its requests as it knows them.
 #[derive(Serialize, Tsify)]
 pub struct Client {
-    /// Its number, from 101.
+    /// The client's number, from 101.
     pub client: u8,
     pub requests: Vec<Asking>,
 }
@@ -146,35 +146,35 @@ pub struct Asking {
     pub attempts: u8,
     #[tsify(type = "\"waits\" | \"asked\" | \"committed\" | \"refused\" | \"unknown\"")]
     pub outcome: &'static str,
-    /// Where it is committed.
+    /// The index or offset at which the request was committed; otherwise `null`.
     #[tsify(type = "Big | null")]
     pub offset: Option<Big>,
 }
 
-/// An entry of a log.
+/// A log entry.
 #[derive(Serialize, Tsify)]
 pub struct Entry {
-    /// Its place, as the protocol counts: an offset from 0, or an index from 1.
+    /// The entry's position: a Raft index from 1, or a KRaft offset from 0.
     #[tsify(type = "Big")]
     pub offset: Big,
     pub epoch: u32,
-    /// What it holds.
+    /// A description of the entry's content.
     pub text: String,
 }
 
-/// Whose messages are meant.
+/// Selects messages by sender and receiver. An omitted field matches any node.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(default, deny_unknown_fields)]
 pub struct Ends {
-    /// Who sent them.
+    /// The sender.
     #[tsify(optional)]
     pub from: Option<u8>,
-    /// Who gets them.
+    /// The receiver.
     #[tsify(optional)]
     pub to: Option<u8>,
 }
 
-/// A node.
+/// The state of a node.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Node {
@@ -189,7 +189,7 @@ pub struct Node {
     pub epoch: u32,
     pub leader: Option<u8>,
     pub voted: Option<u8>,
-    /// The entries that it retains, as runs: an epoch or term, and how many records have it.
+    /// The retained entries, run-length encoded as pairs of a term or epoch and a number of entries.
     pub log: Vec<(u32, u32)>,
     /// The index or offset at which `log` starts. A snapshot covers the entries before it.
     #[tsify(type = "Big")]
@@ -197,12 +197,12 @@ pub struct Node {
     /// The values of its state machine, by the numeric keys of commands; empty while it is down.
     #[tsify(type = "Record<string, Big>")]
     pub state_machine: BTreeMap<String, Big>,
-    /// Up to where it knows records to be committed.
+    /// Its commit index in Raft, or its high watermark in KRaft; `null` if unknown.
     #[tsify(type = "Big | null")]
     pub committed: Option<Big>,
-    /// What it knows of each node while it leads, itself included.
+    /// If it is the leader, its replication state for each node, including itself.
     pub peers: Vec<Peer>,
-    /// Every field by the protocol's own name, for people.
+    /// All fields under the protocol's own names, formatted for display.
     #[tsify(type = "Record<string, string>")]
     pub fields: BTreeMap<&'static str, String>,
     pub disk: NodeDisk,
@@ -253,25 +253,25 @@ pub struct Message {
     pub name: String,
     pub from: u8,
     pub to: u8,
-    /// Its number on the link, from 1.
+    /// Its sequence number on the link, from 1.
     pub number: u32,
-    /// Whether it is the copy of a message that arrives twice.
+    /// Whether it is the duplicate of another message.
     pub is_copy: bool,
-    /// When it arrives; `null` while it is held.
+    /// Its arrival time in microseconds; `null` while it is held.
     #[tsify(type = "Big | null")]
     pub at_us: Option<Big>,
     pub text: String,
     pub is_held: bool,
-    /// Every field by the protocol's own name.
+    /// All fields under the protocol's own names, formatted for display.
     #[tsify(type = "Record<string, string>")]
     pub fields: BTreeMap<&'static str, String>,
 }
 
-/// A step.
+/// One step of a run.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Line {
-    /// The position after it.
+    /// The position after the step.
     #[tsify(type = "Big")]
     pub step: Big,
     #[tsify(type = "Big")]
@@ -279,26 +279,26 @@ pub struct Line {
     #[tsify(type = "\"began\" | \"command\" | \"delivery\" | \"timer\" | \"task\" | \"client\"")]
     pub kind: &'static str,
     pub text: String,
-    /// Where to read more; may be empty.
+    /// The relevant section of the paper or KIP; may be empty.
     pub reference: &'static str,
-    /// Everything that nodes did and decided in it, in order.
+    /// The nodes' actions and decisions in the step, in order.
     pub notes: Vec<Noted>,
 }
 
-/// Something that a node did or decided.
+/// An action or decision of a node.
 #[derive(Serialize, Tsify)]
 pub struct Noted {
     pub node: u8,
-    /// Its name, which stays when the text is worded anew.
+    /// A stable code, which does not change when the text is reworded.
     pub code: String,
-    /// The numbers that decided it.
+    /// The values on which the decision was based.
     #[tsify(type = "Record<string, unknown>")]
     pub args: Map<String, Value>,
     pub text: String,
     pub reference: &'static str,
 }
 
-/// What happened in a step, where to read more, and the rule behind it.
+/// The explanation of a step: its description, its reference, and the rule that it followed.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Said {
@@ -311,40 +311,40 @@ pub struct Said {
 /// The answer to a question.
 #[derive(Serialize, Tsify)]
 pub struct Reason {
-    /// Its name, which stays when the text is worded anew.
+    /// A stable code, which does not change when the text is reworded.
     pub code: String,
-    /// The nodes and numbers that decided it.
+    /// The nodes and values on which the answer is based.
     #[tsify(type = "Record<string, unknown>")]
     pub args: Map<String, Value>,
     pub text: String,
     pub reference: &'static str,
 }
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Done {
     pub text: String,
-    /// Why the node refused what it was asked for; `null` if it did it.
+    /// The reason code if the node rejected the request; otherwise `null`.
     pub refused: Option<String>,
-    /// Everything that nodes did and decided, in order.
+    /// The nodes' actions and decisions, in order.
     pub notes: Vec<Noted>,
 }
 
-/// What a run has cost.
+/// Message counts and leadership times of a run.
 #[derive(Serialize, Tsify)]
 pub struct Costs {
-    /// How many messages of each kind were sent.
+    /// The number of messages sent, by category.
     #[tsify(type = "Record<string, number>")]
     pub sent: BTreeMap<&'static str, u32>,
-    /// Who led, the first leader first.
+    /// Each leader's time in office, starting with the first leader.
     pub led: Vec<Led>,
-    /// How long nobody led, in microseconds.
+    /// The time without a leader, in microseconds.
     #[tsify(type = "Big")]
     pub nobody_us: Big,
 }
 
-/// How long a node led.
+/// A node's time as leader, in microseconds.
 #[derive(Serialize, Tsify)]
 pub struct Led {
     pub node: u8,
@@ -352,11 +352,11 @@ pub struct Led {
     pub us: Big,
 }
 
-/// A message that nobody has sent. Places are counted as the protocol does.
+/// A hypothetical request. Log positions are Raft indexes or KRaft offsets, according to the protocol.
 #[derive(Deserialize, Tsify)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Heard {
-    /// A candidate asks for a vote, or only whether it would get one.
+    /// A vote request, or a pre-vote request.
     Vote {
         from: u32,
         /// The candidate's term or epoch.
@@ -364,30 +364,30 @@ pub enum Heard {
         /// The term of its last entry.
         #[serde(default)]
         last_term: u32,
-        /// Where its log ends.
+        /// The end of its log: Raft's last index, or KRaft's end offset.
         #[serde(default)]
         last: u32,
         #[serde(default)]
         pre_vote: bool,
     },
-    /// Raft: a leader sends entries, or a heartbeat.
+    /// Raft's AppendEntries. Without entries, it is a heartbeat.
     Append {
         from: u32,
         term: u32,
-        /// The term of the entry before them.
+        /// The term of the entry before the new ones (prevLogTerm).
         #[serde(default)]
         prev_term: u32,
-        /// The index of the entry before them.
+        /// The index of the entry before the new ones (prevLogIndex).
         #[serde(default)]
         prev: u32,
-        /// Their terms.
+        /// The terms of the new entries.
         #[serde(default)]
         entries: Vec<u32>,
         /// The leader's commit index.
         #[serde(default)]
         commit: u32,
     },
-    /// `KRaft`: a node asks for what comes after its log.
+    /// KRaft's Fetch, which requests the records after the end of the sender's log.
     Fetch {
         from: u32,
         term: u32,
@@ -398,7 +398,7 @@ pub enum Heard {
     },
 }
 
-/// A safety property that was broken.
+/// A violation of a safety property.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Violated {
@@ -418,27 +418,28 @@ pub struct Digest {
     pub run: String,
 }
 
-/// Where a replay first differs from the run that was shared: by this command (from 0), or, without one, by the moment.
+/// The first difference between a replay and the run that was shared. It occurs no later than `command`, counted from
+/// 0, or after the last command if that is `null`.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Differs {
     pub command: Option<u32>,
 }
 
-/// What to hunt for, and in which clusters.
+/// The goal of a search, and the clusters to search in.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(default, deny_unknown_fields)]
 pub struct Wanted {
-    /// Only in this cluster, with other chance each time; without it, in clusters of every kind.
+    /// Searches only this cluster, with a different seed for each run. By default, the clusters are random.
     #[tsify(optional, type = "Scenario")]
     pub scenario: Option<v1::CurrentScenario>,
-    /// Only in clusters with this protocol.
+    /// Searches only clusters with this protocol.
     #[tsify(optional)]
     pub protocol: Option<v1::ProtocolName>,
     /// A rule to disable or a rule variant, by its name in scenarios.
     #[tsify(optional)]
     pub off: Option<String>,
-    /// What has to hold; without it, a safety property has to be broken.
+    /// The condition to search for. By default, the goal is a violation of a safety property.
     #[tsify(optional)]
     pub condition: Option<Condition>,
     /// The seed of the first run.
@@ -446,14 +447,14 @@ pub struct Wanted {
     pub seed: Option<Whole>,
 }
 
-/// Something that was done in a run.
+/// An action of a run, and the outcome without it.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct Need {
-    /// When, in microseconds.
+    /// The time of the action, in microseconds.
     #[tsify(type = "Big")]
     pub at_us: Big,
     pub act: String,
-    /// How things would stand at the moment of the run if it had not been done.
+    /// A description of the state at the current position if the action had been omitted.
     pub without: String,
 }

@@ -1,18 +1,18 @@
-/** A whole number below 2^64 as decimal text: JavaScript's numbers would round it. */
+/** A non-negative integer below 2^64, as a decimal string, because a JavaScript number would round it. */
 export type Big = string;
 
-/** A whole number below 2^64: a bigint, a number below 2^53, or decimal text. */
+/** A non-negative integer below 2^64: a bigint, a number below 2^53, or a decimal string. */
 export type Whole = bigint | number | string;
 
 /** Condition names of the preview release, which `run` still accepts. */
 export type PreviewCondition = "two_leaders" | "election" | "role_change" | "commit" | "timer" | "delivery";
 
-/** What the package throws. */
+/** The error that the package throws. */
 export interface RaftwerkError extends Error {
   name: "RaftwerkError";
-  /** What kind of mistake it is. */
+  /** The category of the error. */
   code: "shape" | "range" | "too_much" | "no_such" | "contradiction" | "version" | "cannot_be_done" | "damaged" | "empty";
-  /** The path of the field that is wrong; may be empty. */
+  /** The path of the invalid field; may be empty. */
   path: string;
 }
 
@@ -25,7 +25,7 @@ export interface CauseLink {
   code: string;
   args: Record<string, unknown>;
   text: string;
-  /** What a replay without the causes shows, or how the standard rules differ here. */
+  /** The result of a replay without the causes, or how the standard rules differ here. */
   remark: string | null;
   is_cause: boolean;
   is_deviation: boolean;
@@ -36,7 +36,7 @@ export interface Blame {
   code: "each_needed" | "each_sufficient" | "some_sufficient" | "together" | "sufficient";
   /** `steps` are the positions after a cause's actions, or "0" for an initial setting. */
   causes: { code: string; steps: string[]; text: string }[];
-  /** Any this many of the causes produce the effect without another fault. */
+  /** Any subset of the causes of this size produces the effect without another fault. */
   sufficient: number | null;
   effect: { code: string; args: Record<string, unknown> };
   /** The position at which the replays leave the run, and the time at which they end. */
@@ -48,7 +48,7 @@ export interface Blame {
 
 export interface Causes {
   about: Topic;
-  /** All topics of this moment, the most pressing first. */
+  /** All topics of the current state, the most important first. */
   topics: Topic[];
   question: string;
   links: CauseLink[];
@@ -94,6 +94,6 @@ export interface History {
   text: string;
   reason: { code: string; node: number | null } | null;
   terms: { step: string; term: number; leader: number | null; voters: number[]; appended: number; receivers: number[]; text: string }[];
-  /** The run, at its end. */
+  /** The link fragment that opens the run at its end. */
   fragment: string | null;
 }

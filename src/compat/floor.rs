@@ -1,4 +1,4 @@
-//! The released parts of a [`Floor`] that the page does not use: its islands, and a free place for a menu.
+//! The released layout methods that the page does not use: the outlines of a partition, and the placement of a menu.
 
 use super::islands::{heal_labels, outlines};
 use crate::app::stage::cluster::view::layout::{Floor, Spot};
@@ -6,7 +6,7 @@ use crate::app::stage::cluster::view::placement::{Ground, Places, Point};
 use crate::app::stage::cluster::view::scene::Scene;
 
 impl Floor {
-    /// Lays out a scene, with the islands of its partition.
+    /// Lays out a scene, with an outline around each side of its partition.
     #[must_use]
     pub fn of(scene: &Scene, ground: &Ground) -> Self {
         let mut floor = Self::new(scene, ground);
@@ -20,8 +20,8 @@ impl Floor {
         floor
     }
 
-    /// Finds the place for a menu of some size beside a thing: on the outer side if there is room, else on the inner
-    /// side. The menu covers a node only if there is no other way.
+    /// Finds a position for a menu of the given size beside its anchor: on the outer side if it fits there, or else on
+    /// the inner side. The menu covers a node only if that is unavoidable.
     #[must_use]
     pub fn beside(&self, (x, y): Point, (width, height): Point) -> Point {
         let Ground { width: wide, height: high, rem, has_nav, .. } = *self.ground();
@@ -42,8 +42,8 @@ impl Floor {
         places.into_iter().find(is_clear).unwrap_or_else(|| self.freest((x, y), (width, height)))
     }
 
-    /// The place where a menu hides as little as possible. Most of all it should not hide its own thing, then it should
-    /// hide few nodes, and then it should be near.
+    /// Returns the position at which a menu hides the least. In order of priority, the menu avoids its anchor, covers
+    /// few nodes, and stays near the anchor.
     fn freest(&self, (x, y): Point, (width, height): Point) -> Point {
         let Ground { width: wide, height: high, .. } = *self.ground();
         let steps = |room: f64| (0..=20).map(move |step| 8.0 + (room - 16.0).max(0.0) * f64::from(step) / 20.0);

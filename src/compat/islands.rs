@@ -1,4 +1,4 @@
-//! Outlines each side of a network partition as an island. The page draws a partition as cuts instead.
+//! Outlines each side of a network partition, with a margin around it. The page draws dividing lines instead.
 
 use crate::app::stage::cluster::view::partitions::{Group, Island, Islands};
 use crate::app::stage::cluster::view::placement::{
@@ -7,7 +7,7 @@ use crate::app::stage::cluster::view::placement::{
 use crate::app::stage::cluster::view::shapes::{closed, on, pill};
 use crate::label;
 
-/// How far the client reaches above and below its place. Beside small nodes, its button stands next to it.
+/// How far the client extends above and below its position. With small nodes, its button is beside it.
 fn client_extent(radius: f64, rem: f64) -> (f64, f64) {
     if radius < FULL { (rem * 0.9, rem * 1.1) } else { (rem * 3.4, rem * 2.4) }
 }
@@ -21,22 +21,22 @@ pub fn client_half(radius: f64, rem: f64) -> f64 {
 /// A rectangle: left, top, right, bottom.
 type Rect = [f64; 4];
 
-/// The space between a circle and a rectangle.
+/// The distance between a circle and a rectangle.
 fn to_rect((x, y): Point, radius: f64, [left, top, right, bottom]: Rect) -> f64 {
     distance((x, y), (x.min(right).max(left), y.min(bottom).max(top))) - radius
 }
 
-/// The space between two rectangles.
+/// The distance between two rectangles.
 fn apart(a: Rect, b: Rect) -> f64 {
     (a[0] - b[2]).max(b[0] - a[2]).max(a[1] - b[3]).max(b[1] - a[3])
 }
 
-/// What hangs below a node: its tag.
+/// The rectangle of the tag below a node.
 fn foot((x, y): Point, radius: f64, it: &Measures) -> Rect {
     [x - it.half, y + radius, x + it.half, y + it.foot]
 }
 
-/// The space between two nodes, their tags included.
+/// The gap between two nodes, including their tags.
 #[must_use]
 pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
     let it = usual(radius, rem);
@@ -46,20 +46,20 @@ pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
 }
 
 impl Island {
-    /// The coast, as an SVG path.
+    /// The outline of the side, as an SVG path.
     #[must_use]
     pub fn land(&self) -> String {
         closed(&self.line)
     }
 
-    /// The outer edge of the water around the island, as an SVG path.
+    /// The outer edge of the margin around the side, as an SVG path.
     #[must_use]
     pub fn water(&self) -> String {
         closed(&self.moat)
     }
 }
 
-/// On which side of the line from `a` to `b` a point lies: positive on the one, negative on the other.
+/// The cross product, whose sign shows on which side of the line from `a` to `b` a point is.
 fn turns(a: Point, b: Point, point: Point) -> f64 {
     (b.0 - a.0) * (point.1 - a.1) - (b.1 - a.1) * (point.0 - a.0)
 }
@@ -95,13 +95,13 @@ fn outline(rounds: &[(Point, f64)]) -> Vec<Point> {
     line
 }
 
-/// Outlines some groups. The last parameter is ignored.
+/// Outlines the sides of a partition. The last parameter is ignored.
 #[must_use]
 pub fn islands(groups: &[Group], places: &Places, ground: &Ground, _: &[usize]) -> Islands {
     outlines(groups, places, ground, places.spots.len())
 }
 
-/// Outlines some groups, in a cluster whose nodes after the first `voters` are observers.
+/// Outlines the sides of a partition, in a cluster whose nodes after the first `voters` are observers.
 pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voters: usize) -> Islands {
     let (radius, rem) = (places.radius, ground.rem);
     let it = measures(radius, rem, has_large_places(radius, rem));
@@ -113,7 +113,7 @@ pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voter
             }
         }
     }
-    // Where nodes stand close together, the water needs the room: it is what shows the cut.
+    // If the nodes are close together, the margin gets most of the space, because it is what shows the partition.
     let (coast, water) = (it.coast.min(space * 0.15), it.water.min(space * 0.7));
     let around = |node: usize| {
         let ((x, y), it) =
@@ -144,7 +144,7 @@ pub(super) fn heal_labels() -> [String; 2] {
 }
 
 impl Islands {
-    /// How far the way from one point to another runs over the island of the first point.
+    /// The distance that the line from `from` to `to` covers before it leaves the side that contains `from`.
     #[must_use]
     pub fn leaves(&self, from: Point, to: Point) -> f64 {
         let Some(own) = self.all.iter().rposition(|island| is_in(&island.line, from)) else { return 0.0 };
@@ -160,14 +160,14 @@ impl Islands {
         at
     }
 
-    /// The island on which a point lies, by its place in the list; `None` in the water.
+    /// The index of the side that contains a point; `None` if the point is outside all sides.
     #[must_use]
     pub fn at(&self, point: Point) -> Option<usize> {
         self.all.iter().rposition(|island| is_in(&island.line, point))
     }
 
-    /// Finds a free place on the water for a button, as near as possible to `goal`. The button gets the first of the
-    /// texts that fits; the result gives its place in `texts`.
+    /// Finds a free position outside the sides for a button, as near as possible to `goal`. The button gets the first
+    /// of `texts` that fits, and the result includes that text's index.
     #[must_use]
     pub fn room_for(&self, texts: &[&str], goal: Point, ground: &Ground) -> Option<(usize, Point)> {
         let Ground { width, height, rem, has_nav, .. } = *ground;
@@ -212,7 +212,7 @@ mod tests {
         let islands = islands(&groups, &places, &ground, &[]);
         let on = |node: usize| islands.at(places.spots[node]);
         assert_eq!([0, 1, 2, 3, 4].map(on), [0, 1, 1, 0, 0].map(Some));
-        // A message from node 3 to node 4 leaves the island before it arrives.
+        // A message from node 3 to node 4 leaves its side before it arrives.
         let whole = (places.spots[2].0 - places.spots[3].0).abs();
         assert!(islands.leaves(places.spots[2], places.spots[3]) < whole - places.radius);
         let (text, at) = islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &ground).expect("there is room");

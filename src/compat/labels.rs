@@ -3,7 +3,7 @@
 use crate::app::common::view::wording::language;
 use crate::text::PageLabels;
 
-/// The words on buttons and the names of parts of the page.
+/// The labels of the page's buttons and sections.
 #[must_use]
 pub fn labels() -> &'static PageLabels {
     language().page()

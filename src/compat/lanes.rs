@@ -8,26 +8,26 @@ use crate::raft::{ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{MarkKind, SendOutcome, TraceEvent, TraceEventKind, client_id, client_number};
 
-/// The most messages that are drawn.
+/// The maximum number of messages that are drawn.
 const LINES_MAX: usize = 600;
 
 /// A part of a lane in which the node keeps its role and its term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// When it begins and ends, in global microseconds.
+    /// The start and end, in global microseconds.
     pub span_us: (u64, u64),
     /// The role; `None` while the node is down.
     pub role: Option<RoleKind>,
     pub term: u32,
 }
 
-/// A node's or a client's line through time.
+/// The lifeline of a node or a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
     pub id: ReplicaId,
-    /// Its name, as short as possible.
+    /// Its short name.
     pub name: String,
-    /// The roles and terms that the node had, one after the other.
+    /// The node's successive roles and terms.
     pub stretches: Vec<Stretch>,
 }
 
@@ -41,9 +41,9 @@ pub struct Line {
     pub term: u32,
     pub is_answer: bool,
     pub is_lost: bool,
-    /// Whether it belongs to the routine of a healthy cluster.
+    /// Whether it is routine traffic of a healthy cluster.
     pub is_quiet: bool,
-    /// Its part in the thread of the selected message.
+    /// Its role in the causal chain of the selected message.
     pub part: Option<Part>,
 }
 
@@ -52,17 +52,17 @@ pub struct Lanes {
     /// The lanes of the nodes, then those of the clients.
     pub lanes: Vec<Lane>,
     pub lines: Vec<Line>,
-    /// The times that are shown, in global microseconds.
+    /// The visible time range, in global microseconds.
     pub span_us: (u64, u64),
-    /// The distance from one time mark to the next, in global microseconds.
+    /// The interval between ticks of the time axis, in global microseconds.
     pub every_us: u64,
-    /// The present, in global microseconds.
+    /// The current time, in global microseconds.
     pub now_us: u64,
-    /// Whether a message is selected. Messages outside its thread are then drawn pale.
+    /// Whether a message is selected. Messages outside its causal chain are then dimmed.
     pub has_thread: bool,
 }
 
-/// The lanes of a run around the present. They show `length_us` of time, most of it in the past, or the whole run if
+/// Builds the sequence diagram around the current time. It covers `length_us`, mostly in the past, or the whole run if
 /// `length_us` is `None`.
 #[must_use]
 pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: Option<MessageId>) -> Lanes {
@@ -109,7 +109,7 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: O
     }
 }
 
-/// Fills the lanes with the roles that each node has had, and keeps until the next event.
+/// Fills each lane with the roles that its node has had. The current role lasts until the next event.
 fn fill(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
     let nodes = usize::from(session.sim().replicas());
     let mut since: Vec<Stretch> = vec![Stretch { span_us: (0, 0), role: Some(RoleKind::Unattached), term: 0 }; nodes];
@@ -135,7 +135,7 @@ fn fill(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
     }
 }
 
-/// The distance between two time marks: a round number that divides a length into about six parts.
+/// The interval between ticks: a round number that divides a duration into about six parts.
 fn every_us(length_us: u64) -> u64 {
     let round = [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
     round.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)

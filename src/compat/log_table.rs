@@ -40,15 +40,15 @@ pub struct Cell {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
     pub id: ReplicaId,
-    /// Whether the node runs. If it does not, the row shows the log on its disk.
+    /// Whether the node is running. If it is not, the row shows the log on its disk.
     pub is_up: bool,
     /// Its entries in the window; `None` where it has none.
     pub cells: Vec<Option<Cell>>,
     /// Its end offset.
     pub end: u64,
-    /// The high watermark it knows.
+    /// The high watermark that the node knows.
     pub high_watermark: Option<u64>,
-    /// Up to where the leader knows that this log matches its own, exclusive.
+    /// The exclusive offset up to which the leader knows that this log matches its own.
     pub matched: Option<u64>,
     /// The offset of the next entry that the leader sends to this node. It is `None` if followers fetch entries
     /// themselves.
@@ -59,7 +59,7 @@ pub struct LogRow {
 pub struct LogTable {
     /// The first offset of the window.
     pub first: u64,
-    /// How many offsets the window has.
+    /// The number of offsets in the window.
     pub width: u64,
     /// One past the last offset that any node has.
     pub end: u64,

@@ -11,22 +11,22 @@ use crate::text::Sentence;
 /// A row of a menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// What it says.
+    /// The row's label.
     pub text: String,
-    /// The letter that presses it.
+    /// The key that triggers the row.
     pub letter: char,
-    /// What it does; nothing for the row that opens everything known of the thing.
+    /// The row's action; `None` for the row that opens the inspector.
     pub act: Option<Act>,
 }
 
-/// The menu of a thing: first the reason, then what can be done.
+/// The menu of a subject: the reason for its state, followed by its actions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Menu {
-    /// The accessible name of the thing.
+    /// The accessible name of the subject.
     pub name: String,
-    /// Why it is as it is.
+    /// The reason for the subject's current state.
     pub reason: Sentence,
-    /// What can be done to it.
+    /// The actions on the subject.
     pub rows: Vec<Row>,
 }
 
@@ -36,7 +36,7 @@ pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
     let Description { name, reason } = describe(session, chosen)?;
     let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
     let details = (chosen != Chosen::Water).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
-    // An `Act` can only address the first client.
+    // The released action type can only address the first client.
     let subject = if let Chosen::Client(_) = chosen { Chosen::Client(0) } else { chosen };
     let rows = possible_actions(session, subject).into_iter().filter_map(row).chain(details).collect();
     Some(Menu { name, reason, rows })

@@ -7,14 +7,14 @@ use crate::app::stage::saved_runs::model::current::Runs;
 use crate::scenario::Record;
 
 impl Hunting {
-    /// Handles a message. Returns the worker's new task, if it has one; an empty text cancels its work.
+    /// Handles a message. Returns the worker's new task, if it has one; an empty string cancels its work.
     pub fn update(&mut self, msg: HuntMsg, run: &Record) -> Option<String> {
         self.handle(msg, &run.clone().into())
     }
 }
 
 impl Runs {
-    /// The earlier runs, by their places, newest first; the one that is worked on is not among them.
+    /// The earlier runs with their indexes, newest first. The current run is not included.
     #[must_use]
     pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, Record)> {
         self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()

@@ -103,7 +103,7 @@ impl Page {
         self.handle(PageMsg::Document(msg), 0, outside);
     }
 
-    /// Handles Ctrl+Z and its opposite.
+    /// Handles the undo and redo shortcuts.
     #[doc(hidden)]
     pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
         self.handle(PageMsg::HistoryKey(direction, is_in_editor), 0, outside);
@@ -175,7 +175,7 @@ impl Page {
         Msg::of_shortcut(shortcut(self, key)?, self.look.panel)
     }
 
-    /// Handles a host's request, and returns the answer with the request's number.
+    /// Handles a request from the embedding page, and returns the response with the request's number.
     pub fn serve(&mut self, request: &str, outside: &mut dyn Outside) -> Option<String> {
         embed::serve(self, request, outside)
     }

@@ -57,7 +57,7 @@ fn printed_strip(mind: &Mind, last: u64, end: u64) -> Strip {
     Strip { places: (first + 1..=end).map(place).collect(), first, behind: end.saturating_sub(last), news: None }
 }
 
-/// The same for an imported log.
+/// The nodes, messages and logs of an imported log at the replay's position.
 #[must_use]
 pub fn imported_scene(replay: &Replay) -> Scene {
     let mut scene = replay::scene(replay);
@@ -72,8 +72,8 @@ pub fn imported_scene(replay: &Replay) -> Scene {
 }
 
 impl Scene {
-    /// The scene without the strikes through entries that will be cut. While a lesson's question is open, they would
-    /// give the answer away.
+    /// Removes the strike-through from entries that will be truncated. While a lesson's question is open, it would
+    /// reveal the answer.
     #[must_use]
     pub fn without_strikes(mut self) -> Self {
         for node in &mut self.nodes {

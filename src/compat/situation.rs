@@ -8,39 +8,40 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::{Code, InputError, Record, Start};
 use crate::session::Session;
 
-/// What a node does when the run begins.
+/// The status of a node at the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Part {
-    /// It runs.
+    /// The node is running.
     #[default]
     Runs,
-    /// It leads.
+    /// The node is the leader.
     Leads,
-    /// It is down.
+    /// The node is down.
     IsDown,
-    /// It runs on an island with the others that are cut off.
+    /// The node is running, and is partitioned from the rest together with the other nodes of this status.
     IsCutOff,
 }
 
 impl Part {
-    /// All of them, in the catalogue's order.
+    /// All statuses, in the order of their labels.
     pub const ALL: [Self; 4] = [Self::Runs, Self::Leads, Self::IsDown, Self::IsCutOff];
 }
 
-/// What is typed of a node.
+/// The form's input for one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// The terms of its entries, with spaces between them.
+    /// The terms of the node's entries, separated by spaces.
     pub log: String,
-    /// Its term; that of its last entry, if this is lower or empty.
+    /// The node's term. If it is empty or too low, the term of the last entry is used.
     pub term: String,
     /// The node it voted for in that term, if any.
     pub vote: String,
-    /// What it does.
+    /// The node's status.
     pub part: Part,
 }
 
-/// The nodes of a run as they are now. Of several leaders only the newest leads, and those that it cannot reach are cut off.
+/// Fills the form with the current state of a run. Of several leaders, only the one with the highest term counts. The
+/// nodes that it cannot reach are marked as partitioned.
 #[must_use]
 pub fn lines(session: &Session) -> Vec<Line> {
     let sim = session.sim();
@@ -70,13 +71,13 @@ pub fn lines(session: &Session) -> Vec<Line> {
     sim.ids().map(line).collect()
 }
 
-/// What a node has on its disk.
+/// Parses the persistent state of a node.
 fn start(node: usize, line: &Line) -> Result<Start, InputError> {
     let path = |field: &str| format!("starts[{node}].{field}");
     let terms = line.log.replace([',', '，', '、'], " ");
     let log = terms.split_whitespace().map(|term| read(&path("log"), term, 1)).collect::<Result<Vec<_>, _>>()?;
     let last = log.last().copied().unwrap_or(0);
-    // A node is at least in the term of its last entry.
+    // A node's term is at least that of its last entry.
     let epoch = if line.term.trim().is_empty() { last } else { read(&path("epoch"), &line.term, 1)?.max(last) };
     let voted = match line.vote.trim() {
         "" => None,
@@ -86,13 +87,14 @@ fn start(node: usize, line: &Line) -> Result<Start, InputError> {
             Some(ReplicaId(id.ok_or_else(|| InputError::new(Code::NoSuch, path("voted"), "there is no such node"))?))
         }
     };
-    // A leader is elected in the term that is typed, so it begins in the one before, unless it has written in this one already.
+    // A leader is elected in the term of the form, so it starts in the previous term, unless it already has an entry of
+    // that term.
     let (epoch, voted) =
         if line.part == Part::Leads { (epoch.saturating_sub(1).max(last), None) } else { (epoch, voted) };
     Ok(Start { log, epoch, voted, ..Start::default() })
 }
 
-/// The run that begins with what is typed, in a cluster like `base`.
+/// Creates a run that starts in the state of the form, with the settings of `base`.
 ///
 /// # Errors
 /// [`InputError`] that names the field, as `starts[1].log`.
@@ -105,12 +107,12 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
     };
     let (down, leaders, apart) = (are(Part::IsDown), are(Part::Leads), are(Part::IsCutOff));
     down.iter().for_each(|id| do_it(&mut session, Act::Crash(id)));
-    // A node that is cut off may know a higher term than the leader, so the cut comes before the election.
+    // A partitioned node may have a higher term than the leader, so the partition precedes the election.
     if !apart.is_empty() {
         do_it(&mut session, Act::CutOff { nodes: apart, with_client: false });
     }
     for id in leaders.iter() {
-        // If another node knows a higher term, the first attempt only tells that.
+        // If another node has a higher term, the first attempt only makes the candidate adopt it.
         if !session.elect(id) && !session.elect(id) {
             let why = wording::answer(&session, Question::WhyNotElected { replica: id });
             let why = wording::plain(&session, &why);
@@ -123,7 +125,7 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
 
 fn do_it(session: &mut Session, act: Act) {
     let all = commands(session, act);
-    // What a menu offers for a node that has just started can be done to each of them.
+    // These actions are valid for any node that has just started, so they cannot fail.
     let _ = session.act_all(&all);
 }
 
@@ -186,7 +188,7 @@ mod tests {
         ] {
             assert_eq!(typed(&[plain, bad, plain]).map_err(|error| error.path).err(), Some(path.into()), "{bad:?}");
         }
-        // The same place and term after different beginnings.
+        // The logs have an entry with the same index and term, but differ before it.
         let error = typed(&[("1 1 3", "", "", Part::Runs), ("2 2 3", "", "", Part::Runs), plain])
             .map(|_| ())
             .expect_err("no run");

@@ -21,7 +21,7 @@ pub enum News {
     Nothing,
 }
 
-/// Does a task, and reports its progress.
+/// Runs a task, and reports its progress.
 ///
 /// # Errors
 /// [`LinkError`] if the run of the task cannot be opened.

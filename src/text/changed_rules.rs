@@ -1,9 +1,9 @@
 //! Chooses the wording of a run with changed rules.
 //!
-//! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that of
-//! the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection. An event whose timer is
-//! fired by hand has counterparts too, because no timeout has expired in it. So do other notes that do not tell by
-//! themselves what they were for.
+//! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that
+//! of the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection. An event whose timer is
+//! fired manually has counterparts too, because no timeout has expired in it. So do notes whose purpose is only
+//! apparent from the rest of their event.
 
 use crate::explain::is_forced_timeout;
 use crate::raft::{Ask, ProtocolSettings, QUORUM};

@@ -8,7 +8,7 @@ use crate::tr;
 
 #[deny(clippy::wildcard_enum_match_arm)]
 impl Phrases<'_> {
-    /// In seconds from one second on.
+    /// Formats a duration, in seconds if it is one second or longer.
     pub fn duration(self, us: u64) -> String {
         match u32::try_from(us) {
             Ok(us @ ..1_000_000) => self.0.span(us),
@@ -16,7 +16,7 @@ impl Phrases<'_> {
         }
     }
 
-    /// What a node is doing, such as "syncing its disk". With 0 `entries`, their number is left out.
+    /// Describes a node's current work, such as "syncing its disk". With 0 `entries`, their number is omitted.
     pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
@@ -47,7 +47,7 @@ impl Phrases<'_> {
         self.join(sentences.chain([tr!(for self, "loss-outside-assumptions")]))
     }
 
-    /// At least one entry, from `offset` on.
+    /// Names a range of at least one entry, starting at `offset`.
     pub(super) fn entry_range(self, offset: u64, count: u64) -> Sentence {
         if count == 1 {
             return self.entry(offset);

@@ -1,4 +1,4 @@
-//! Sentences about actions and extended notes. The released traits of a language take only commands.
+//! Sentences about actions and extended notes. The released language traits accept only commands.
 
 use super::phrases::Phrases;
 use super::sentence::Sentence;
@@ -96,13 +96,13 @@ impl Phrases<'_> {
         self.join([action].into_iter().chain(failure))
     }
 
-    /// Where a branch of `count` events left its parent.
+    /// Describes where a branch of `count` events diverged from its parent.
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
         let time = self.0.time(at_us);
         tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = count)
     }
 
-    /// The protocol, the position and the number of actions.
+    /// Summarises a run: its protocol, its position and its number of actions.
     pub fn run(self, run: &Run) -> String {
         let message = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
         label!(for self, message, protocol = self.1.protocol, event = run.position, count = run.commands.len())

@@ -4,7 +4,7 @@ use super::fluent;
 use crate::scenario::plain;
 use serde::Deserialize;
 
-/// What went wrong. The scripts in `www/bridge` send it as JSON.
+/// A browser operation that failed or was incomplete. The scripts in `www/bridge` send it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(tag = "reason", content = "detail", rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -27,9 +27,9 @@ pub enum Failure {
     ExportTooFar,
     /// The range has too many events. It would fit if it ended at this second.
     ExportTooLong(String),
-    /// The storage refused the progress in a lesson.
+    /// The progress in a lesson could not be saved to browser storage.
     AnswersNotSaved,
-    /// The storage refused to delete a run.
+    /// A run could not be deleted from browser storage.
     NotDeleted,
     /// The tab showed an imported log before it was reloaded.
     LogNotKept,
@@ -45,13 +45,13 @@ pub enum Failure {
     LogReaderUnavailable,
     /// The exported diagram is too long for Mermaid. It would fit if it ended at this second, if any.
     DiagramTooLong(Option<String>),
-    /// The storage refused the solution of an assigned challenge.
+    /// The solution of an assigned challenge could not be saved to browser storage.
     SolutionNotSaved,
     /// The solution of an assigned challenge does not fit into a result.
     SolutionTooLong,
     /// The URL asks for the view of a node that the run does not have, as this sentence says.
     UnknownNode(String),
-    /// A saved HTML file lacks its end.
+    /// A saved HTML file is truncated.
     SavedFileIncomplete,
     /// The link in a saved HTML file cannot be read.
     SavedFileDamaged,

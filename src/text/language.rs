@@ -1,4 +1,4 @@
-//! Everything that a language can say.
+//! The traits through which a language provides its text.
 //!
 //! `catalogue` implements these traits once for all languages. Callers use a `&dyn Language`, which has the methods of
 //! all of them.
@@ -13,7 +13,7 @@ use crate::sim::{Command, CommandError, EventName, Property, ReplyStatus, Sim, V
 use crate::trace;
 use std::fmt::Debug;
 
-/// A language. Its own methods are those for which each protocol has a section.
+/// A language. This trait declares the text that differs by protocol, and its supertraits declare the rest.
 pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Traces + Sync + Debug {
     /// The language's folder in `locales/`.
     fn code(&self) -> &'static str {
@@ -28,7 +28,7 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
     /// The protocol's rule behind a note.
     fn rule_of(&self, note: &AnyNote) -> &'static str;
 
-    /// The words of the protocol that a run uses.
+    /// The vocabulary of the protocol that a run uses.
     fn words_of(&self, sim: &Sim) -> &'static Words {
         self.words(sim.settings().protocol.family())
     }
@@ -41,70 +41,70 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
     }
 }
 
-/// What is said of a real cluster's trace.
+/// Text about the trace of a real cluster.
 pub trait Traces {
-    /// What a node did wrong.
+    /// Describes a violation.
     fn wrong(&self, fault: &trace::Fault) -> Sentence;
 
-    /// The rule that forbids it, and where to read more.
+    /// The rule that was violated, and its source.
     fn rule_broken(&self, wrong: trace::Wrong) -> &'static str;
 
     /// One short sentence about an event.
     fn happened(&self, event: &trace::Event) -> Sentence;
 
-    /// Says that a leader counts other voters than before.
+    /// Reports that a leader's set of voters has changed.
     fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence;
 
-    /// The words on a message that flies over the stage; empty if its shape says enough.
+    /// The label of a message in flight; empty if its symbol is sufficient.
     fn on_message(&self, message: &trace::Message) -> &'static str;
 
-    /// How much of a file was understood, and what had to be moved.
+    /// Reports how much of a file was understood, and how many events were reordered.
     fn understood(&self, trace: &trace::Trace) -> String;
 
-    /// A place in a file: `Line 214`.
+    /// Names a line of a file: `Line 214`.
     fn line(&self, number: u32) -> String;
 }
 
 pub trait Events {
-    /// One or two sentences about a step, and where to read more.
+    /// Describes a step in one or two sentences, with a reference.
     fn step(&self, words: &Words, explanation: &Explanation) -> Sentence;
 
-    /// One thing that a node did or decided, and why.
+    /// Describes one action or decision of a node, and its reason.
     fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence;
 
-    /// Says what a command did.
+    /// Describes the effect of a command.
     fn command(&self, done: &Command) -> Sentence;
 
-    /// Why a replica stopped by itself.
+    /// Explains why a replica stopped with a fatal error.
     fn fault(&self, words: &Words, id: ReplicaId, fault: Fault) -> Sentence;
 
-    /// Why a command cannot be carried out.
+    /// Explains why a command cannot be executed.
     fn cannot(&self, why: &CommandError) -> Sentence;
 
-    /// Says that no new branch can begin, because there are `most` of them already.
+    /// Reports that no branch can be created, because the limit of `most` has been reached.
     fn too_many_branches(&self, most: usize) -> Sentence;
 }
 
-/// Answers to questions, the safety properties, and the technical words.
+/// Answers to questions, the safety properties, and the glossary.
 pub trait Answers {
-    /// The answer to a question about a moment, and where to read more.
+    /// The answer to a question about the current state, with a reference.
     fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence;
 
     /// The name of a property and its meaning in one sentence.
     fn property(&self, words: &Words, property: Property) -> (&'static str, String);
 
-    /// A technical word, and its meaning in one or two sentences.
+    /// A glossary term, and its definition in one or two sentences.
     fn art(&self, words: &Words, art: Art) -> (&'static str, String);
 
-    /// Makes the technical words in a text explainable, each where it first occurs. Words that occur in `before`, the
-    /// texts that were read earlier, stay plain.
+    /// Links the first occurrence of each glossary term in a text. Terms that occur in `before`, the preceding texts,
+    /// are not linked.
     fn with_arts(&self, words: &Words, before: &[&str], text: &str) -> Sentence;
 
-    /// Says which safety property was broken: at which event, by which nodes, and at which entry.
+    /// Reports which safety property was violated: at which event, by which nodes, and at which entry.
     fn violation(&self, words: &Words, violation: &Violation) -> Sentence;
 }
 
-/// Names of things, and the short texts beside them.
+/// Names and short labels.
 pub trait Labels {
     /// The name of a node or a client: `node 3`, `client 1`.
     fn who(&self, id: ReplicaId) -> Sentence;
@@ -112,34 +112,34 @@ pub trait Labels {
     /// The short name of a node or a client: `3`, `c1`.
     fn mark(&self, id: ReplicaId) -> Sentence;
 
-    /// The kinds of events by which the event list can be filtered. `view::Sieve` names a kind by its place in this
-    /// list.
+    /// The kinds of events by which the event list can be filtered. `view::Sieve` identifies a kind by its index in
+    /// this list.
     fn event_kinds(&self) -> [&'static str; 8];
 
-    /// What an executor's task will do, in a few words.
+    /// Describes an executor's task in a few words.
     fn task(&self, kind: TaskKind) -> Sentence;
 
-    /// Says what a poll will find when it runs: the timers that have expired by then, and the number of messages.
+    /// Describes the work that a poll will find: the timers that have expired by then, and the number of messages.
     fn poll_finds(&self, timers: &[Timer], messages: usize) -> Sentence;
 
-    /// Says which task an executor ran last, and how long that task had been queued.
+    /// Reports which task an executor ran last, and how long that task had been queued.
     fn last_task(&self, ran: CompletedTask) -> Sentence;
 
-    /// A task that waits on an executor, with the time at which it is due.
+    /// Describes a queued task, with the time at which it is due.
     fn task_at(&self, task: &str, due_us: u64) -> String;
-    /// How many tasks an executor has run, and how many of them found nothing to do.
+    /// Reports how many tasks an executor has run, and how many of them found no work.
     fn task_counters(&self, ran: u64, empty: u64) -> String;
 
-    /// One line about an event that can happen next. `summary` is that of the message, if the event is a delivery.
+    /// Describes a pending event in one line. `summary` is that of the message, if the event is a delivery.
     fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence;
 
-    /// One line about something that a node's executor will do next.
+    /// Describes a pending task of a node's executor in one line.
     fn pending_task(&self, replica: ReplicaId, does: Sentence) -> Sentence;
 
-    /// Says why a message does not arrive: somebody holds it, or its receiver is paused.
+    /// Explains why a message is not delivered: it is held, or its receiver is paused.
     fn waits(&self, is_held: bool) -> &'static str;
 
-    /// The role that a node took on, and its epoch.
+    /// Names a node's new role and its epoch.
     fn became(&self, words: &Words, role: RoleKind, epoch: u32) -> Sentence;
 
     /// The word for the state of a replica: its role, or why it is down.
@@ -160,58 +160,58 @@ pub trait Labels {
     /// The content of an entry.
     fn payload(&self, payload: Payload) -> Sentence;
 
-    /// An entry of the log table: its content, its epoch, its state and the reason for that. `state` is a
-    /// `view::CellState` as a number.
+    /// Describes an entry of the log table: its content, its epoch, its state and the reason for that state. `state` is
+    /// a `view::CellState` as a number.
     fn record(&self, words: &Words, payload: Payload, epoch: u32, state: usize, why: Sentence) -> Sentence;
 
-    /// Says what a state machine was last told about the leader.
+    /// Describes the last leader change of which a state machine was notified.
     fn told(&self, words: &Words, epoch: u32, leader: Option<ReplicaId>) -> Sentence;
 
     /// The position in a run: `event 12 + 1 task of 40`.
     fn position(&self, steps: u64, tasks: u32, length: u64) -> String;
 
-    /// A length of time in the unit that suits it: `250 µs`, `12 ms`.
+    /// Formats a duration in a suitable unit: `250 µs`, `12 ms`.
     fn span(&self, us: u32) -> String;
 
-    /// Parts per million as percent, without zeros at the end.
+    /// Formats parts per million as a percentage, without trailing zeros.
     fn percent(&self, ppm: u32) -> String;
 
-    /// A time on the clock: `2.874 s`.
+    /// Formats a point in time: `2.874 s`.
     fn time(&self, us: u64) -> String;
 }
 
 /// A field that the simulation adds to those of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
-    /// Of a node: that it is paused.
+    /// Whether a node is paused.
     Paused,
-    /// Of a node: how fast its clock runs.
+    /// The rate of a node's clock.
     Clock,
-    /// Of a link: whether it works.
+    /// Whether a link is up.
     State,
-    /// Of a link: how many messages are on their way.
+    /// The number of messages in flight on a link.
     InFlight,
-    /// Of a link: the shortest flight.
+    /// A link's minimum latency.
     ShortestLatency,
-    /// Of a link: the longest flight.
+    /// A link's maximum latency.
     LongestLatency,
-    /// Of a link: how many messages are lost.
+    /// A link's loss rate.
     Lost,
-    /// Of a link: how many messages arrive twice.
+    /// A link's duplication rate.
     Doubled,
-    /// Of a link: how many messages may overtake others.
+    /// A link's reordering rate.
     Reordered,
-    /// Of a client's message: the number of its request.
+    /// The number of the request in a client's message.
     Request,
-    /// Of a client's message: which attempt it is.
+    /// The attempt number of a client's message.
     Attempt,
-    /// Of a client's message: the write that it asks for.
+    /// The write that a client's message requests.
     Sets,
-    /// Of an answer to a client: what came of its request.
+    /// The result in a response to a client.
     Says,
-    /// Of a message: what became of it.
+    /// The delivery status of a message.
     Fate,
-    /// Of a message: the name by which commands refer to it.
+    /// The name by which commands refer to a message.
     Name,
 }
 
@@ -219,7 +219,7 @@ pub enum Field {
 pub trait Details {
     fn field(&self, field: Field) -> &'static str;
 
-    /// A field of a protocol. Names that stand in papers and code stay as they are; English words are translated.
+    /// Names a protocol's field. Identifiers from papers and source code are kept, and English words are translated.
     fn protocol_field(&self, name: &'static str) -> &'static str {
         name
     }
@@ -233,21 +233,22 @@ pub trait Details {
     /// The text for an offset, which may be unknown.
     fn offset(&self, offset: Option<u64>) -> String;
 
-    /// Says how long ago a node was last heard, if ever.
+    /// Reports the time since the last contact with a node, if there was any.
     fn heard(&self, ago_ms: Option<u64>) -> String;
 
-    /// Says what it means that a node is paused.
+    /// Explains what it means that a node is paused.
     fn is_paused(&self) -> &'static str;
 
-    /// Says how fast a clock runs.
+    /// Describes the rate of a clock.
     fn clock(&self, rate_ppm: u32) -> String;
 
-    /// Says whether a link works. It may be cut by itself, or blocked by a partition.
+    /// Describes the state of a link. `is_cut` means that the link itself is blocked, and `is_blocked` that a partition
+    /// blocks it.
     fn link_state(&self, is_cut: bool, is_blocked: bool) -> &'static str;
 
-    /// Says that a message was lost.
+    /// Reports that a message was lost.
     fn lost(&self) -> &'static str;
 
-    /// Says what a node answered a client.
+    /// Describes a node's response to a client.
     fn reply(&self, words: &Words, says: ReplyStatus) -> Sentence;
 }

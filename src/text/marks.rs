@@ -1,6 +1,6 @@
-//! The legend of the page: its marks and keys, and what each of them means.
+//! The legend of the page: its symbols and keyboard shortcuts, with their meanings.
 
-/// A mark on the page that the legend explains.
+/// A symbol on the page that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     Follower,
@@ -34,15 +34,15 @@ pub enum Sign {
     Terms,
 }
 
-/// A heading of the legend, and the marks below it, each with its name and its meaning.
+/// A section of the legend: its heading, and its symbols, each with its name and meaning.
 pub type Signs = (&'static str, &'static [(Sign, &'static str, &'static str)]);
 
 /// The texts of the legend.
 pub trait Marks {
-    /// All marks, under their headings.
+    /// All symbols, grouped under headings.
     fn signs(&self) -> &'static [Signs];
 
-    /// A heading, and each key with what it does.
+    /// A heading, and each keyboard shortcut with its effect.
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]);
 
     /// The glossary terms that have no [`Art`](crate::text::Art), each with its definition.

@@ -4,7 +4,7 @@ use super::failure::Failure;
 use crate::scenario::link::LinkError;
 use crate::session::{ActError, Difference};
 
-/// A notice. The page shows it until the visitor does something else.
+/// A notice. The page shows it until the user's next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// A link, a file or a pasted text cannot be opened. Nothing has changed.
@@ -15,39 +15,40 @@ pub enum Notice {
     Failed(Failure),
     /// The run of the last visit cannot be opened by this version of the page.
     LostRun,
-    /// The replay of a run differs from the run that was shared. The fields say where it first differs, and how many
-    /// commands the run has.
+    /// The replay of a run differs from the run that was shared. The fields are the first difference and the run's
+    /// number of commands.
     Differs(Difference, usize),
-    /// The visitor stopped a long replay, so the run was not opened.
+    /// The user cancelled a long replay, so the run was not opened.
     NotOpened,
-    /// Another run replaced the visitor's own run, which is kept.
+    /// Another run replaced the user's own run, which remains saved.
     Replaced,
     /// A lesson could not be loaded, or it has no such chapter or variant.
     NoLesson,
-    /// The visitor changed the run of a lesson by hand, so the lesson is interrupted.
+    /// The user changed the run of a lesson, so the lesson is interrupted.
     LeftLesson,
     /// The lesson has ended. Its run stays on the page.
     LessonOver,
-    /// The browser cannot keep runs until the next visit.
+    /// The browser cannot store runs for the next visit.
     NotKept,
-    /// An act cannot be carried out here.
+    /// An action cannot be performed in the current state.
     Cannot(ActError),
-    /// An act in the past began a new branch. The earlier future is kept as the branch with this number.
+    /// An action in the past created a new branch. The previous continuation is kept as the branch with this number.
     OtherFuture(u32),
-    /// The act is planned for this time, in global microseconds.
+    /// The action is scheduled for this time, in global microseconds.
     Planned(u64),
-    /// The run was to go on until a condition holds, but it did not hold within this many microseconds of the run.
+    /// The run was to continue until a condition holds, but it did not hold within this many microseconds of virtual
+    /// time.
     NotYet(u64),
-    /// The run was to go on until a condition holds, but nothing in the run could ever make it hold.
+    /// The run was to continue until a condition holds, but the condition can never hold in this run.
     Never,
     /// The run has ended: no event is left.
     NothingLeft,
-    /// The run is as long as a link can hold.
+    /// The run has reached the maximum length that a link can encode.
     Full,
-    /// Time stood still because the tab was hidden.
+    /// Playback was paused because the tab was hidden.
     WasHidden,
-    /// The page plays to be filmed.
+    /// The page is playing the run to record a video.
     Filming,
-    /// A newer version of the page is there.
+    /// A newer version of the page is available.
     Newer,
 }

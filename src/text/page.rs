@@ -1,4 +1,4 @@
-//! What the page itself says: its buttons, the headline, and the short sentences on its stage.
+//! The page's own text: its buttons, the headline, and the short sentences in the cluster view.
 
 use super::released_labels::PageLabels;
 use super::{Notice, Sentence, Words};
@@ -10,43 +10,43 @@ use crate::scenario::link::LinkError;
 use crate::session::Fork;
 use crate::sim::{ClientState, Command, CommandError, Outcome, Plan, RequestResult};
 
-/// What the line below the headline needs to know besides the change.
+/// The context that the line below the headline needs, in addition to the change that it describes.
 #[derive(Clone, Copy, Debug)]
 pub struct Around {
-    /// How many votes elect a leader.
+    /// The number of votes that elect a leader.
     pub need: u32,
-    /// How many nodes have a vote.
+    /// The number of voters.
     pub of: u32,
-    /// How many voters run.
+    /// The number of voters that are running and not paused.
     pub left: u32,
-    /// The role of the node that changed; `None` if it does not run.
+    /// The role of the node that changed; `None` if it is not running.
     pub role: Option<RoleKind>,
     /// The epoch of that node.
     pub epoch: u32,
-    /// The leader that the node knows, if that leader runs.
+    /// The leader that the node knows, if that leader is running.
     pub leader: Option<ReplicaId>,
-    /// The leader that the node knows, if that leader is down by now: a message of it arrived late.
+    /// The leader that the node knows, if that leader has stopped since. One of its messages arrived late.
     pub late: Option<ReplicaId>,
     /// The newest entry in the node's log, if a client wrote it.
     pub write: Option<Write>,
-    /// Whether another entry is committed in its place, so that the node will lose it.
+    /// Whether another entry is committed at the same index, so that the node will lose its entry.
     pub is_in_vain: bool,
-    /// Whether that entry says who votes.
+    /// Whether that entry changes the voters.
     pub has_new_voters: bool,
     /// Whether all nodes can reach each other.
     pub is_whole: bool,
-    /// Whether the visitor made the event happen by hand.
+    /// Whether the user triggered the event manually.
     pub is_by_hand: bool,
 }
 
 pub trait PageTexts {
-    /// The words on buttons and the names of parts of the page.
+    /// The labels of the page's buttons and sections.
     fn page(&self) -> &'static PageLabels;
 
     /// The texts of the lesson that a first visit opens, as in the language's folder of `lessons/`.
     fn first_lesson(&self) -> &'static str;
 
-    /// What is wrong with a field of something that came from outside.
+    /// Describes an invalid field of external input.
     fn wrong_input(&self, error: &InputError) -> String;
 
     /// The headline for a moment, in a few words.
@@ -58,135 +58,134 @@ pub trait PageTexts {
     /// Introduces the cluster before anything has happened. `of` is the number of voters.
     fn start(&self, words: &Words, of: u32) -> Sentence;
 
-    /// Says why a node is in its present state.
+    /// Explains why a node is in its current state.
     fn reason(&self, words: &Words, reason: Reason) -> Sentence;
 
-    /// Says which nodes the water between the islands keeps apart.
+    /// Describes a partition by the nodes on each side.
     fn water(&self, islands: &[ReplicaSet]) -> Sentence;
 
-    /// Names the sender and the receiver of a message. It stands in for the reason when that is not known any more.
+    /// Names the sender and the receiver of a message. It replaces the reason if that is no longer known.
     fn sender_and_receiver(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
-    /// The text of a button that leads to a node: `To node 3`.
+    /// The label of a button that navigates to a node: `To node 3`.
     fn to(&self, id: ReplicaId) -> Sentence;
 
-    /// The text of the button that brings a node back to the side of another one.
+    /// The label of the button that moves a node to another node's side of a partition.
     fn join(&self, with: ReplicaId) -> Sentence;
 
-    /// The text of the button that undoes a command.
+    /// The label of the button that undoes a command.
     fn undo(&self, done: &Command) -> &'static str;
 
     /// A write: `x = 3`.
     fn write(&self, key: u16, value: u64) -> String;
 
-    /// The words on a message that flies over the stage; empty if its shape says enough.
+    /// The label of a message in flight; empty if its symbol is sufficient.
     fn message_short(&self, summary: &MessageSummary<AnyKind>) -> &'static str;
 
-    /// The accessible name of a message in flight. `says` are the words on it, and `entries` is how many entries it
+    /// The accessible name of a message in flight. `says` is its label, and `entries` is the number of entries that it
     /// carries.
     fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, says: &str, entries: usize) -> Sentence;
 
-    /// Says when the patience of a node ends, in global microseconds, for whoever does not see its fuse.
+    /// Tells screen readers when a node's election timeout expires. The time is in global microseconds.
     fn patience(&self, us: u64) -> Sentence;
 
-    /// Says with whom a node is on an island, for whoever does not see the water.
+    /// Tells screen readers which nodes are on the same side of a partition as a node.
     fn island(&self, with: ReplicaSet) -> Sentence;
 
-    /// The accessible name of the client: what it knows of its last write.
+    /// The accessible name of the client, with the outcome of its last write as the client knows it.
     fn client_knows(&self, last: Option<(String, Outcome)>) -> String;
 
-    /// Stands in the place of a log that ends before the entries that are shown: `7 behind`.
+    /// The placeholder for a log that ends before the visible entries: `7 behind`.
     fn behind(&self, entries: u64) -> String;
 
-    /// Stands between the nodes while the old and the new voters decide together: `old voters: 2 of 3`.
+    /// Describes one of the two majorities during joint consensus: `old voters: 2 of 3`.
     fn must_agree(&self, is_new: bool, need: u32, of: u32) -> String;
 
-    /// The texts for the bar of a leader in the line of time, the longest first.
+    /// The labels for a leader's bar in the timeline, the longest first.
     fn reign(&self, words: &Words, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
 
-    /// Warns that some programs cut off a link of this length.
+    /// Warns that some programs truncate a URL of this length.
     fn link_is_long(&self, letters: usize) -> String;
 
-    /// What is wrong with a link: a heading, and what can be done.
+    /// Describes an invalid shared link: a heading, and the remedy.
     fn bad_link(&self, error: &LinkError) -> (&'static str, String);
 
     /// The name of a link: `link from node 1 to node 2`.
     fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
-    /// The text of the act that makes two messages swap their times of arrival. `other` is the name of the other
-    /// message.
+    /// The label of the action that swaps the arrival times of two messages. `other` is the name of the other message.
     fn swap(&self, other: &str) -> String;
 
-    /// The fields of a client: what it believes, and how it behaves.
+    /// The fields of a client: its known state and its settings.
     fn client_fields(&self, state: &ClientState) -> Vec<(&'static str, String)>;
 
-    /// What a client knows of a request.
+    /// The outcome of a request, as its client knows it.
     fn outcome(&self, words: &Words, outcome: Outcome) -> String;
 
-    /// What really became of a request that a node took.
+    /// The actual result of a request that a node accepted.
     fn truth(&self, words: &Words, fate: RequestResult, offset: u64) -> String;
 
-    /// Says how many nodes have an entry.
+    /// Reports how many nodes store an entry.
     fn on_nodes(&self, count: u32) -> String;
 
-    /// A setting of a new cluster, by its path: its label, and its unit or what it does.
+    /// The label of a cluster setting, and its unit or a hint. `path` identifies the setting.
     fn setting(&self, path: &str) -> (&'static str, &'static str);
 
-    /// The menu item that lets a node vote in the place of another one.
+    /// The label of the menu item that replaces a voter with the node `id`.
     fn replaced_by(&self, id: ReplicaId) -> Sentence;
 
-    /// A rule that can be switched off, by its name in files.
+    /// The label of a rule that can be disabled. `name` is the rule's name in scenario files.
     fn switch(&self, name: &str) -> &'static str;
 
-    /// Says that the cluster goes without some rules, in a few words and in full. Empty if none is off.
+    /// Reports which rules are changed, in a short and a full form. Both are empty under the standard rules.
     fn altered(&self, words: &Words, rules: &[&str]) -> (String, String);
 
-    /// What can be chosen for a setting, by its path.
+    /// The options of the setting at `path`.
     fn setting_choices(&self, path: &str) -> &'static [&'static str];
 
-    /// One line about a plan. `why_not` is why it could not be carried out when its time came.
+    /// Describes a scheduled command in one line. `why_not` is the reason why it failed when it was due.
     fn planned(&self, plan: &Plan, why_not: Option<&CommandError>) -> Sentence;
 
-    /// The name of a branch that nobody has named.
+    /// The default name of a branch.
     fn future(&self, id: u32) -> String;
 
-    /// Says where a branch left the branch `from`, and how long it is.
+    /// Reports where a branch diverged from the branch `from`, and its length.
     fn future_left(&self, from: &str, fork: &Fork, length: u64) -> Sentence;
 
     /// One line about a run: its protocol, its position, and how many commands it has.
     #[expect(clippy::disallowed_types, reason = "a released signature")]
     fn run(&self, record: &crate::scenario::Record) -> String;
 
-    /// What a reader answered or did in a lesson. `choices` are the texts to choose from.
+    /// Describes a learner's answer or action in a lesson. `choices` are the texts of the options.
     fn guess(&self, guess: Guess, choices: &[String]) -> Sentence;
-    /// One line with the answers that a reader gave in a lesson, chapter by chapter.
+    /// Lists a learner's answers in a lesson on one line, by chapter.
     fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String;
     /// The heading above the answers of a printed lesson.
     fn answers(&self, variant: usize) -> String;
-    /// Reminds somebody of the answer to a question that came with a link.
+    /// Repeats the user's answer to a question that came with a link.
     fn you_said(&self, answer: &str) -> String;
 
-    /// The right answer to the question of a link, after what was said.
+    /// States the correct answer to a link's question, after the user's answer `said`.
     fn right_is(&self, said: Option<&str>, right: &str) -> String;
-    /// Compares the reader's guess with what happened. `said` is `None` if the reader did not guess. A node that is
-    /// `None` means that none of the nodes is the answer.
+    /// Compares the learner's prediction with the outcome. `said` is `None` without a prediction. A node that is `None`
+    /// means that the answer is no node.
     fn guessed(&self, said: Option<Option<ReplicaId>>, was: Option<ReplicaId>, is_right: bool) -> Sentence;
 
-    /// Says how many random runs were tried without success, and how fast.
+    /// Reports how many random runs a search has tried without success, and its speed.
     fn hunted(&self, events: u64, runs: u64, a_second: f64) -> String;
 
-    /// Says how small a run has become that was found.
+    /// Reports the size to which a found run has been shrunk.
     fn made_small(&self, acts: usize, events: u64, is_done: bool) -> String;
 
-    /// Says how things would stand if an act had not been done.
+    /// Describes the outcome that the run would have had without an action.
     fn without(&self, says: &str) -> String;
 
-    /// Two sentences as one text.
+    /// Joins two sentences.
     fn both(&self, first: &str, second: &str) -> String {
         format!("{first} {second}")
     }
 
-    /// How long a lesson takes.
+    /// The duration of a lesson.
     fn minutes(&self, minutes: u8) -> String;
 
     /// The sentence of a notice, and the text of its button if it has one.

@@ -1,4 +1,4 @@
-//! The one way to describe a run: a language, the vocabulary of the run's protocol, and its rules.
+//! Combines everything needed to describe a run: a language, the vocabulary of the run's protocol, and its rules.
 
 use super::changed_rules::Rules;
 use super::fluent::{Argument, format_under};

@@ -1,6 +1,6 @@
 //! Label tables that the released [`PageTexts::page`](super::PageTexts::page) returns. The product does not use them.
 
-/// The text of an act in a menu, and the letter that does it while the menu is open.
+/// The label of an action in a menu, and the key that triggers it while the menu is open.
 pub type ActLabel = (&'static str, char);
 
 /// Declares each struct, and a constructor that gives every field the value after its `=`.
@@ -26,52 +26,52 @@ macro_rules! label_tables {
 label_tables! {
     label;
 
-    /// The words on buttons and the names of parts of the page.
+    /// The labels of the page's buttons and sections.
     pub struct PageLabels {
         pub name: &'static str = "Raftwerk",
-        /// The accessible name of the stage.
+        /// The accessible name of the cluster view.
         pub stage: &'static str = label("page-cluster-view"),
-        /// The word beside the client on the stage.
+        /// The label of the client in the cluster view.
         pub client: &'static str = label("page-client"),
         pub play: &'static str = label("page-play"),
         pub pause: &'static str = label("page-pause"),
-        /// The button that goes on to the next change.
+        /// The button that advances to the next change.
         pub step: &'static str = label("page-step"),
-        /// The button that goes back to the change before.
+        /// The button that returns to the previous change.
         pub step_back: &'static str = label("page-step-back"),
         /// The button that opens the panel with a link to the moment.
         pub share: &'static str = label("page-share"),
         pub menu: &'static str = label("page-menu"),
-        /// The button that opens the lanes, the logs and the lists of events.
+        /// The button that opens the sequence diagram, the logs and the event lists.
         pub messages_and_logs: &'static str = label("page-messages-and-logs"),
-        /// The button that mends a cut network: a long text, and a short one for little room.
+        /// The button that heals a partition: a long label, and a short one for narrow layouts.
         pub mend: [&'static str; 2] = [label("page-heal-partition"), label("page-heal")],
         /// The button that shows the last change in full, with the rule behind it.
         pub more: &'static str = label("page-why"),
-        /// The button that goes to the event that broke a safety property.
+        /// The button that goes to the event that violated a safety property.
         pub go_there: &'static str = label("page-go-there"),
-        /// The button that starts time at the beginning of a run.
+        /// The button that starts playback at the beginning of a run.
         pub first: &'static str = label("page-run-the-election"),
-        /// The accessible name of the line of time.
+        /// The accessible name of the timeline.
         pub time: &'static str = label("page-timeline"),
         /// The accessible name of the clock, which opens a menu.
         pub clock: &'static str = label("page-clock"),
-        /// The speeds of time: as it is, with time to read, fast.
+        /// The playback speeds: real time, guided, fast-forward.
         pub paces: [&'static str; 3] = [label("page-real-time"), label("page-guided"), label("page-fast-forward")],
         /// The menu item that goes to the next event, even if it changes nothing.
         pub one_event: &'static str = label("page-next-event"),
         pub to_start: &'static str = label("page-go-to-start"),
         /// Says that a run is being replayed.
         pub replaying: &'static str = label("page-replaying"),
-        /// Says that a replay takes long. The visitor can then go on or cancel.
+        /// Reports that a replay is taking long. The user can then continue or cancel.
         pub long_replay: &'static str = label("page-long-replay"),
-        /// The button that goes on with a long replay.
+        /// The button that continues a long replay.
         pub go_on: &'static str = label("page-continue"),
         /// The button that stops a replay.
         pub cancel: &'static str = label("page-cancel"),
-        /// The button that goes back to the visitor's own run when a link cannot be opened.
+        /// The button that returns to the user's own run when a link cannot be opened.
         pub own_run_back: &'static str = label("page-back-to-your-run"),
-        /// The button that opens the run for newcomers when a link cannot be opened.
+        /// The button that starts the default run when a link cannot be opened.
         pub first_election: &'static str = label("page-start-a-new-run"),
         /// The button that undoes the last edit, if no better text names that edit.
         pub undo: &'static str = label("page-undo"),
@@ -82,10 +82,10 @@ label_tables! {
         pub same_run_in: &'static str = label("page-replay-in"),
         pub all_settings: &'static str = label("page-all-settings"),
         pub theme: &'static str = label("page-theme"),
-        /// The values of `theme`: as the system has it, dark, light.
+        /// The values of `theme`: system, dark, light.
         pub themes: [&'static str; 3] = [label("page-system"), label("page-dark"), label("page-light")],
         pub motion: &'static str = label("page-motion"),
-        /// The values of `motion`: as the system has it, off, on.
+        /// The values of `motion`: system, off, on.
         pub motions: [&'static str; 3] = [label("page-system"), label("page-off"), label("page-on")],
         /// The heading above the link to the moment.
         pub share_heading: &'static str = label("page-share-this-moment"),
@@ -94,70 +94,70 @@ label_tables! {
         pub copy_link: &'static str = label("page-copy-link"),
         /// Replaces the text of a copy button after it was pressed.
         pub copied: &'static str = label("page-copied"),
-        /// The button that closes the lanes, the logs and the lists of events.
+        /// The button that closes the sequence diagram, the logs and the event lists.
         pub close: &'static str = label("page-close-messages-and-logs"),
-        /// What can be done to a thing, each with the letter that does it while its menu is open.
+        /// The menu actions, each with the key that triggers it while its menu is open.
         pub acts: ActLabels = ActLabels::translated(label),
-        /// The texts in the details of a thing.
+        /// The labels of the inspector.
         pub details: DetailLabels = DetailLabels::translated(label),
-        /// The texts in the panels of the column.
+        /// The labels of the side panels.
         pub panels: PanelLabels = PanelLabels::translated(label),
-        /// The texts of the panel in which a run is looked for.
+        /// The labels of *Find a violation*.
         pub hunt: HuntLabels = HuntLabels::translated(label),
-        /// The texts beside the numbers of a run.
+        /// The labels of a run's statistics.
         pub costs: CostLabels = CostLabels::translated(label),
-        /// The texts beside the trace of a real cluster.
+        /// The labels of the log checker.
         pub trace: TraceLabels = TraceLabels::translated(label),
-        /// The texts that all lessons share.
+        /// The labels that all lessons share.
         pub school: SchoolLabels = SchoolLabels::translated(label),
     }
 
-    /// The texts beside the numbers of a run.
+    /// The labels of a run's statistics.
     pub struct CostLabels {
-        /// The button that shows them, which is also their heading.
+        /// The button that shows the statistics, which is also their heading.
         pub numbers: &'static str = label("statistics-title"),
-        /// The heading of the numbers of messages, and the word for their sum.
+        /// The heading of the message counts, and the label of their total.
         pub sent: (&'static str, &'static str) = (label("statistics-messages-sent"), label("statistics-total")),
-        /// The heading above who led for how long, and the word for the time without a leader.
+        /// The heading of each node's time as leader, and the label of the time without a leader.
         pub led: (&'static str, &'static str) = (label("statistics-time-as-leader"), label("statistics-no-leader")),
-        /// The button that counts from the present moment on, and the one that counts from the start again.
+        /// The button that counts from the current time, and the one that counts from the start again.
         pub count_from: [&'static str; 2] =
             [label("statistics-count-from-here"), label("statistics-count-from-the-start")],
     }
 
-    /// The texts beside the trace of a real cluster.
+    /// The labels of the log checker.
     pub struct TraceLabels {
-        /// The menu item that lets the visitor open a log.
+        /// The menu item that opens a log.
         pub open: &'static str = label("trace-open"),
-        /// Says what comes of it.
+        /// Describes what the log checker does.
         pub about: &'static str = label("trace-about"),
-        /// Which logs are understood.
+        /// The supported kinds of logs.
         pub kinds: [&'static str; 3] = ["trace-kind-systems", "trace-kind-own", "trace-kind-files"].map(label),
         /// The button that chooses files.
         pub choose: &'static str = label("trace-choose"),
         /// The button that opens an example.
         pub example: &'static str = label("trace-example"),
         pub title: &'static str = label("trace-title"),
-        /// The heading above the faults.
+        /// The heading above the violations.
         pub wrong: &'static str = label("trace-violations"),
-        /// Says that there are none.
+        /// Reports that no violation was found.
         pub nothing: &'static str = label("trace-no-violation"),
-        /// The button that begins a run of ours at this moment.
+        /// The button that starts a simulation from the current state of the log.
         pub take_over: &'static str = label("trace-simulate"),
-        /// The field for patterns that explain prints, and what to type there.
+        /// The field for patterns that describe free-text lines, and its help text.
         pub patterns: (&'static str, &'static str) = (label("trace-patterns"), label("trace-patterns-help")),
-        /// The heading while a file is not understood.
+        /// The heading for a file whose format is not recognised.
         pub unknown: &'static str = label("trace-unknown-format"),
     }
 
-    /// The texts of the panel in which a run is looked for.
+    /// The labels of *Find a violation*.
     pub struct HuntLabels {
         /// The button that opens the panel.
         pub hunt: &'static str = label("search-find-a-violation"),
         pub heading: &'static str = label("search-find-a-violation"),
         /// Says what the panel does.
         pub note: &'static str = label("search-help"),
-        /// The choice of what is looked for, and the choices in the order of `page::hunting::AIMS`.
+        /// The label of the search goal, and its options in the order of `page::hunting::AIMS`.
         pub aim: (&'static str, [&'static str; 5]) = (
             label("search-until"),
             [
@@ -168,30 +168,30 @@ label_tables! {
                 label("search-no-node-can-be-elected"),
             ],
         ),
-        /// The choice of a rule that is switched off, and the choice of none.
+        /// The label of the disabled rule, and the option that disables none.
         pub off: (&'static str, &'static str) = (label("search-disabled-rule"), label("search-none")),
-        /// The choice of the clusters that are tried: those of every kind, or the one on the page.
+        /// The label of the clusters to search, and its options: random clusters, or the current one.
         pub place: (&'static str, [&'static str; 2]) = (
             label("search-scope"),
             [label("search-random-clusters"), label("search-this-cluster")],
         ),
         pub go: &'static str = label("search-start"),
         pub stop: &'static str = label("search-stop"),
-        /// The button that makes the run on the page small.
+        /// The button that shrinks the current run.
         pub small: &'static str = label("search-shrink"),
         /// The button that opens the run that was found.
         pub show: &'static str = label("search-show-me"),
-        /// Says that the hunt broke off.
+        /// Reports that the search failed.
         pub broke: &'static str = label("search-failed"),
     }
 
-    /// The texts that all lessons share.
+    /// The labels that all lessons share.
     pub struct SchoolLabels {
         /// The button that opens the list of lessons.
         pub lessons: &'static str = label("lessons-title"),
         /// The search field above that list. Its text is also the heading of the list.
         pub question: &'static str = label("lessons-search"),
-        /// The paths through the lessons, each with whom it is for.
+        /// The learning paths, each with its audience.
         pub paths: [(&'static str, &'static str); 6] = [
             (label("lessons-course"), label("lessons-course-about")),
             (label("lessons-handling-faults"), label("lessons-faults-about")),
@@ -200,28 +200,28 @@ label_tables! {
             (label("lessons-clients"), label("lessons-clients-about")),
             (label("lessons-scenarios"), label("lessons-scenarios-about")),
         ],
-        /// Marks a lesson that the visitor has finished.
+        /// Marks a lesson that the user has completed.
         pub finished: &'static str = label("lessons-completed"),
         /// Says that no lesson matches the search.
         pub none_found: &'static str = label("lessons-no-match"),
-        /// Asks the reader to answer by pressing a node.
+        /// Asks the learner to answer by selecting a node.
         pub press_node: &'static str = label("lessons-select-that-node"),
-        /// The button for a reader who does not want to guess.
+        /// The button that skips a prediction.
         pub show_me: &'static str = label("lessons-just-show-me"),
         /// The button that goes to the next chapter.
         pub next: &'static str = label("navigation-next-chapter"),
-        /// The button that goes to the chapter before.
+        /// The button that goes to the previous chapter.
         pub back: &'static str = label("navigation-back"),
         /// Tells a screen reader which choice turned out to be true.
         pub it_was: &'static str = label("lessons-correct-answer"),
         /// Introduces a question that came with a link.
         pub sent: &'static str = label("lessons-shared"),
-        /// The button that lets time go on after such a question, if there are no answers to choose from.
+        /// The button that resumes playback after such a question, if it has no answer choices.
         pub see: &'static str = label("lessons-see-what-happens"),
         /// The row that opens the tools for a class, and the word beside it.
         pub class: (&'static str, &'static str) = (label("lessons-for-a-class"), label("lessons-lesson")),
-        /// The buttons for a class. The first three copy a link to the chapter, a link that lets the class vote before the
-        /// answer is shown, and the learner's result. The last one prints the questions and answers.
+        /// The buttons for a class. The first three copy a link to the chapter, a link that lets the class vote before
+        /// the answer is shown, and the learner's result. The last one prints the questions and answers.
         pub class_acts: [&'static str; 4] = [
             label("lessons-copy-chapter-link"),
             label("lessons-copy-link-answers-hidden"),
@@ -231,11 +231,11 @@ label_tables! {
         pub next_lesson: &'static str = label("lessons-next-lesson"),
         /// The button that shows the answer after a class has voted.
         pub show_answer: &'static str = label("lessons-show-the-answer"),
-        /// Says that the reader has done a task.
+        /// Reports that the learner has solved a task.
         pub did_it: &'static str = label("lessons-you-did-it"),
-        /// Stands before the headline while a task is not done.
+        /// Precedes the headline while a task is unsolved.
         pub not_yet: &'static str = label("lessons-not-solved-yet"),
-        /// The text on the flag at the node that the reader guessed.
+        /// The marker on the node that the learner predicted.
         pub you: &'static str = label("lessons-you"),
         /// The button that goes back to an interrupted lesson.
         pub resume: &'static str = label("lessons-back-to-the-lesson"),
@@ -245,7 +245,7 @@ label_tables! {
         pub leave: &'static str = label("lessons-sandbox"),
     }
 
-    /// The texts in the panels of the column.
+    /// The labels of the side panels.
     pub struct PanelLabels {
         /// The heading of the panel for a new cluster.
         pub cluster: &'static str = label("page-new-cluster"),
@@ -259,41 +259,41 @@ label_tables! {
         /// The button that starts the new cluster.
         pub start: &'static str = label("panel-start"),
         pub all_settings: &'static str = label("page-all-settings"),
-        /// The heading above the rules that can be switched off, and what it is good for.
+        /// The heading above the rules that can be disabled, and its help text.
         pub rules: (&'static str, &'static str) = (label("panel-disable-a-rule"), label("panel-rules-help")),
         /// The button that shows what breaks without a rule.
         pub show_broken: &'static str = label("panel-show-me-what-breaks"),
-        /// Stands beside a rule without which no promise is broken, but less gets done.
+        /// Marks a rule that is needed for liveness, but not for safety.
         pub keeps_going: &'static str = label("panel-liveness"),
-        /// The heading of the panel in which the visitor sets what each node starts from.
+        /// The heading of the panel that sets each node's initial state.
         pub situation: &'static str = label("panel-custom-initial-state"),
         /// Says what to type in that panel.
         pub situation_note: &'static str = label("panel-initial-state-help"),
-        /// The fields for each node: its log, its term, its vote, and what it does.
+        /// The fields for each node: its log, its term, its vote, and its status.
         pub situation_fields: [&'static str; 4] = [
             label("panel-log"),
             label("panel-term"),
             label("panel-voted-for"),
             label("panel-status"),
         ],
-        /// The choices for what a node does: it runs, leads, is down, or is cut off.
+        /// The options for a node's status: running, leader, down or isolated.
         pub parts: [&'static str; 4] = [
             label("panel-running"),
             label("panel-leader"),
             label("panel-down"),
             label("panel-isolated"),
         ],
-        /// The button that starts a run from there.
+        /// The button that starts a run from that state.
         pub start_here: &'static str = label("panel-start-from-here"),
-        /// The heading of the panel for links, clients, timeouts and plans.
+        /// The heading of the panel for links, clients, timeouts and scheduled actions.
         pub connections: &'static str = label("panel-network-and-clients"),
-        /// How the network is cut by hand.
+        /// Explains how to partition the network.
         pub how_to_cut: &'static str = label("panel-partition-help"),
         /// The heading above the settings of all links.
         pub all_links: &'static str = label("panel-all-links"),
         pub clients: &'static str = label("panel-clients"),
-        /// The numbers that can be set for a new client, each with its unit: how long it waits for an answer, how long it
-        /// pauses before it asks again, and how often it tries.
+        /// The settings of a new client, each with its unit: the request timeout, the retry backoff, and the number of
+        /// attempts.
         pub client_options: [(&'static str, &'static str); 3] = [
             (label("panel-request-timeout"), "ms"),
             (label("panel-retry-backoff"), "ms"),
@@ -306,23 +306,24 @@ label_tables! {
         ],
         /// The heading above the election timeouts.
         pub timeouts: &'static str = label("panel-election-timers"),
-        /// The button that makes all election timeouts end at the same time.
+        /// The button that makes all election timeouts expire at the same time.
         pub align: &'static str = label("panel-align-timeouts"),
-        /// The button that asks why nobody can be elected.
+        /// The button that asks why no leader can be elected.
         pub why_nobody: &'static str = label("panel-why-is-there-no-leader"),
-        /// The heading above the plans.
+        /// The heading above the scheduled actions.
         pub plans: &'static str = label("panel-scheduled"),
-        /// The field for the time at which the next command is to happen, and its unit.
+        /// The field for the time at which the next action is scheduled, and its unit.
         pub later: (&'static str, &'static str) = (label("panel-schedule-next-action-at"), "s"),
-        /// The button that removes a plan.
+        /// The button that cancels a scheduled action.
         pub take_back: &'static str = label("page-cancel"),
         /// The heading of the panel for the branches of a run.
         pub futures: &'static str = label("panel-branches"),
         /// Explains how a branch begins.
         pub futures_note: &'static str = label("panel-branches-help"),
-        /// Marks the branch that is on the page.
+        /// Marks the current branch.
         pub here: &'static str = label("panel-you-are-here"),
-        /// The buttons of a branch. They switch to it, compare it with the present one, end the comparison, and remove it.
+        /// The buttons of a branch. They switch to it, compare it with the present one, end the comparison, and remove
+        /// it.
         pub future_acts: [&'static str; 4] = [
             label("page-go-there"),
             label("panel-compare"),
@@ -336,29 +337,29 @@ label_tables! {
         pub other_protocol: &'static str = label("panel-compare-with-the-other-protocol"),
         /// Says that the other run has not reached the present time yet.
         pub catching_up: &'static str = label("panel-catching-up"),
-        /// The heading above the visitor's earlier runs.
+        /// The heading above the user's earlier runs.
         pub earlier: &'static str = label("panel-your-earlier-runs"),
         pub redo: &'static str = label("panel-redo"),
         /// The heading above the safety properties.
         pub safety: &'static str = label("panel-safety"),
-        /// The state of a safety property: kept, broken.
+        /// The states of a safety property: holds, violated.
         pub promises: [&'static str; 2] = [label("panel-holds"), label("panel-violated")],
-        /// The button that goes to the event before the one that broke a safety property.
+        /// The button that goes to the event before the one that violated a safety property.
         pub event_before: &'static str = label("panel-go-to-preceding-event"),
         /// The label of the field for the title of a run.
         pub title: &'static str = label("share-title"),
-        /// The label of the field for a question to those who open the link, and what is asked if there are only answers.
+        /// The label of the field for a question to the link's recipients, and the default question if only answers are
+        /// given.
         pub question: (&'static str, &'static str) =
             (label("share-note-or-question"), label("share-what-happens-next")),
-        /// The line that opens the fields for answers to choose from, and what that makes of the link.
+        /// The line that opens the fields for answer choices, and the note that they make the link a quiz.
         pub answers: (&'static str, &'static str) = (label("share-answer-choices"), label("share-quiz")),
         /// The labels of these fields: the right answer, and the others.
         pub answer_fields: [&'static str; 2] = [label("share-correct-answer"), label("share-other-answers")],
         /// The label of the choice of the moment at which the link opens, and the choices: this moment, the start.
         pub opens_at: (&'static str, [&'static str; 2]) =
             (label("share-open-at"), [label("share-this-moment"), label("share-the-start")]),
-        /// The rows with other ways to share a run: for a slide, for a web page, for a disk. Each has the word for what it
-        /// gives.
+        /// The other ways to share a run: for a slide, for a web page, or as a file. Each has a label and a short hint.
         pub takes: [(&'static str, &'static str); 3] = [
             (label("share-image-or-video"), label("share-for-slides")),
             (label("share-embed"), label("share-for-web-pages")),
@@ -371,16 +372,16 @@ label_tables! {
             label("share-events-as-json-lines"),
             label("share-events-as-a-sequence-diagram"),
         ],
-        /// The buttons that save a picture of the stage: SVG, PNG, and a video of some seconds.
+        /// The buttons that export the cluster view: SVG, PNG, and a short video.
         pub pictures: [&'static str; 3] = [label("share-image-svg"), label("share-image-png"), label("share-video")],
         /// The button that copies the code for a figure in another web page.
         pub copy_code: &'static str = label("share-copy-embed-code"),
         pub open_file: &'static str = label("share-open-a-file"),
         /// The fields for the first and the last second of a video or a file.
         pub span: [&'static str; 2] = [label("share-start-time"), label("share-end-time")],
-        /// The tabs of the event list: what can happen next, and what has happened.
+        /// The tabs of the event list: upcoming events and past events.
         pub tabs: [&'static str; 2] = [label("list-upcoming"), label("list-events")],
-        /// The buttons of an event that can happen next: now, hold, let go, drop, later.
+        /// The buttons of a pending event: run now, hold, release, drop, delay.
         pub next_acts: [&'static str; 5] = [
             label("list-now"),
             label("action-hold"),
@@ -388,30 +389,30 @@ label_tables! {
             label("action-drop"),
             label("details-delay"),
         ],
-        /// Says that there are more events than the list shows. Their number stands before it.
+        /// Reports that there are more events than the list shows. Their number precedes it.
         pub more: &'static str = label("list-more"),
-        /// The field that finds events by their words.
+        /// The field that searches the text of the events.
         pub search: &'static str = label("list-find-events"),
-        /// Says that no event has the words that were typed there.
+        /// Reports that no event matches the search.
         pub none_found: &'static str = label("list-no-match"),
         /// Any node, in a choice of nodes.
         pub any_node: &'static str = label("list-any-node"),
         /// The label of the choice between kinds of events.
         pub kinds: &'static str = label("list-event-type"),
         pub logs: &'static str = label("list-logs"),
-        /// The buttons that make the lanes show less time, and more.
+        /// The buttons that zoom the sequence diagram in and out.
         pub zoom: [&'static str; 2] = [label("list-zoom-in"), label("list-zoom-out")],
         /// The buttons that go to the next chapter of a scenario, and to the one before.
         pub chapters: [&'static str; 2] = [label("navigation-next-chapter"), label("navigation-back")],
         /// The button that opens the legend.
         pub marks: &'static str = label("navigation-help"),
-        /// The choice of a picture that suits a projector.
+        /// The option for presentation mode, which suits a projector.
         pub projector: &'static str = label("navigation-presentation"),
         pub on_off: [&'static str; 2] = [label("page-on"), label("page-off")],
         /// The link from a figure in another web page to the whole page.
         pub open_full: &'static str = label("navigation-open-in-raftwerk"),
-        /// The menu items that go to the last or the next event of a kind: election, role change, commit, fault, message,
-        /// timer.
+        /// The menu items that go to the last or the next event of a kind: election, role change, commit, fault,
+        /// message, timer.
         pub jumps: ([&'static str; 2], [&'static str; 6]) = (
             [label("navigation-previous"), label("navigation-next")],
             [
@@ -423,61 +424,61 @@ label_tables! {
                 label("navigation-timer"),
             ],
         ),
-        /// The menu items that let the run go on until two nodes lead, or until nothing is left to do.
+        /// The menu items that continue the run until two nodes lead, or until only heartbeats remain.
         pub untils: [&'static str; 2] = [
             label("navigation-until-there-are-two-leaders"),
             label("navigation-until-only-heartbeats-remain"),
         ],
     }
 
-    /// The texts in the details of a thing.
+    /// The labels of the inspector.
     pub struct DetailLabels {
         /// The heading of a column with nodes.
         pub node: &'static str = label("details-node"),
-        /// The heading above what a leader knows of the other nodes.
+        /// The heading above a leader's replication state for the other nodes.
         pub others: &'static str = label("details-replication-state"),
-        /// The button that crashes a node but keeps what it had not yet flushed to its disk.
+        /// The button that flushes a node's disk and then crashes the node.
         pub crash_complete: &'static str = label("details-flush-and-crash"),
         pub pause: &'static str = label("details-pause"),
-        /// The button that lets a node shut down gracefully.
+        /// The button that shuts a node down gracefully.
         pub shut_down: &'static str = label("details-shut-down"),
         /// The button that makes a leader resign.
         pub resign: &'static str = label("details-resign"),
-        /// The button that lets a node write a snapshot.
+        /// The button that makes a node take a snapshot.
         pub snapshot: &'static str = label("details-take-a-snapshot"),
-        /// The button that lets a leader write the voters into the log, where they can be changed.
+        /// The button that upgrades to a dynamic quorum, whose voters are stored in the log and can be changed.
         pub upgrade: &'static str = label("details-upgrade-to-dynamic-quorum"),
         /// The button that runs only one task of the next event.
         pub one_task: &'static str = label("details-run-one-task"),
-        /// The heading above the tasks that wait on an executor.
+        /// The heading above an executor's queued tasks.
         pub executor: &'static str = label("details-executor"),
-        /// The button that shows the last answer in which the node granted or refused a vote.
+        /// The button that shows the last response in which the node granted or rejected a vote.
         pub last_vote: &'static str = label("details-explain-vote"),
         /// The heading above the events that led to a message.
         pub because: &'static str = label("details-caused-by"),
-        /// The button that cuts a link in one direction.
+        /// The button that blocks a link in one direction.
         pub cut_link: &'static str = label("details-block-one-way"),
-        /// The button that mends a link in one direction.
+        /// The button that restores a link in one direction.
         pub mend_link: &'static str = label("details-restore-one-way"),
-        /// The button that cuts a link in both directions.
+        /// The button that blocks a link in both directions.
         pub cut_both: &'static str = label("details-block-both-ways"),
-        /// The button that mends a link in both directions.
+        /// The button that restores a link in both directions.
         pub mend_both: &'static str = label("details-restore-both-ways"),
         /// The heading above the requests of a client.
         pub requests_caption: &'static str = label("details-requests-newest-first"),
-        /// The headings in the table of requests: the write, what the client knows of it, and what really became of it.
+        /// The headings in the table of requests: the write, its outcome as the client knows it, and its actual result.
         pub requests: [&'static str; 3] = [
             label("details-write"),
             label("details-clients-view"),
             label("details-actual-outcome"),
         ],
-        /// Says that no node took a request.
+        /// Reports that no node accepted a request.
         pub nobody_took: &'static str = label("details-not-accepted"),
         /// Says that a node has no entry at an offset.
         pub nothing: &'static str = label("details-none"),
         /// The heading of a column with the contents of entries.
         pub says: &'static str = label("details-content"),
-        /// The heading above the acts on a thing.
+        /// The heading above the actions on the selection.
         pub acts: &'static str = label("details-actions"),
         /// The heading above the links of a node or a client.
         pub links: &'static str = label("details-links"),
@@ -490,7 +491,7 @@ label_tables! {
             (label("details-stagger-timeouts"), "ms"),
             (label("details-delay-timer"), "ms"),
         ],
-        /// The five numbers that say how a link treats messages, each with its unit.
+        /// The five settings of a link's network conditions, each with its unit.
         pub conditions: [(&'static str, &'static str); 5] = [
             (label("setting-min-latency"), "ms"),
             (label("setting-max-latency"), "ms"),
@@ -498,7 +499,7 @@ label_tables! {
             (label("details-duplication"), "%"),
             (label("details-reordering"), "%"),
         ],
-        /// The buttons that set these numbers for one direction of a link, for both, or for all links.
+        /// The buttons that apply these settings to one direction of a link, to both, or to all links.
         pub set_conditions: [&'static str; 3] = [
             label("details-apply-one-way"),
             label("details-apply-both-ways"),
@@ -507,47 +508,47 @@ label_tables! {
         pub set: &'static str = label("details-set"),
     }
 
-    /// The acts in the menus on the stage.
+    /// The actions in the menus of the cluster view.
     pub struct ActLabels {
         pub crash: ActLabel = (label("action-crash"), 'C'),
         pub start: ActLabel = (label("action-restart"), 'S'),
         pub start_empty: ActLabel = (label("action-restart-with-an-empty-disk"), 'E'),
-        /// A paused node goes on.
+        /// Resumes a paused node.
         pub resume: ActLabel = (label("action-resume"), 'G'),
-        /// The election timeout of a node ends now.
+        /// Makes a node's election timeout expire now.
         pub time_out: ActLabel = (label("action-force-timeout"), 'T'),
-        /// A node gets an island of its own, where no other node can reach it.
+        /// Isolates a node from all other nodes.
         pub cut_off: ActLabel = (label("action-isolate"), 'X'),
-        /// Asks the leader to hand over to a node.
+        /// Asks the leader to transfer leadership to a node.
         pub hand_over: ActLabel = (label("action-transfer-leadership"), 'O'),
-        /// Lets the client read.
+        /// Makes the client send a read.
         pub read: ActLabel = (label("action-read"), 'R'),
-        /// Lets another node vote in the place of one. The text names that node instead.
+        /// Replaces a voter with another node. The page shows a label that names that node instead.
         pub replace: ActLabel = (label("action-replace-voter"), 'N'),
-        /// A node gets a vote.
+        /// Adds a node to the voters.
         pub add_voter: ActLabel = (label("action-add-voter"), 'V'),
-        /// A voter becomes an observer.
+        /// Removes a voter, which becomes an observer.
         pub remove_voter: ActLabel = (label("action-remove-voter"), 'V'),
-        /// A node moves to the island of another node, whose name follows the text.
+        /// Moves a node to another node's side of the partition. That node's name follows the label.
         pub join: ActLabel = (label("action-connect"), 'I'),
-        /// A leader appends the next write without a client.
+        /// Makes a leader append the next write without a client.
         pub write_here: ActLabel = (label("action-write-here"), 'W'),
-        /// The row that opens the details of a thing.
+        /// Opens the inspector for the selection.
         pub details: ActLabel = (label("action-all-details"), 'A'),
-        /// A message arrives now.
+        /// Delivers a message now.
         pub deliver: ActLabel = (label("action-deliver-now"), 'N'),
-        /// A message stops on its way.
+        /// Holds a message in flight.
         pub hold: ActLabel = (label("action-hold"), 'H'),
-        /// A held message flies on.
+        /// Releases a held message.
         pub let_go: ActLabel = (label("action-release"), 'L'),
-        /// A message gets lost.
+        /// Drops a message.
         pub drop: ActLabel = (label("action-drop"), 'D'),
-        /// The client makes its next write.
+        /// Makes the client send its next write.
         pub write: ActLabel = (label("action-write"), 'W'),
-        /// The client makes one write after another.
+        /// Makes the client write continuously.
         pub write_steadily: ActLabel = (label("action-write-continuously"), 'Y'),
         pub stop_writing: ActLabel = (label("action-stop-writing"), 'Y'),
-        /// All nodes can reach each other again.
+        /// Heals the partition, so that all nodes can reach each other again.
         pub mend: ActLabel = (label("page-heal-partition"), 'M'),
     }
 }

@@ -1,21 +1,21 @@
-//! Sentences as lists of words and things.
+//! Sentences that consist of plain text and selectable subjects.
 //!
-//! A sentence can name things of the run: a node, an entry, a term, a message. Each thing is a part of its own, so that
-//! the page can show its name, make a button of it, and highlight it on the stage. [`Sentence::plain`] gives a sentence as
-//! plain text.
+//! A sentence can name a subject in the run: a node, an entry, a term or a message. Each subject is a separate part, so
+//! that the page can show its name, make it a button, and highlight it in the cluster view. [`Sentence::plain`]
+//! converts a sentence to plain text.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::FlightName;
 use std::borrow::Cow;
 
-/// A technical word that the page explains when it is pressed.
+/// A glossary term, which the page defines when it is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Art {
     Node,
     Leader,
     Follower,
     Candidate,
-    /// The number of an election. KRaft calls it epoch.
+    /// Raft's term, which KRaft calls an epoch.
     Term,
     Vote,
     Log,
@@ -24,13 +24,13 @@ pub enum Art {
     Majority,
     /// The election timeout.
     Patience,
-    /// The place of an entry in a KRaft log.
+    /// The position of a record in a KRaft log.
     Offset,
-    /// Up to where a KRaft log is committed.
+    /// The offset up to which a KRaft log is committed.
     HighWatermark,
 }
 
-/// Something that a sentence can name.
+/// A subject that a sentence can name and the user can select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
     /// One node or several.
@@ -43,29 +43,29 @@ pub enum Thing {
     Term(u32),
     /// A message in flight.
     Message(FlightName),
-    /// A technical word that can be explained.
+    /// A glossary term.
     Art(Art),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Plain words.
+    /// Plain text.
     Words(Cow<'static, str>),
-    /// A thing, and the words for it if it has no name of its own.
+    /// A subject, and the text to show if it has no custom name.
     Thing(Thing, Cow<'static, str>),
 }
 
-/// A sentence or two, and where to read more.
+/// One or two sentences, with a reference to their source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence {
-    /// Its words and things, in order.
+    /// The text and the subjects, in order.
     pub parts: Vec<Part>,
-    /// The section or KIP in which to read more; empty if there is none.
+    /// The section of the paper or the KIP that the sentence refers to; empty if there is none.
     pub reference: &'static str,
 }
 
-/// Writes a sentence. Each `{}` of the template takes the next argument: a thing, a number, a text or another sentence.
-/// The code does not compile if the template has more or fewer `{}` than arguments.
+/// Builds a sentence. Each `{}` of the template is replaced with the next argument: a subject, a number, a string or
+/// another sentence. The code does not compile if the numbers of `{}` and of arguments differ.
 #[macro_export]
 macro_rules! says {
     ($template:literal $(, $part:expr)* $(,)?) => {{
@@ -74,7 +74,7 @@ macro_rules! says {
     }};
 }
 
-/// How many `{}` a template has.
+/// Counts the `{}` placeholders in a template.
 #[doc(hidden)]
 #[must_use]
 pub const fn holes(template: &str) -> usize {
@@ -105,13 +105,13 @@ impl Sentence {
         sentence
     }
 
-    /// Adds a reference: the section or KIP in which to read more.
+    /// Sets the reference: a section of the paper or a KIP.
     #[must_use]
     pub fn by(self, reference: &'static str) -> Self {
         Self { reference, ..self }
     }
 
-    /// Appends another sentence, with no space between. The reference stays that of the first one, unless it has none.
+    /// Appends another sentence, without a separator. The first non-empty reference is kept.
     #[must_use]
     pub fn and(mut self, other: Self) -> Self {
         if self.reference.is_empty() {
@@ -127,7 +127,7 @@ impl Sentence {
         self
     }
 
-    /// Makes the first letter a capital, as [`capital`] does.
+    /// Capitalises the first letter, as [`capital`] does.
     #[must_use]
     pub fn capital(mut self) -> Self {
         if let Some(Part::Words(words) | Part::Thing(_, words)) = self.parts.first_mut() {
@@ -141,8 +141,8 @@ impl Sentence {
         self.parts.is_empty()
     }
 
-    /// The sentence as plain text. `names` has the name of each node by its id, and an empty text for a node without a
-    /// name.
+    /// Returns the sentence as plain text. `names` has each node's custom name by id, or an empty string if it has
+    /// none.
     #[must_use]
     pub fn plain(&self, names: &[String]) -> String {
         self.parts.iter().map(|part| part.shown(names)).collect()
@@ -157,8 +157,8 @@ pub fn capital(text: &str) -> String {
 }
 
 impl Part {
-    /// The text of this part. Nodes appear under their names if all of them have one, and anything else in the
-    /// language's words.
+    /// The text of this part. Nodes appear under their custom names if all of them have one. Anything else appears in
+    /// the language's wording.
     #[must_use]
     pub fn shown(&self, names: &[String]) -> Cow<'_, str> {
         match self {

@@ -1,4 +1,5 @@
-//! How a log ends: when each node last had a leader, when it last campaigned, and how it was answered.
+//! Summarises how a log ends: when each node last had a leader, when it last started an election, and how the voters
+//! responded.
 //!
 //! The report lists this, and the last row of the election table and the hints in `leaderless` follow from it.
 
@@ -48,7 +49,7 @@ impl Campaign {
     }
 }
 
-/// Repetitions of something: the first and the last event, and their number.
+/// A repeated occurrence: its first and last event, and the number of repetitions.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Repeats {
     pub events: [usize; 2],
@@ -62,16 +63,16 @@ impl Repeats {
     }
 }
 
-/// One node at the end of a trace.
+/// The state of one node at the end of a trace.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Activity {
     pub has_lines: bool,
     pub contact: Option<Contact>,
     pub campaign: Option<Campaign>,
-    /// Its last start, and its stop unless it has started since.
+    /// The node's last start, and its last stop unless it has restarted since.
     pub started: Option<usize>,
     pub stopped: Option<usize>,
-    /// Since it last had a leader: the lines that say that it has none, and the election that it aborted.
+    /// Since the node last had a leader: the lines that report no leader, and the election that it aborted.
     pub leaderless: Option<Repeats>,
     pub aborted: Option<usize>,
     /// Since it last had a leader: its consecutive rejections of each candidate.
@@ -88,7 +89,8 @@ pub struct Activity {
 }
 
 impl Activity {
-    /// The candidate that it has rejected most often while it had no leader. Single rejections are part of any election.
+    /// The candidate that it has rejected most often while it had no leader. Single rejections are part of any
+    /// election.
     pub(super) fn rejected_candidate(&self) -> Option<(ReplicaId, Repeats)> {
         let (&candidate, &lines) = self.rejections.iter().max_by_key(|(_, lines)| lines.count)?;
         (lines.count > 1 && self.leaderless.is_some()).then_some((candidate, lines))
@@ -293,7 +295,7 @@ fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (
     candidate.is_leading |= has_won && candidate.term == term;
 }
 
-/// The activity of each node.
+/// Returns the activity of each node, indexed by node.
 pub(super) fn activities(trace: &Trace, calls: &Calls) -> Vec<Activity> {
     let mut all = vec![Activity::default(); trace.names.len()];
     for (position, event) in trace.events.iter().enumerate() {

@@ -18,7 +18,7 @@ const STREAM_NODES_MAX: usize = 250;
 struct Stream {
     /// The first and last line in which each node names itself.
     spans: BTreeMap<String, (u32, u32)>,
-    /// Whether some line is about Raft beyond doubt, unlike a shutdown message.
+    /// Whether some line is certainly about Raft. A shutdown message, for example, could be from any program.
     is_raft: bool,
     /// The role in the last line that has one. A start counts as unattached, and a timeout as prospective.
     role: Option<RoleKind>,
@@ -102,7 +102,7 @@ impl<'a> Authors<'a> {
         self.streams.iter().flat_map(BTreeMap::values)
     }
 
-    /// Whether lines that name no server were taken for one server's, but must be from several.
+    /// Whether lines that name no server were attributed to one server, although they must be from several.
     pub(super) fn has_mixed_stream(&self) -> bool {
         self.parts[0].format == Format::Hashicorp && self.streams().any(|it| it.is_mixed && it.spans.is_empty())
     }

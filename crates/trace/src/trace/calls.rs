@@ -7,7 +7,7 @@ use super::line::{Event, Known, Message, What};
 use super::numbering::{Numbering, Request};
 use serde::{Deserialize, Serialize};
 
-/// What a line says about its call, beyond the message.
+/// The call id and link state that a line states in addition to its message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Tag {
     id: u32,
@@ -22,7 +22,7 @@ impl Tag {
     }
 }
 
-/// The line of a call, in order.
+/// The four lines of a call, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stage {
     Request,
@@ -58,7 +58,7 @@ pub struct Calls {
     links: Vec<Link>,
     has_only_messages: bool,
     numbering: Numbering,
-    /// How long the recording went on after its last line.
+    /// How long the recording continued after its last line.
     pub(super) silence_us: u64,
 }
 
@@ -146,7 +146,8 @@ impl Calls {
         Self { links, has_only_messages: !events.iter().any(has_state), numbering, silence_us: 0 }
     }
 
-    /// Follows a reordering of the events. `targets` has the new position of each, unless it was dropped.
+    /// Updates the links after the events were reordered. `targets` has each event's new position, or `None` if it was
+    /// dropped.
     pub(super) fn reorder(&mut self, targets: &[Option<usize>], length: usize) {
         if self.is_empty() {
             return;
@@ -160,7 +161,7 @@ impl Calls {
         self.links = links;
     }
 
-    /// The same, unless a program has added or removed events since the import.
+    /// Returns these links, or none if the caller has added or removed events since the import.
     pub fn matching(&self, events: &[Event]) -> &Self {
         static NONE: Calls =
             Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
@@ -180,7 +181,7 @@ impl Calls {
         self.numbering
     }
 
-    /// The line from which on others may be missing. It is 0 if they may be missing anywhere.
+    /// The first line from which lines may be missing. It is 0 if they may be missing anywhere.
     pub const fn missing_from(&self) -> Option<u32> {
         self.numbering.missing_from
     }

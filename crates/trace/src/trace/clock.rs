@@ -25,7 +25,7 @@ impl Clock {
         self.0.scale == Scale::Elapsed
     }
 
-    /// The clock of events whose times count from `at_us` instead of from 0.
+    /// Returns the clock for events whose times count from `at_us` instead of from 0.
     pub(super) const fn starting_at(self, at_us: u64) -> Self {
         Self(Stamp { local_us: self.0.local_us.saturating_add_unsigned(at_us), ..self.0 })
     }
@@ -90,7 +90,7 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
     };
     let mut times = Vec::new();
     for file in files.iter().filter(|file| !file.is_empty()) {
-        // Among dated lines, a bare time of day is what remains of a line that was cut.
+        // Among dated lines, a bare time of day is the remainder of a truncated line.
         let has_dates = file.iter().flatten().any(|stamp| stamp.scale > Scale::TimeOfDay);
         let convert = |stamp: Stamp, us| convert(stamp, us).filter(|_| !has_dates || stamp.scale > Scale::TimeOfDay);
         let mut now_us = file.iter().flatten().find_map(|&stamp| convert(stamp, reference_us))?;

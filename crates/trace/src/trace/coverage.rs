@@ -76,7 +76,7 @@ impl Check {
     }
 }
 
-/// What could not be checked in a trace.
+/// Reports which checks a trace allowed, and which it did not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Coverage {
@@ -104,7 +104,7 @@ impl Coverage {
         Self { impossible, counted_elections: judge.counted_elections, nodes_without_lines }
     }
 
-    /// Adds what the checks of messages have covered. In a complete trace, they can count majorities.
+    /// Adds the coverage of the message checks. In a complete trace, they can count majorities.
     pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, checked: &Checked) {
         let requests = |kind: Kind| {
             events.iter().filter_map(move |event| match &event.what {

@@ -20,17 +20,17 @@ impl Entry {
     }
 }
 
-/// What a log has in place of an entry that it lacks.
+/// The evidence that a log lacks an entry: its end, or the terms that it has instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Instead {
-    /// It has no entry after this index.
+    /// The log has no entry after this index.
     Ends(u64),
     Term(u32),
-    /// None of its entries has a higher term.
+    /// No entry of the log has a higher term.
     TermsUpTo(u32),
 }
 
-/// The values behind a violation that `Wrong` has no field for.
+/// The values that prove a violation, in addition to the fields of its kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Detail {
     #[default]
@@ -46,9 +46,9 @@ pub enum Detail {
         previous_term: Option<u32>,
         instead: Instead,
     },
-    /// It rejected an append request although it had stored this previous entry.
+    /// The node rejected an append request although it had stored this previous entry.
     Rejected(Entry),
-    /// Its vote request states a last entry that is older than one that it had stored.
+    /// The node's vote request states a last entry that is older than one that it had stored.
     Advertised {
         sent: Entry,
         known: Entry,

@@ -1,4 +1,4 @@
-//! Finds the earlier lines that a finding rests on.
+//! Finds the earlier lines that prove a violation.
 
 use super::judge::{Fault, Wrong};
 use super::line::{Event, Kind, Message, What};
@@ -22,7 +22,7 @@ fn vote(event: &Event) -> Option<ReplicaId> {
     }
 }
 
-/// The events that prove a fault, in order. The last one is the fault's own.
+/// Returns the positions of the events that prove a violation, in order. The last one is the violating event.
 #[must_use]
 pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let (before, event) = (&events[..fault.event], &events[fault.event]);

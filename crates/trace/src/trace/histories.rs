@@ -1,7 +1,7 @@
 //! Finds where a cluster starts over, so that its terms repeat: after a restore, or with empty data directories.
 //!
-//! A node that restarts with less than it had has been *reset*. Resets start a new history only if the log shows that
-//! the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
+//! A node that restarts with less data than it had has been *reset*. Resets start a new history only if the log shows
+//! that the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
 
 use super::import::{Format, Restart};
 use super::line::{Event, Known, Note, What};
@@ -40,7 +40,7 @@ fn sighting(event: &Event) -> Option<Sighting> {
 #[derive(Clone, Copy)]
 struct Reset {
     node: ReplicaId,
-    /// The place of the restart in the node's sequence.
+    /// The position of the restart in the node's sequence.
     place: usize,
     at: Moment,
     reason: Restart,
@@ -76,7 +76,7 @@ fn is_start(event: &Event) -> bool {
 }
 
 impl Log<'_> {
-    /// The place of the first line that a starting process logs, before the one that marks the start.
+    /// The position of the first line that a starting process logs, before the one that marks the start.
     fn with_preamble(&self, sequence: &[usize], mut place: usize) -> usize {
         let start_us = self.events[sequence[place]].at_us;
         while let Some(Event { what, now, at_us, .. }) = place.checked_sub(1).map(|it| &self.events[sequence[it]]) {
@@ -144,7 +144,7 @@ impl Log<'_> {
         resets
     }
 
-    /// What the first line with a term says about the data that its node started with.
+    /// Infers, from the first line with a term, which data its node started with.
     fn reason(&self, event: &Event) -> Restart {
         match (self.format, event.now.term, event.now.last) {
             (Format::Etcd, Some(1), Some(1..)) => Restart::Snapshot,
@@ -183,8 +183,8 @@ impl Log<'_> {
         is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
     }
 
-    /// Where a node without a reset enters the history that starts at a moment: with its first line if that is
-    /// a later one, or with its next start if it would not log a reset.
+    /// The position at which a node without a reset enters the history that `reset` starts: its first line if that is
+    /// later than the reset, or its next start if it would not log a reset.
     fn entry(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
         let events = || sequence.iter().map(|&index| &self.events[index]).enumerate().skip(from);
         let first = events().next()?.1;

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// What wrote a trace.
+/// The format of a trace, which identifies the system that wrote it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Format {
     /// One JSON object per line.
@@ -23,7 +23,7 @@ pub enum Format {
     Etcd,
     /// Kafka's own log.
     Kafka,
-    /// Text that a pattern explains.
+    /// Free text that a user-defined pattern describes.
     Pattern,
     /// hashicorp/raft: Consul, Vault and Nomad.
     Hashicorp,
@@ -56,7 +56,7 @@ pub struct Trace {
     /// How many lines were not read, and the first of them. Only [`read`](super::read()) fills this in; an [`Import`]
     /// counts lines for all its sections together.
     pub unread: (usize, Vec<Unread>),
-    /// How many events were moved behind their cause because the clocks disagree.
+    /// The number of events that were moved after their cause because the clocks disagree.
     pub moved: usize,
 }
 
@@ -131,7 +131,7 @@ impl fmt::Display for Location<'_> {
     }
 }
 
-/// Everything that was read from a set of files.
+/// The result of reading a set of files.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Import {
@@ -143,15 +143,16 @@ pub struct Import {
     pub understood: usize,
     /// Lines that look like trace lines but are invalid.
     pub rejected: usize,
-    /// Trace lines after the end of one test and before the next header. They may belong to either, and are not checked.
+    /// Trace lines after the end of one test and before the next header. They may belong to either, and are not
+    /// checked.
     pub between_tests: usize,
     /// Lines about Raft that were left out because their node is unknown: their number, and the first one.
     pub unattributed: Option<(usize, u32)>,
-    /// Whether the lines of several servers were taken for one server's, because no known prefix tells them apart.
+    /// Whether the lines of several servers were attributed to one, because no known prefix distinguishes them.
     pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<Unread>,
-    /// What the recorder says that it has left out, each once.
+    /// The recorder's notes about output that it omitted, without duplicates.
     #[doc(hidden)]
     pub recorder_notes: Vec<String>,
     /// The first tests that failed without a line about Raft.

@@ -25,7 +25,7 @@ pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
     for file in files {
         let has_announcements = file.iter().any(|&place| is_announcement(place));
         let has_raft = file.iter().any(|place| is_raft(&place));
-        // The pauses in a file of announcements go with them.
+        // The pauses in a file that has only announcements are dropped with them.
         let is_redundant = |place: usize| is_announcement(place) || has_announcements && !has_raft;
         file.retain(|&place| events[place].at_us < first_us || !is_redundant(place));
     }

@@ -1,6 +1,7 @@
-//! Where it went wrong: each step of each node beside what the paper asks of it.
+//! Checks the state that each node prints, event by event, against the rules of the Raft paper.
 //!
-//! A fault is certain, or it is none: what was not printed is never held against a node, and what the paper leaves open is no fault.
+//! Only proven violations are reported. A value that was not printed is never used as evidence, and behaviour that the
+//! paper leaves open is accepted.
 
 use super::detail::{Detail, Entry};
 use super::line::{Event, Kind, Known, Message, Note, What};
@@ -9,82 +10,83 @@ use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The most faults that are listed.
+/// The maximum number of violations that are listed.
 pub(super) const FAULTS_MAX: usize = 200;
 
-/// What a node did wrong.
+/// The kind of a violation, with the values that prove it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Wrong {
-    /// It voted for two candidates in a term.
+    /// The node voted for two candidates in one term.
     VotedTwice {
         term: u32,
         first: ReplicaId,
         second: ReplicaId,
     },
-    /// It voted for a candidate whose log is behind its own.
+    /// The node voted for a candidate whose log is less up-to-date than its own.
     VotedForOlderLog {
         to: ReplicaId,
     },
-    /// It refused a vote that it had not given away, to a candidate whose log is good enough.
+    /// The node rejected a candidate whose log is at least as up-to-date as its own, although it had not voted in the
+    /// term.
     KeptVote {
         term: u32,
         to: ReplicaId,
     },
-    /// It became leader with too few votes.
+    /// The node became leader without the votes of a majority.
     LedWithoutMajority {
         term: u32,
         have: u32,
         need: u32,
     },
-    /// Another node leads the same term.
+    /// The node became leader of a term in which `first` was already the leader.
     SecondLeader {
         term: u32,
         first: ReplicaId,
     },
-    /// Its term fell.
+    /// The node's term decreased without a restart.
     TermFell {
         from: u32,
         to: u32,
     },
-    /// It heard of a higher term and stayed in its own.
+    /// The node received the higher term `told`, but did not adopt it.
     IgnoredTerm {
         told: u32,
         term: u32,
     },
-    /// It took entries from the leader of a term that was over.
+    /// The node accepted entries from the leader of the stale term `old`.
     ObeyedOldLeader {
         old: u32,
         term: u32,
     },
-    /// It took entries although it does not have the one before them.
+    /// The node accepted entries although the consistency check at `index` should have failed.
     TookWithoutMatch {
         index: u64,
     },
-    /// It cut its log although nothing contradicted it.
+    /// The node truncated its log although no entry conflicted.
     CutLog {
         from: u64,
         to: u64,
     },
-    /// As a follower it calls more committed than agrees with the leader's log.
+    /// A follower's commit index exceeds `agrees`, the last index at which its log is known to match the leader's.
     CommittedTooFar {
         index: u64,
         agrees: u64,
     },
-    /// As a leader it committed an old entry by counting.
+    /// A leader committed an entry of an earlier term by counting replicas (§5.4.2).
     CommittedOldTerm {
         index: u64,
     },
-    /// As a leader it committed an entry that too few nodes have.
+    /// A leader committed an entry that is not stored on a majority.
     CommittedWithoutMajority {
         index: u64,
         have: u32,
         need: u32,
     },
-    /// Another entry was committed there.
+    /// A different entry had already been committed at this index.
     CommittedOther {
         index: u64,
     },
-    /// After a restart it does not know its term, its vote, or its log any more.
+    /// The node restarted with a lower term. The next two variants report a lost vote and lost log entries.
     ForgotTerm {
         from: u32,
         to: u32,
@@ -96,39 +98,39 @@ pub enum Wrong {
         from: u64,
         to: u64,
     },
-    /// It applied an entry out of order.
+    /// The node applied the entry at `index` instead of the one at `next`.
     AppliedOutOfOrder {
         index: u64,
         next: u64,
     },
-    /// It applied an entry that is not committed.
+    /// The node applied an entry beyond its commit index.
     AppliedTooEarly {
         index: u64,
         commit: u64,
     },
 }
 
-/// A fault, and the line that proves it.
+/// A violation, and the line that proves it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
     pub line: u32,
-    /// The place of its event in the trace.
+    /// The index of the violating event in the trace.
     pub event: usize,
     pub node: ReplicaId,
     pub wrong: Wrong,
 }
 
-/// All nodes, as far as they are known, after some events.
+/// Tracks the known state of all nodes, and checks each event against it.
 #[derive(Clone, Debug, Default)]
 pub struct Judge {
     pub minds: Vec<Mind>,
-    /// Who leads each term, and with which voters.
+    /// The first leader of each term, and its voters.
     leaders: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
     /// The terms of committed entries.
     committed: BTreeMap<u64, u32>,
-    /// Whether the trace says what followers answer, so that a leader's commit can be checked.
+    /// Whether the trace shows the followers' responses, so that a leader's commit index can be checked.
     prints_answers: bool,
-    /// Whether it says who stands for leader.
+    /// Whether the trace shows candidates sending vote requests.
     prints_candidates: bool,
     /// The number of elections whose majority was checked.
     pub counted_elections: usize,
@@ -137,7 +139,7 @@ pub struct Judge {
     details: Vec<(Wrong, Detail)>,
 }
 
-/// Everything that is certainly wrong, in the order of the trace.
+/// Checks the events of `nodes` nodes, and returns the proven violations in order. It stops once it has found 200.
 #[must_use]
 pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
     let mut judge = Judge::new(nodes);
@@ -153,18 +155,18 @@ pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
 }
 
 impl Judge {
-    /// Before the first event.
+    /// Creates a checker that has seen no event.
     #[must_use]
     pub fn new(nodes: usize) -> Self {
         Self { minds: vec![Mind::default(); nodes], ..Self::default() }
     }
 
-    /// Continues from known nodes. Rules that compare nodes are checked only against later events.
+    /// Continues from known node states. Rules that compare nodes are checked only against later events.
     pub(super) fn resume(minds: Vec<Mind>) -> Self {
         Self { minds, ..Self::default() }
     }
 
-    /// Takes note of an event; gives what is wrong with it.
+    /// Processes the next event, and returns the violations that it proves.
     pub fn go_on(&mut self, event: &Event) -> &[Wrong] {
         self.found.clear();
         self.details.clear();
@@ -242,7 +244,7 @@ impl Judge {
     }
 
     fn voters(&self, id: ReplicaId) -> Option<ReplicaSet> {
-        // Where somebody says who votes, nobody is judged without knowing it.
+        // If any node states its voters, a majority is checked only for nodes whose own voters are known.
         if self.minds.iter().any(|mind| mind.voters.is_some()) {
             let mind = &self.minds[id.index()];
             return mind.voters.filter(|voters| !voters.is_empty() && !mind.has_stale_voters);
@@ -250,7 +252,7 @@ impl Judge {
         Some(ReplicaSet::first(u8::try_from(self.minds.len()).unwrap_or(0)))
     }
 
-    /// What a line says of its node.
+    /// Checks and records the state that a line reports for its node.
     fn look(&mut self, id: ReplicaId, now: &Known, is_arrival: bool) {
         let mind = &mut self.minds[id.index()];
         if now.voters.is_some() {
@@ -326,7 +328,7 @@ impl Judge {
         if role != RoleKind::Leader || before == Some(role) {
             return;
         }
-        // What it had when it was elected; an entry of its own term came later.
+        // This is its last index when it was elected. Any entry of its own term was appended later.
         let had = match &now.log {
             Some(log) => Some(log.iter().filter(|&&entry| entry < term).count() as u64),
             None => mind.last.filter(|&last| mind.prints_last && now.last.is_none_or(|now| last <= now)),
@@ -376,16 +378,16 @@ impl Judge {
         mind.set_log(now);
     }
 
-    /// A node calls everything up to an index committed.
+    /// Checks and records a node's commit index.
     fn commit(&mut self, id: ReplicaId, index: u64, now: &Known) {
         let voters = self.voters(id);
         let mind = &mut self.minds[id.index()];
         let before = mind.commit.replace(index);
-        // What it calls committed, it has.
+        // A node must keep the entries that it reports as committed.
         mind.promised = mind.promised.max(index.min(mind.last.unwrap_or(0)));
         let leads = mind.role == Some(RoleKind::Leader);
         let since = if leads { mind.leads_from.replace(index) } else { before };
-        // Without its term nobody can tell whether it is the same leadership.
+        // Without a term, the line may belong to a different leadership.
         let Some(before) = since.filter(|&before| before < index && now.term.is_some()) else { return };
         if leads {
             let by_counting = mind.elected.is_some_and(|had| index <= had);
@@ -455,14 +457,14 @@ impl Judge {
             }
             (Kind::PreVote | Kind::Heartbeat | Kind::Snapshot, _) => {}
         }
-        // Requests for votes may be ignored while a leader lives.
+        // A node may ignore vote requests while it has an active leader.
         let must_heed = if message.is_answer { mind.is_timely(message.from) } else { message.kind != Kind::Vote };
         if must_heed && message.kind != Kind::PreVote {
             mind.told = mind.told.max(term);
         }
     }
 
-    /// A leader sends entries: it has them.
+    /// Records a request that a node sends. An append request shows which entries the leader has.
     fn send(&mut self, id: ReplicaId, message: &Message) {
         let mind = &mut self.minds[id.index()];
         mind.open.entry(message.to.0).or_default().0 += 1;
@@ -477,7 +479,7 @@ impl Judge {
         }
     }
 
-    /// A node answers.
+    /// Checks a response that a node sends.
     fn answer(&mut self, id: ReplicaId, message: &Message, term: Option<u32>) {
         // No election has term 0, so a response with it has left its term unset.
         let (to, term) = (message.to, message.term.filter(|&term| term > 0).or(term));
@@ -497,7 +499,7 @@ impl Judge {
                     self.report(Wrong::TookWithoutMatch { index }, Detail::mismatch(&append, instead));
                 }
             }
-            // What it refused is behind it, and has cut nothing.
+            // A rejected request has not truncated or extended the log, so its assumed effects are reverted.
             (Kind::Append, Some(false)) => {
                 let mind = &mut self.minds[id.index()];
                 mind.heard = Heard::default();
@@ -528,7 +530,7 @@ impl Judge {
         let compared = theirs.map(entry).zip(mind.end().map(entry));
         let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
         if !ok {
-            // That it stood itself would have been printed, if any candidate is.
+            // If the trace shows candidates, it would also show that this node had voted for itself.
             let is_free = mind.is_free_for == Some((term, to)) && mind.term == Some(term) && before.is_none();
             if is_free && self.prints_candidates && is_behind == Some(false) {
                 self.report(Wrong::KeptVote { term, to }, detail);
@@ -538,7 +540,7 @@ impl Judge {
         if let Some(first) = before.filter(|&first| first != to) {
             self.found.push(Wrong::VotedTwice { term, first, second: to });
         }
-        // It may have decided before its log grew, and have printed its answer later.
+        // It may have decided before its log grew, and have printed its response later.
         let was_behind = theirs.zip(end).is_none_or(|(theirs, own)| theirs < own);
         mind.voted = Some((term, to));
         if is_behind == Some(true) && was_behind {

@@ -1,4 +1,4 @@
-//! The format that anybody can print, a JSON object a line, and the events that all formats are turned into.
+//! Defines the JSON-lines format that any program can print, and the events to which all formats are converted.
 
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize, Serializer};
@@ -123,7 +123,7 @@ pub mod wire {
     }
 }
 
-/// What a message is about.
+/// The RPC that a message belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Kind {
     PreVote,
@@ -134,7 +134,7 @@ pub enum Kind {
     Snapshot,
 }
 
-/// A message of a trace. Readers know its ends by name, everybody else by number.
+/// A message in a trace. Readers identify its sender and receiver by name, and later stages by number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message<Node = ReplicaId> {
     pub kind: Kind,
@@ -144,7 +144,7 @@ pub struct Message<Node = ReplicaId> {
     pub term: Option<u32>,
     pub index: Option<u64>,
     pub log_term: Option<u32>,
-    /// How many entries it carries.
+    /// The number of entries that it carries.
     pub entries: Option<u32>,
     /// The terms of these entries; empty if they are not known.
     pub terms: Vec<u32>,
@@ -153,7 +153,7 @@ pub struct Message<Node = ReplicaId> {
 }
 
 impl Message<String> {
-    /// An answer to a request for a vote that says no more than that.
+    /// Creates a vote response with no other fields.
     pub(super) const fn vote(from: String, to: String, term: Option<u32>, ok: bool) -> Self {
         Self {
             kind: Kind::Vote,
@@ -175,7 +175,7 @@ impl Message<String> {
         Self { from: self.to, to: self.from, ..self }
     }
 
-    /// The same message between numbers.
+    /// Replaces the node names with ids.
     pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> Message {
         let Self { kind, is_answer, from, to, term, index, log_term, entries, terms, commit, ok } = self;
         let (from, to) = (id(&from), id(&to));
@@ -183,12 +183,12 @@ impl Message<String> {
     }
 }
 
-/// What a line says of its node. Everything may be unknown.
+/// The state that a line reports for its node. Any field may be unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Known {
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
-    /// Whom it voted for; the inner value is `None` if it has voted for nobody.
+    /// The node's votedFor. The inner value is `None` if the line states that it has not voted.
     pub vote: Option<Option<ReplicaId>>,
     pub leader: Option<ReplicaId>,
     pub commit: Option<u64>,
@@ -212,9 +212,9 @@ fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, to: S) -> Result<S:
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Note<Node = ReplicaId> {
-    /// Its election timeout expired, while it followed `leader` if the line says so.
+    /// The node's election timeout expired. `leader` is the leader that it followed, if the line names one.
     ///
-    /// Here and in `NewerTerm`, the node itself stands for a peer that the line names but that cannot be identified.
+    /// Here and in `NewerTerm`, the node's own id represents a peer that the line names but that cannot be identified.
     Timeout {
         leader: Option<Node>,
     },
@@ -269,7 +269,7 @@ pub enum Note<Node = ReplicaId> {
     ProbeFailed(Node),
     /// It cannot serve a request because it knows no leader.
     NoLeader,
-    /// It timed out but does not campaign, because it knows no peers or else is not a voter.
+    /// It timed out but starts no election, because it knows no peers or is not a voter.
     ElectionAborted {
         has_peers: bool,
     },
@@ -277,17 +277,17 @@ pub enum Note<Node = ReplicaId> {
     SteppedDown,
 }
 
-/// What has happened.
+/// The kind of an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum What<Node = ReplicaId> {
-    /// Nothing that the line names.
+    /// The line only reports the node's state.
     #[default]
     State,
     Start,
     Stop,
     Apply(u64),
     Send(Message<Node>),
-    /// It arrives. With some formats the line still says how the node was before.
+    /// A message arrives. In some formats, the line reports the node's state before it handles the message.
     Receive(Message<Node>),
     Note(Note<Node>),
 }
@@ -369,7 +369,7 @@ impl What<String> {
 pub struct Event {
     /// The line, counted from 1 across all files of the import.
     pub line: u32,
-    /// When it happened, in microseconds since the trace began.
+    /// The time of the event, in microseconds since the start of the trace.
     pub at_us: u64,
     pub node: ReplicaId,
     pub what: What,

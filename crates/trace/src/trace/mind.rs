@@ -1,4 +1,4 @@
-//! What is known of a node, from what was printed so far.
+//! The state of one node, as far as the trace has shown it.
 
 use super::detail::Instead;
 use super::line::{Kind, Known, Message};
@@ -8,52 +8,53 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The number of entries at the end of a log whose terms are kept.
 pub(super) const ENTRIES: u64 = 200;
 
-/// What a node has heard of its leader's log since its own log was printed last.
+/// The possible effects of the leaders' requests that a node has received since its log was last printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Heard {
-    /// Something came that may make it cut its log.
+    /// Whether some request may make the node truncate its log.
     pub may_cut: bool,
-    /// Something came that gives no reason to.
+    /// Whether some request cannot have changed the log.
     pub changes_nothing: bool,
 }
 
-/// A node, as far as it is known.
+/// The known state of a node. A value that the trace has not shown is `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mind {
     pub is_down: bool,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
-    /// Whom it voted for last, and in which term.
+    /// The term and the candidate of the node's last vote.
     pub voted: Option<(u32, ReplicaId)>,
-    /// The leader that it knows, and of which term.
+    /// The term and the id of the last leader that the node knows.
     pub leader: Option<(u32, ReplicaId)>,
     pub commit: Option<u64>,
-    /// The index of its last entry.
+    /// The index of the node's last log entry.
     pub last: Option<u64>,
-    /// The terms of entries, by their indices.
+    /// The terms of the known log entries, by index.
     pub log: BTreeMap<u64, u32>,
     pub applied: Option<u64>,
-    /// Who votes, as far as it says so.
+    /// The voters, if the node has stated them.
     pub voters: Option<ReplicaSet>,
-    /// Who granted it a vote in its term, as far as that was printed.
+    /// The nodes whose votes it has received in its current term, according to the trace.
     pub granted: ReplicaSet,
-    /// Whether its lines say where its log ends, and all that is in it. Otherwise `last` and `log` are what can be worked out, which is
-    /// good enough to be shown, and no proof.
+    /// Whether the node's lines state its last index, and its whole log. Otherwise `last` and `log` are inferred, and
+    /// are displayed but not used as evidence.
     pub(super) prints_last: bool,
     pub(super) prints_log: bool,
-    /// The term of its last entry, if its last line said so.
+    /// The term of its last entry, if the latest line about its log stated it.
     pub(super) said_term: Option<u32>,
-    /// Whether its start was printed, so that others would be, too.
+    /// Whether a start of the node was printed, which implies that restarts are printed too.
     pub(super) prints_starts: bool,
-    /// Whether it has started again and has said nothing since.
+    /// Whether the node has restarted and has not reported any state since.
     pub(super) is_fresh: bool,
-    /// The candidate whose request has brought it to this term, so that it has voted for nobody else in it.
+    /// The current term and the candidate whose request made the node adopt it. The node cannot have voted for another
+    /// candidate in that term.
     pub(super) is_free_for: Option<(u32, ReplicaId)>,
-    /// Whether answers to its requests for votes were printed since it stood.
+    /// Whether the trace shows the responses to the vote requests of its current election.
     pub(super) prints_votes: bool,
-    /// The last request for a vote from each candidate, and the term and the index of the last entry when it came.
+    /// The last vote request from each candidate, with the term and index of this node's last entry when it arrived.
     pub(super) asked: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
-    /// The last request from each leader, what the log had in place of its previous entry, and `agrees` before it.
+    /// The last request from each leader, the evidence that the log lacked its previous entry, and `agrees` before it.
     pub(super) appended: BTreeMap<u8, (Message, Option<Instead>, Option<u64>)>,
     /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
     pub(super) snapshots: BTreeSet<Option<u64>>,
@@ -61,26 +62,26 @@ pub struct Mind {
     #[doc(hidden)]
     pub may_have_more: bool,
     pub(super) heard: Heard,
-    /// Up to where its log agrees with that of this term's leader; `None` if nobody can tell.
+    /// The highest index up to which its log may match that of the current term's leader; `None` if unknown.
     pub(super) agrees: Option<u64>,
-    /// Whether that leader was heard at all.
+    /// Whether it has received entries or a heartbeat from that leader.
     pub(super) has_heard: bool,
-    /// The highest index for which it told a leader that it has it.
+    /// The highest index that it has acknowledged to a leader or reported as committed.
     pub(super) promised: u64,
-    /// For each node, how many requests to it may still be answered: those that were sent in this term, and those before.
+    /// For each peer, the number of unanswered requests that were sent in the current term, and in earlier terms.
     pub(super) open: BTreeMap<u8, (u32, u32)>,
     /// The highest term in a message that it must not ignore.
     pub(super) told: u32,
-    /// As a leader: its last entry when it was elected, and what each follower has said to have.
+    /// For a leader: its last index when it was elected, and each follower's matchIndex.
     pub(super) elected: Option<u64>,
     pub(super) matched: BTreeMap<u8, u64>,
-    /// Whether its commit index was printed since it leads.
+    /// The last commit index that it has printed as leader of the current term.
     pub(super) leads_from: Option<u64>,
     /// Whether the log covers its current term from the start, so that no vote for it can be missing.
     pub(super) is_term_complete: bool,
     /// Whether it has stated no term since a gap in the log.
     pub(super) is_after_gap: bool,
-    /// The number of votes that it says it has.
+    /// The number of votes that it reports having counted.
     pub(super) tally: u32,
     /// Whether its voters may have changed in a gap of the log.
     pub(super) has_stale_voters: bool,
@@ -96,14 +97,14 @@ pub struct Mind {
 }
 
 impl Mind {
-    /// The term and the index of its last entry, if it says so.
+    /// The term and index of the node's last entry, if it has printed them.
     pub(super) fn end(&self) -> Option<(u32, u64)> {
         let last = self.last.filter(|_| self.prints_last)?;
         let term = if last == 0 { Some(0) } else { self.said_term };
         Some((term?, last))
     }
 
-    /// It starts: what was on its disk is still there, or ought to be.
+    /// Handles a start. Volatile state is reset, and persistent state is expected to survive.
     pub(super) fn start(&mut self, stored_term: Option<u32>) {
         if self.is_initializing && stored_term >= Some(self.durable_term) {
             self.term = self.term.min(stored_term);
@@ -128,7 +129,7 @@ impl Mind {
         self.durable_term = self.durable_term.max(term);
     }
 
-    /// What survives both a restart and a gap in the log.
+    /// Returns the state that survives both a restart and a gap in the log.
     fn lasting(&self) -> Self {
         let Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, .. } = *self;
         Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, ..Self::default() }
@@ -140,9 +141,9 @@ impl Mind {
             Self { role: self.role, leader: self.leader, has_stale_voters: true, is_after_gap: true, ..self.lasting() };
     }
 
-    /// It goes to another term.
+    /// Adopts a term, and resets the state that belongs to the previous one.
     pub(super) fn enter(&mut self, term: u32) {
-        // What it heard in this term before the trace began is not known.
+        // Messages that it received in this term before the trace began are unknown.
         self.is_term_complete = self.term.is_some() && !self.is_after_gap;
         let agrees = self.is_term_complete.then_some(0);
         self.tally = 0;
@@ -155,8 +156,8 @@ impl Mind {
         self.open.values_mut().for_each(|(now, before)| *before += std::mem::take(now));
     }
 
-    /// An answer comes from a node. Gives whether it certainly belongs to a request of this term: a late one may be dropped,
-    /// whatever it says.
+    /// Records a response from a peer, and returns whether it certainly answers a request of the current term. A node
+    /// may drop a stale response, whatever term it carries.
     pub(super) fn is_timely(&mut self, from: ReplicaId) -> bool {
         let (now, before) = self.open.entry(from.0).or_default();
         let is_timely = *before == 0 && *now > 0;
@@ -165,7 +166,7 @@ impl Mind {
         is_timely
     }
 
-    /// Its log ends there now.
+    /// Sets the last index, and forgets the entries beyond it or too far before it.
     pub(super) fn set_last(&mut self, last: u64) {
         if self.last.replace(last) != Some(last) {
             self.heard = Heard::default();
@@ -174,7 +175,7 @@ impl Mind {
         self.log.split_off(&last.saturating_add(1));
     }
 
-    /// Whether the entry before new ones is there: `None` if nobody can tell.
+    /// Whether the log contains the entry with this index and term; `None` if unknown.
     pub(super) fn has(&self, index: u64, term: Option<u32>) -> Option<bool> {
         if index == 0 {
             return Some(true);
@@ -185,14 +186,15 @@ impl Mind {
         Some(*self.log.get(&index).filter(|_| self.prints_log)? == term?)
     }
 
-    /// What its printed log has in place of a request's previous entry, if it certainly lacks that entry.
+    /// Returns the evidence that the printed log lacks a request's previous entry, if it certainly does.
     fn lacks_previous(&self, request: &Message) -> Option<Instead> {
         let index = request.index.filter(|&index| self.has(index, request.log_term) == Some(false))?;
         let ends = self.last.filter(|&last| last < index).map(Instead::Ends);
         ends.or_else(|| self.log.get(&index).copied().map(Instead::Term))
     }
 
-    /// The line of a request also states the log, which may have changed since the node's previous line.
+    /// Repeats the comparison with a request whose line also states the log, which may have changed since the node's
+    /// previous line.
     pub(super) fn compare_again(&mut self, request: &Message) {
         let (lacked, end) = (self.lacks_previous(request), self.end());
         let from = request.from.0;
@@ -210,7 +212,7 @@ impl Mind {
         self.snapshots.iter().any(|last| explains(last) && (self.applied < Some(index) || *last == Some(index)))
     }
 
-    /// It has received a leader's entries, heartbeat or snapshot.
+    /// Records the arrival of a leader's entries, heartbeat or snapshot.
     pub(super) fn hear_append(&mut self, message: &Message) {
         if message.kind == Kind::Snapshot {
             self.snapshots.insert(message.index);
@@ -220,7 +222,7 @@ impl Mind {
         }
         let fits = message.index.and_then(|index| self.has(index, message.log_term));
         let (Kind::Append, Some(prev), Some(count)) = (message.kind, message.index, message.entries) else {
-            // Nobody can tell what this does to its log.
+            // The effect of this message on the log is unknown.
             (self.heard.may_cut, self.agrees) = (true, None);
             self.appended.insert(message.from.0, (message.clone(), None, None));
             return;
@@ -235,14 +237,14 @@ impl Mind {
         self.heard.changes_nothing |= changes_nothing;
         let before = self.agrees;
         if !is_old {
-            // Until it refuses them.
+            // The entries count as accepted until the node rejects them.
             self.agrees = self.agrees.map(|agrees| agrees.max(end));
             self.has_heard = true;
         }
         self.appended.insert(message.from.0, (message.clone(), self.lacks_previous(message), before));
     }
 
-    /// It has taken the entries of a message.
+    /// Appends the entries of a request that the node has accepted.
     pub(super) fn take(&mut self, message: &Message) {
         let (Some(prev), Some(count)) = (message.index, message.entries) else { return };
         let end = prev + u64::from(count);
@@ -262,7 +264,7 @@ impl Mind {
         self.log.extend((prev + 1..).zip(message.terms.iter().copied()));
     }
 
-    /// What a line says of its log.
+    /// Records the log that a line reports.
     pub(super) fn set_log(&mut self, now: &Known) {
         if now.last.is_some() || now.log.is_some() {
             (self.prints_last, self.prints_log) = (true, now.log.is_some());

@@ -24,7 +24,7 @@ pub(super) struct Numbering {
     pub first_call: Option<u32>,
     /// Whether lines are missing before the first request.
     pub lacks_start: bool,
-    /// The line from which on others may be missing.
+    /// The first line from which lines may be missing.
     pub missing_from: Option<u32>,
 }
 
@@ -32,7 +32,7 @@ impl Numbering {
     pub(super) const UNKNOWN: Self =
         Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
 
-    /// The ids of another program than the recorder are taken for a counter only if most of them follow one.
+    /// For programs other than the recorder, the ids are treated as a counter only if most of them follow one.
     pub(super) fn new(mut requests: impl Iterator<Item = Request>, is_recorded: bool) -> Self {
         let Some(first) = requests.next() else {
             return Self { missing_from: is_recorded.then_some(0), ..Self::UNKNOWN };

@@ -9,7 +9,7 @@ use super::line::{Event, Kind, Message, Note, What};
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeMap;
 
-/// What tells two messages apart; of equal ones the first that was sent arrives first.
+/// The fields that identify a message. Messages with equal keys are assumed to arrive in the order of sending.
 pub type Name = (Kind, bool, [u8; 2], [Option<u64>; 5]);
 
 pub fn name(message: &Message) -> Name {
@@ -20,7 +20,7 @@ pub fn name(message: &Message) -> Name {
     (kind, is_answer, [from.0, to.0], numbers)
 }
 
-/// What a node did in a term.
+/// A node's progress within a term.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
     Entered,
@@ -30,7 +30,7 @@ enum Step {
 
 type Milestone = (ReplicaId, u32, Step);
 
-/// Only changes of role count: a log that was cut may first mention a term long after the node entered it.
+/// Only role changes count, because a truncated log may first mention a term long after the node entered it.
 fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
     let steps: &[Step] = match (&event.what, event.now.role) {
         (What::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
@@ -101,7 +101,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     causes
 }
 
-/// Sorts `events` and drops those in no sequence. Returns how many had an earlier time than their cause.
+/// Sorts `events` and drops those in no sequence. Returns the number of events that had an earlier time than their
+/// cause.
 pub(super) fn interleave(
     events: &mut Vec<Event>,
     calls: &mut Calls,

@@ -11,7 +11,7 @@ pub enum Misprint {
     Placeholder,
     /// Candidates print their role before they increment the term. Those roles were ignored.
     RoleBeforeTerm,
-    /// The same may explain a violation.
+    /// A candidate may have printed its role before it incremented the term, which would explain a violation.
     MaybeRoleBeforeTerm,
     /// A violation may come from an instance that still prints after its successor has started.
     KilledInstance,

@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 
 /// A shorter pause is not a restart.
 const PAUSE_MIN_MS: u64 = 100;
-/// Of the pauses before a start, the last one of this length is taken for the downtime, or else the longest.
+/// Of the pauses before a start, the last one of this length is assumed to be the downtime, or else the longest.
 const PAUSE_LONG_MS: u64 = 5_000;
-/// The most processes per file that are followed.
+/// The maximum number of processes that are tracked per file.
 const PROCESSES_MAX: usize = 1_000;
 
 /// A reading, and where it was found.

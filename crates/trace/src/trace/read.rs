@@ -13,9 +13,9 @@ use super::unwrap::{Unwrapped, Unwrapper, origin};
 use super::verdict::{Verdict, main_section};
 use std::io::Read;
 
-/// The most rejected lines that are listed, and the most unrelated ones.
+/// The maximum number of rejected lines that are listed, and likewise of unrelated lines.
 const UNREAD_MAX: usize = 100;
-/// The most notes of the recorder that are kept.
+/// The maximum number of recorder notes that are kept.
 const NOTES_MAX: usize = 20;
 /// Enough for the starts of all nodes.
 const PREAMBLE_MAX: usize = 1_000;
@@ -298,7 +298,7 @@ impl Importer {
     }
 }
 
-/// Why the output of tests has nothing to check.
+/// Explains why test output contains nothing to check.
 fn without_calls(import: &Import) -> String {
     let advice = match import.recorder_notes.first() {
         Some(note) => format!("the recorder reports: {note}"),

@@ -1,4 +1,4 @@
-//! A trace at a moment: what each node is then, and which messages are on their way.
+//! Replays a trace, and provides the state of each node and the messages in flight at any position.
 
 use super::calls::Calls;
 use super::elections::{Election, listed_elections};
@@ -11,14 +11,14 @@ use super::tracker::Tracker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// After so many events what is known is kept, so that going back is quick.
+/// The number of events between checkpoints, which make seeking fast.
 const KEPT_EVERY: usize = 2_000;
 /// How long a message that never arrives is shown, in events.
 const LOST_AFTER: usize = 12;
 /// A later reaction is not attributed to a vote request.
 const REACTION_US: u64 = 5_000_000;
 
-/// A message from the event that sends it to the one that receives it.
+/// A message in flight, with the indexes of the events that send and receive it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flying {
     pub sent: usize,
@@ -28,24 +28,24 @@ pub struct Flying {
 }
 
 impl Flying {
-    /// The event at which it is gone from the stage.
+    /// The last position at which the message is shown. A lost message is shown for a fixed number of events.
     #[must_use]
     pub fn ends(&self) -> usize {
         self.arrives.unwrap_or(self.sent + LOST_AFTER)
     }
 }
 
-/// A node became something.
+/// A change of a node's role or term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turn {
     pub event: usize,
     pub node: ReplicaId,
-    /// `None` if it stopped.
+    /// `None` if the node stopped, or if its role is unknown.
     pub role: Option<RoleKind>,
     pub term: u32,
 }
 
-/// A trace at a moment.
+/// A checked trace and a position in it.
 #[derive(Clone, Debug)]
 pub struct Replay {
     pub trace: Trace,
@@ -58,9 +58,10 @@ pub struct Replay {
     /// For each node, the position from which it is part of the cluster.
     joins: Vec<usize>,
     shows_replication: bool,
-    /// The events at which a leader counts other voters than before.
+    /// The events at which a leader's set of voters changes.
     changes: Vec<usize>,
-    /// Whether an event is worth a stop: somebody becomes something else, votes, commits, or errs, or the voters change.
+    /// Whether each event is notable: a role, term, commit index or set of voters changes, a node votes or violates a
+    /// rule, or the election table refers to the event.
     moments: Vec<bool>,
     calls: Calls,
     kept: Vec<Tracker>,
@@ -69,7 +70,7 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// A trace before its first event, judged to its end.
+    /// Checks the whole trace, and positions the replay before its first event.
     #[must_use]
     pub fn new(trace: Trace) -> Self {
         let mut faults = judge(trace.names.len(), &trace.events);
@@ -77,7 +78,7 @@ impl Replay {
         Self::checked(trace, Calls::default(), faults)
     }
 
-    /// A trace that has already been checked, before its first event.
+    /// Positions a replay before the first event of a trace that has already been checked.
     #[doc(hidden)]
     pub fn checked(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
         let mut tracker = Tracker::new(&trace, &calls);
@@ -199,13 +200,13 @@ impl Replay {
         self.joins[id.index()] <= self.position
     }
 
-    /// How many events have happened.
+    /// The number of events that have been replayed.
     #[must_use]
     pub const fn position(&self) -> usize {
         self.position
     }
 
-    /// What is known of each node.
+    /// The known state of each node.
     #[must_use]
     pub fn minds(&self) -> &[Mind] {
         self.tracker.minds()
@@ -216,13 +217,13 @@ impl Replay {
         &self.calls
     }
 
-    /// What has happened last.
+    /// The last event that was replayed.
     #[must_use]
     pub fn last(&self) -> Option<&Event> {
         self.trace.events.get(self.position.checked_sub(1)?)
     }
 
-    /// The voters whom a leader counts from the last event on, if it counted others before.
+    /// The leader's new voters, if the last event changed them.
     #[must_use]
     pub fn new_voters(&self) -> Option<ReplicaSet> {
         let last = self.position.checked_sub(1)?;
@@ -230,13 +231,13 @@ impl Replay {
         self.minds()[self.trace.events[last].node.index()].voters
     }
 
-    /// When it is, in microseconds since the trace began.
+    /// The time of the last event, in microseconds since the start of the trace.
     #[must_use]
     pub fn now_us(&self) -> u64 {
         self.last().map_or(0, |event| event.at_us)
     }
 
-    /// Goes to the moment after so many events.
+    /// Seeks to the state after `position` events, or to the end if the trace has fewer.
     pub fn go_to(&mut self, position: usize) {
         let position = position.min(self.trace.events.len());
         if position < self.position || position - self.position > KEPT_EVERY {
@@ -248,7 +249,7 @@ impl Replay {
         self.position = position;
     }
 
-    /// The position after the next event that is worth a stop, or after the one before the last one.
+    /// The position after the next notable event, or after the previous one. Without one, it is the end or the start.
     #[must_use]
     pub fn moment(&self, is_next: bool) -> usize {
         if is_next {
@@ -259,22 +260,22 @@ impl Replay {
         before.iter().rposition(|is_one| *is_one).map_or(0, |place| place + 1)
     }
 
-    /// Whether the last event was worth a stop.
+    /// Whether the last event was notable, such as a role change, a vote, a commit or a violation.
     #[must_use]
     pub fn is_moment(&self) -> bool {
         self.position.checked_sub(1).is_some_and(|last| self.moments[last])
     }
 
-    /// The position at a time.
+    /// The position after all events up to and including `at_us`.
     #[must_use]
     pub fn at(&self, at_us: u64) -> usize {
         self.trace.events.partition_point(|event| event.at_us <= at_us)
     }
 
-    /// The messages on their way.
+    /// The messages in flight at the current position.
     pub fn in_flight(&self) -> impl Iterator<Item = &Flying> {
         let here = self.position;
-        // Few messages stay longer than this.
+        // Few messages are in flight for more events than this.
         let from = self.flying.partition_point(|it| it.sent + KEPT_EVERY < here);
         let until = self.flying.partition_point(|it| it.sent < here);
         self.flying[from..until].iter().filter(move |it| it.ends() >= here)
@@ -315,7 +316,7 @@ fn flights(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<Flyi
         match &event.what {
             What::Send(message) => {
                 if calls.has_id(place) {
-                    // Its arrival refers to it.
+                    // The arrival is matched by the call's id.
                 } else if logs_all_arrivals {
                     waiting.entry(name(message)).or_default().push_back(flying.len());
                 } else if message.is_answer {

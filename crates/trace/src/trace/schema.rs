@@ -1,4 +1,4 @@
-//! The JSON schema of a line of the format that anybody can print: `docs/trace.schema.json`.
+//! Generates the JSON schema of the JSON-lines format, `docs/trace.schema.json`.
 
 use super::line::wire::Line;
 use schemars::generate::SchemaSettings;

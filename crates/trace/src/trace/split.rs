@@ -16,7 +16,7 @@ pub(super) struct Record<'a> {
     pub line: u32,
     /// The process that the line's prefix names.
     pub origin: &'a str,
-    /// The file may have been cut within the node's name, or within the line's last number.
+    /// Whether the file may have been truncated within the node's name, or within the line's last number.
     pub may_lack_start: bool,
     pub may_lack_end: bool,
     pub draft: Draft,
@@ -43,7 +43,7 @@ pub(super) struct Part {
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
     records: Vec<u8>,
     length: usize,
-    /// The records that stand for an understood line.
+    /// The number of records that represent an understood line.
     pub statements: usize,
 }
 
@@ -80,7 +80,7 @@ enum Phase {
     Passed,
 }
 
-/// What is known about the current test run.
+/// The state of the current test run.
 #[derive(Debug, Default)]
 struct Run {
     tester: Tester,
@@ -209,7 +209,7 @@ impl Splitter {
         self.file.run.is_recorded
     }
 
-    /// Marks the current run as the recorder's. What it has so far may be the program's own output, and is dropped.
+    /// Marks the current run as the recorder's. Its earlier records may be the program's own output, and are dropped.
     pub(super) fn start_recording(&mut self) {
         self.drop_open_parts();
         (self.file.run.is_recorded, self.file.run.lost_line) = (true, None);
@@ -293,7 +293,8 @@ impl Splitter {
         let (part, node) = (&mut self.parts[place], &record.draft.node);
         if !node.is_empty() && !part.nodes.contains(node) {
             part.nodes.insert(node.clone());
-            // Kafka's brokers are observers, which can be left out, and a hashicorp/raft server may have many addresses.
+            // Kafka's brokers are observers, which can be left out, and a hashicorp/raft server may have many
+            // addresses.
             self.has_too_many_nodes |=
                 !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }

@@ -3,10 +3,10 @@
 use super::expression::Expression;
 use serde::{Deserialize, Serialize};
 
-/// The most characters of a message that are kept.
+/// The maximum number of characters that are kept of a message.
 const MESSAGE_MAX: usize = 500;
 
-/// What ended a test. A later variant says more about the cause.
+/// The cause of a test's end. A later variant is more informative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Ending {
     /// A remark of Go's testing package, such as that of the race detector.
@@ -32,7 +32,7 @@ pub struct Outcome {
     pub failure: Option<Failure>,
     /// Why the recorder stopped before the end of the test.
     pub halt: Option<String>,
-    /// How long a failed test ran on after the last line of its recording.
+    /// How long a failed test kept running after the last line of its recording.
     pub silence_us: u64,
 }
 
@@ -43,7 +43,8 @@ pub struct EmptyRun {
     pub test: Outcome,
 }
 
-/// The progress through a panic's stack trace, in which each frame has a line for its function and one for its place.
+/// The progress through a panic's stack trace, in which each frame has a line for its function and one for its source
+/// location.
 #[derive(Debug, Default)]
 enum Stack {
     #[default]

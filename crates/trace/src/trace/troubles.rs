@@ -21,7 +21,7 @@ pub(super) struct Troubles {
     addresses: BTreeMap<String, String>,
 }
 
-/// The most problems that are kept. Each may name another node.
+/// The maximum number of problems that are kept. Each may name another node.
 const TROUBLES_MAX: usize = REPLICAS_MAX as usize;
 /// The number of lines from which a problem has outlasted an election.
 const LASTING_MIN: u32 = 50;

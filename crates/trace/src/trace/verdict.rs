@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Verdict {
-    /// The first violations, in order, and the number of all.
+    /// The first violations, in order, and the total number.
     pub violations: Vec<Violation>,
     pub total: usize,
     pub hints: Vec<Hint>,

@@ -1,4 +1,4 @@
-//! What the checks find: violations with the values that prove them, and hints.
+//! The results of the checks: violations with the values that prove them, and hints.
 
 use super::detail::{Detail, Entry};
 use super::judge::{Fault, Wrong};
@@ -12,7 +12,7 @@ pub struct Violation {
     /// The term of the request, or else of the node.
     pub term: Option<u32>,
     pub detail: Detail,
-    /// The events that prove it, in order. The last one is the fault's own.
+    /// The events that prove the violation, in order. The last one is the violating event.
     pub evidence: Vec<usize>,
     pub suspect: Option<Suspect>,
 }

@@ -1,11 +1,12 @@
-//! The shortest and the longest outage that the lines allow, however the files were cut.
+//! Computes lower and upper bounds on the length of an outage, which hold wherever the files were truncated.
 //!
 //! The shortest runs from a line that proves the end of the old leadership to one that proves that the new one has not
 //! begun, and only if no other leader can have come between. One node without a leader proves nothing: it may be
-//! isolated. The longest runs from the last line that shows the old leader in office to the first that shows the new one.
+//! isolated. The longest runs from the last line that shows the old leader in office to the first that shows the new
+//! one.
 //!
-//! Both assume that the clocks agree, and that a leader which logs no trouble is in office until it shuts down, hands
-//! over, or writes its last line before a restart.
+//! Both assume that the clocks agree, and that a leader which logs no problem remains leader until it shuts down,
+//! transfers leadership, or writes its last line before a restart.
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
@@ -16,7 +17,7 @@ use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, Note, What};
 
-/// What one node's own lines prove at the end of an outage.
+/// The facts that one node's own lines prove at the end of an outage.
 #[derive(Clone, Copy, Default)]
 struct Absence {
     /// Since this event, it has not supported the old leader.
@@ -132,7 +133,8 @@ impl<'a> Outage<'a> {
         let electorate = self.signs.electorate;
         let covered: ReplicaSet =
             electorate.voters.iter().filter(|&node| self.history.covers(node, from, to)).collect();
-        // The log of a leader that stopped for good just ends. The winner looked for it all the time, and in vain.
+        // The log of a leader that never restarted simply ends. It counts as covered if the winner kept trying to reach
+        // it and failed.
         let is_first_to_campaign =
             |it: Absence| self.signs.term().is_some_and(|old| it.first_campaign == old.checked_add(1));
         let winner = self.victory.map(|it| self.absences[it.leader.index()]);
@@ -165,7 +167,8 @@ impl<'a> Outage<'a> {
         self.signs.is_after_unlisted || has_room && !self.is_watched(self.signs.start, self.explanation.event)
     }
 
-    /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node kept looking.
+    /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node stayed leaderless
+    /// throughout.
     pub(super) fn is_stale(&self, sign: usize) -> bool {
         let (history, end) = (self.history, self.explanation.event);
         let search = self.absences.iter().filter_map(|it| it.searching).min().unwrap_or(end);
@@ -182,7 +185,8 @@ impl<'a> Outage<'a> {
         (from < to && is_only_outage).then_some(Interval { from, to })
     }
 
-    /// The first event in the winner's term. The election comes later if a blocking number of logs is complete.
+    /// The first event in the winner's term. The election comes later if the logs of enough voters to block a majority
+    /// are complete.
     fn before_any_vote(&self, victory: Victory) -> Option<usize> {
         let events = self.history.events;
         let first = (self.signs.start..=victory.event).find(|&place| events[place].now.term >= victory.term)?;
@@ -190,7 +194,7 @@ impl<'a> Outage<'a> {
         (is_prompt && victory.term.is_some()).then_some(first)
     }
 
-    /// The time in which a blocking number of voters was looking for a leader.
+    /// The interval in which enough voters to block a majority had no leader.
     fn shortest_at_end(&self) -> Option<Interval> {
         let mut all: Vec<_> = self.voters().filter_map(|(_, it)| Some((it.last_event, it.searching?))).collect();
         all.sort();
@@ -199,7 +203,7 @@ impl<'a> Outage<'a> {
         (from < to).then_some(Interval { from, to })
     }
 
-    /// The old leader's first line out of office. While it shuts down, it leads until its output ends.
+    /// The old leader's first line after its leadership. While it shuts down, it leads until its output ends.
     fn leader_left(&self) -> Option<usize> {
         let (first, _) = self.signs.abdication?;
         let own = self.history.events_from(self.signs.leader?, first);
@@ -211,7 +215,7 @@ impl<'a> Outage<'a> {
         own.take_while(|it| it.0 < self.explanation.event).find(|it| has_left(it.1)).map(|it| it.0)
     }
 
-    /// The event from which a blocking number of voters no longer supported the old leader.
+    /// The event from which enough voters to block a majority no longer supported the old leader.
     fn followers_left(&self, to: usize) -> Option<usize> {
         let left = |(node, it): (ReplicaId, &Absence)| {
             it.left.filter(|&left| it.is_final || self.history.covers(node, left, to))
@@ -240,13 +244,15 @@ impl<'a> Outage<'a> {
     pub(super) fn longest(&self) -> Option<Interval> {
         let (to, sign) = (self.victory?.event, self.explanation.first_sign);
         let from = self.decision().or_else(|| self.last_in_office(sign.unwrap_or(to)))?;
-        // Followers that were running would have noticed earlier. The bound is then true, but far too wide to be of use.
+        // Followers that were running would have noticed earlier. The bound is then true, but far too wide to be of
+        // use.
         let was_down = self.explanation.cause == Cause::Restart || self.explanation.cause.is_of_cluster();
         (was_down || self.history.elapsed_us(from, sign.unwrap_or(to)) <= TIMEOUT_MAX_US)
             .then_some(Interval { from, to })
     }
 
-    /// The line in which the leader began to shut down or hand over, or the shutdown of a follower just before it.
+    /// The line in which the leader began to shut down or to transfer leadership, or the shutdown of a follower just
+    /// before it.
     fn decision(&self) -> Option<usize> {
         let (history, signs) = (self.history, self.signs);
         let place = self.explanation.first_sign.filter(|_| self.explanation.is_voluntary && !signs.was_cut_off)?;

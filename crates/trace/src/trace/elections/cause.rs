@@ -17,7 +17,7 @@ pub(super) struct Explanation {
     pub event: usize,
     pub cause: Cause,
     pub first_sign: Option<usize>,
-    /// Whether the first sign is the leader's own decision to shut down or hand over.
+    /// Whether the first sign is the leader's own decision to shut down or to transfer leadership.
     pub is_voluntary: bool,
     pub detection: Option<usize>,
     pub missing_quorum: Option<ReplicaSet>,
@@ -39,7 +39,7 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
     let over = by_majority.into_iter().chain(abdication).min().or(first_signs.last().copied()).unwrap_or(event);
     let over = if signs.leader.is_none() { 0 } else { over };
     let transfer = transfer(history, signs, victory).filter(|&place| history.is_near(place, over));
-    // A leader that gives way while a majority still follows it was in office until then.
+    // A leader that steps down while a majority still follows it was the leader until then.
     let gave_way = signs.abdication.filter(|it| matches!(it.1, Cause::Shutdown | Cause::HigherTerm(_))).map(|it| it.0);
     let gave_way = gave_way.into_iter().chain(transfer).min().filter(|&it| by_majority.is_none_or(|lost| it < lost));
     let is_recent = |sign: usize| history.is_near(sign, over) && Some(sign) >= gave_way;
@@ -79,7 +79,8 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
     let forced = signs.forced.map(|place| Cause::ForcedNewCluster(history.events[place].node));
     let of_cluster = forced.or(restart.map(|(_, nodes)| Cause::ClusterRestart(nodes)));
 
-    // A shutdown line without a timestamp that ends its file has the time of an earlier line. The followers know better.
+    // A shutdown line without a timestamp that ends its file has the time of an earlier line. The followers' times are
+    // more reliable.
     let is_misdated = |&(place, cause): &(usize, Cause)| {
         let is_late = gave_up.is_some_and(|gave_up| history.elapsed_us(place, gave_up) > TIMEOUT_MAX_US);
         cause == Cause::Shutdown && of_cluster.is_none() && is_late
@@ -123,7 +124,8 @@ fn transfer(history: &History<'_>, signs: &Signs, victory: Option<Victory>) -> O
     start.filter(|&start| is_prompted && history.elapsed_us(start, victory.event) <= TIMEOUT_MAX_US)
 }
 
-/// The first restart and the nodes, if a blocking number of voters was down together and none is known to have run on.
+/// The first restart and the nodes, if enough voters to block a majority were down together and none is known to have
+/// kept running.
 fn cluster_restart(history: &History<'_>, signs: &Signs, end: usize) -> Option<(usize, ReplicaSet)> {
     let leader = signs.leader?;
     let shutdown = match signs.abdication {

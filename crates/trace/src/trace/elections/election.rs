@@ -19,7 +19,8 @@ pub enum Cause {
     ShutdownWithTransfer,
     /// The leader stepped down because it did not hear from a majority.
     QuorumLost,
-    /// The leader stepped down because this node had a higher term. It is the leader itself if the peer is unidentified.
+    /// The leader stepped down because this node had a higher term. It is the leader itself if the peer is
+    /// unidentified.
     HigherTerm(ReplicaId),
     /// The leader restarted before any follower noticed.
     Restart,
@@ -27,7 +28,7 @@ pub enum Cause {
     ClusterRestart(ReplicaSet),
     /// An operator replaced the configuration on this node.
     ForcedNewCluster(ReplicaId),
-    /// This node does not campaign, because it knows no peers or else is not a voter.
+    /// This node does not start an election, because it knows no peers or is not a voter.
     ElectionAborted {
         node: ReplicaId,
         has_peers: bool,
@@ -82,7 +83,7 @@ pub struct Election {
     pub longest: Option<Interval>,
     /// The node of these events had no leader between them. The others may have had one.
     pub on_one_node: Option<Interval>,
-    /// From the line in which the leader stepped down. Another leader may have been in office meanwhile.
+    /// The interval from the line in which the leader stepped down. Another node may have led during it.
     #[doc(hidden)]
     pub since_step_down: Option<Interval>,
     /// Whether a leader that has no row may have been elected since the previous row.
@@ -100,7 +101,7 @@ impl Election {
         self.since(self.cause_event, events)
     }
 
-    /// The time from the first node's giving up on the previous leader to the election.
+    /// The time between the first node giving up on the previous leader and the election.
     #[must_use]
     pub fn since_detection_us(&self, events: &[Event]) -> Option<u64> {
         self.since(self.detection_event, events)

@@ -1,4 +1,4 @@
-//! What a trace shows about each node as a whole: which periods its log covers, and what its system logs.
+//! Records which periods each node's log covers, and which facts its system logs.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::import::{Format, Trace};
@@ -16,7 +16,7 @@ const START_EVENTS: usize = 6;
 pub(super) struct Electorate {
     /// The voters that the log names. There may be more.
     pub voters: ReplicaSet,
-    /// Every majority includes one of any this many voters.
+    /// The smallest number of voters that can block a majority: every majority includes one of them.
     pub blocking: usize,
 }
 
@@ -81,7 +81,7 @@ impl<'a> History<'a> {
         all[all.partition_point(|&event| event < place)..].iter().map(|&event| (event, &self.events[event]))
     }
 
-    /// Whether the log has all that the node logged between two events.
+    /// Whether the trace has every line that the node logged between two events.
     pub(super) fn covers(&self, node: ReplicaId, from: usize, to: usize) -> bool {
         let (all, gaps) = &self.own[node.index()];
         let next_gap = gaps.get(gaps.partition_point(|&gap| gap <= from));
@@ -90,7 +90,7 @@ impl<'a> History<'a> {
             && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
     }
 
-    /// Whether the next thing that the node's log shows from `place` on is a start.
+    /// Whether the node's next event from `place` on is a start.
     pub(super) fn starts_next(&self, node: ReplicaId, place: usize) -> bool {
         let is_preliminary = |event: &Event| match event.what {
             What::State => event.now.role.is_none() && event.now.term.is_none(),

@@ -1,4 +1,5 @@
-//! The elections of a trace that has messages but no roles. A leader shows itself by its first request in a term.
+//! Finds the elections of a trace that has messages but no roles. A leader is identified by its first request in a
+//! term.
 
 use super::election::{Cause, Election, Interval};
 use super::support;

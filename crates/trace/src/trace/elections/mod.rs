@@ -1,15 +1,15 @@
 //! The election table: which node became leader when, why, and how long the cluster had no leader.
 //!
-//! An outage begins when the leader stops, gives up its role or loses its majority, and ends at the next election.
-//! A crash leaves no line, and files may be cut or missing, so two questions are answered separately:
+//! An outage begins when the leader stops, steps down or loses its majority, and ends at the next election. A crash
+//! leaves no line, and files may be truncated or missing, so two questions are answered separately:
 //!
 //! | question | modules |
 //! | --- | --- |
 //! | What most likely happened? | `signs` collects what the nodes logged, and `cause` chooses among it |
 //! | How long was it for certain? | `bounds`, which uses only what the lines prove |
 //!
-//! Both look at the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
-//! roles is read by `messages` and `support` instead. `waiting` adds a last row where nobody campaigns.
+//! Both examine the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
+//! roles is read by `messages` and `support` instead. `waiting` adds a last row if no node starts an election.
 
 mod bounds;
 mod cause;

@@ -10,7 +10,7 @@ use crate::trace::line::{Event, Note, What};
 /// How many events a node may log between stepping down and its first vote request.
 const CAMPAIGN_EVENTS: usize = 100;
 
-/// What one follower logged since it last had the leader.
+/// The signs that one follower logged since it last had the leader.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Witness {
     pub disconnected: Option<usize>,
@@ -54,7 +54,7 @@ pub(super) struct Signs {
     pub witnesses: Vec<Witness>,
     /// The nodes that became followers, in a system where they then do not log whether they find a leader.
     pub quiet: ReplicaSet,
-    /// The first line in which the leader gives up its role.
+    /// The first line in which the leader steps down.
     pub abdication: Option<(usize, Cause)>,
     /// The leader's last line before it restarted, if it was still in office.
     pub pause: Option<usize>,
@@ -77,7 +77,7 @@ impl Signs {
     }
 }
 
-/// What a node has logged about its peers, across elections.
+/// The state of a node's peers according to its own log, across elections.
 #[derive(Clone, Copy, Default)]
 struct Peers {
     voters: ReplicaSet,
@@ -86,7 +86,7 @@ struct Peers {
     connected: ReplicaSet,
     /// The votes that it counted in its latest campaign.
     tally: u32,
-    /// What it had logged before it returned to a leader that it may only remember.
+    /// The signs that it had logged before it returned to a leader that it may only remember.
     before_return: Option<Witness>,
 }
 
@@ -389,7 +389,7 @@ impl<'a> Observer<'a> {
     }
 }
 
-/// The reason, if a leader's line shows that it gives up its role.
+/// The reason, if a leader's line shows that it steps down.
 pub(super) fn abdication(event: &Event) -> Option<Cause> {
     match event.what {
         _ if is_start(event) => Some(Cause::Restart),

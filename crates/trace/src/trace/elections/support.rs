@@ -1,4 +1,4 @@
-//! Finds the message from which on the last leader of a recording is out of office.
+//! Finds the message that ends the leadership of the last leader in a recording.
 
 use super::election::Cause;
 use crate::raft::ReplicaId;

@@ -1,4 +1,4 @@
-//! The last row for servers that log that they have no leader, but do not campaign.
+//! Builds the last row for servers that log that they have no leader, but start no election.
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};

@@ -12,7 +12,7 @@ struct Line {
     event: Event,
 }
 
-/// Seconds, or a date: each program sets up its logger as it likes.
+/// Seconds or a date, depending on how the program configures its logger.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Time {
@@ -53,7 +53,7 @@ struct Msg {
     reject: bool,
 }
 
-/// Reads a line; `Ok(None)` if it is no trace of etcd's.
+/// Reads a line. Returns `Ok(None)` if the line is not part of an etcd state trace.
 pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
     if !text.contains("\"tag\":\"trace\"") {
         return Ok(None);
@@ -69,7 +69,7 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
         Some(message) if name.starts_with("Receive") => What::Receive(message),
         _ => What::State,
     };
-    // While two sets of voters decide together, nobody is judged by one of them.
+    // During joint consensus the voters count as unknown, because a majority of one set alone proves nothing.
     let voters = match conf.as_slice() {
         [voters, old] if old.is_empty() && !voters.is_empty() => Some(voters.clone()),
         _ => Some(Vec::new()),
@@ -82,7 +82,7 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
         what,
         role: statement::role(&role),
         term: Some(state.term),
-        // A vote is granted before it is written down: what an answer says of it is old.
+        // etcd sends its response before it records the vote, so the vote in a sending line may be stale.
         vote: (!is_sent).then(|| Some(state.vote).filter(|vote| vote != "0")),
         commit: Some(state.commit),
         last: Some(log),
@@ -103,7 +103,7 @@ fn message(msg: Msg) -> Option<Message<String>> {
         "MsgSnap" => (Kind::Snapshot, false),
         _ => return None,
     };
-    // An old leader is answered with the new term and the index 0, and that says neither yes nor no.
+    // A stale leader receives a response with the new term and index 0, which is neither a success nor a rejection.
     let says_nothing = kind == Kind::Append && msg.index == 0 && !msg.reject;
     let is_request = !is_answer && kind != Kind::Heartbeat;
     Some(Message {

@@ -1,4 +1,4 @@
-//! JSON lines as programs really print them. `line::wire` defines the canonical form.
+//! Reads JSON lines tolerantly. `line::wire` defines the canonical form.
 //!
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 

@@ -36,7 +36,7 @@ struct Message {
     ok: Option<bool>,
 }
 
-/// Whether a line has the recorder's layout, which tells it from the tested program's own output.
+/// Whether a line has the recorder's layout, which distinguishes it from the tested program's own output.
 pub(in crate::trace) fn has_layout(text: &str) -> bool {
     static LAYOUT: Expression = Expression::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
     LAYOUT.is_match(text)

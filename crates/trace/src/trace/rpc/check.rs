@@ -1,4 +1,4 @@
-//! The rules that messages alone can prove to be violated.
+//! Checks the rules whose violation can be proved from messages alone.
 
 use super::ceiling::Ceiling;
 use super::hints::accepts_heartbeats;
@@ -26,7 +26,7 @@ struct Committed {
 /// By index, the term of an entry and the request that shows it.
 type SentEntries = BTreeMap<u64, (u32, usize)>;
 
-/// What the checks have covered, and the departures from Figure 2 that lose nothing.
+/// The coverage of the checks, and the harmless departures from Figure 2 that they found.
 pub(in crate::trace) struct Checked {
     /// Whether there is no sign of a missing line.
     pub is_intact: bool,
@@ -38,7 +38,7 @@ pub(in crate::trace) struct Checked {
     pub hints: Vec<Hint>,
 }
 
-/// What a node has sent and received in one term.
+/// The messages that a node has sent and received in one term.
 #[derive(Default)]
 struct Candidacy {
     /// Its first vote request, and the first message that it received.

@@ -1,4 +1,4 @@
-//! What the messages prove about one node's log: a range of entries that it has, and bounds on the rest.
+//! Tracks the facts that messages prove about one node's log: a range of entries that it has, and bounds on the rest.
 
 use crate::trace::detail::{Entry, Instead};
 use crate::trace::line::Message;
@@ -79,12 +79,12 @@ impl KnownLog {
         self.runs.last().map_or_else(Entry::default, |run| Entry { term: run.term, index: self.end })
     }
 
-    /// Whether the last known entry is the last one.
+    /// Whether the last known entry is the last entry of the log.
     pub(super) fn is_whole(&self) -> bool {
         self.max_index.max(self.snapshot) == self.last().index
     }
 
-    /// What the log has in place of an entry, if it certainly lacks it.
+    /// Returns the evidence that the log lacks an entry, if it certainly does.
     pub(super) fn lacks(&self, entry: Entry) -> Option<Instead> {
         match self.term_at(entry.index) {
             _ if entry.index <= self.snapshot => None,
@@ -110,12 +110,12 @@ impl KnownLog {
         self.acknowledged = self.acknowledged.min(self.end);
     }
 
-    /// The log may have gained entries up to this one.
+    /// Raises the bounds, because the log may have gained entries up to this one.
     pub(super) fn allow(&mut self, entry: Entry) {
         (self.max_index, self.max_term) = (self.max_index.max(entry.index), self.max_term.max(entry.term));
     }
 
-    /// The log may have gained any number of entries, up to this term.
+    /// Raises the bounds, because the log may have gained any number of entries up to this term.
     pub(super) fn allow_term(&mut self, term: u32) {
         self.allow(Entry { term, index: u64::MAX });
     }
@@ -127,7 +127,7 @@ impl KnownLog {
         self.end = entry.index;
     }
 
-    /// The log contains these entries.
+    /// Records that the log contains these entries.
     pub(super) fn learn(&mut self, slice: Slice<'_>, event: usize) {
         if self.has(slice.last()) {
             return;
@@ -177,7 +177,7 @@ impl KnownLog {
         }
     }
 
-    /// A leader may send its entries before it has persisted them.
+    /// Forgets the unacknowledged entries, because a leader may send entries before it has persisted them.
     pub(super) fn crash(&mut self) {
         self.forget_from(self.acknowledged + 1);
     }

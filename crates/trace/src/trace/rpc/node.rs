@@ -1,4 +1,4 @@
-//! What the messages so far prove about one node.
+//! Tracks the facts that the messages so far prove about one node.
 
 use super::log::{Conflict, KnownLog, Slice};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -8,7 +8,8 @@ use crate::trace::line::{Event, Kind, Message};
 use crate::trace::mind::{ENTRIES, Mind};
 use std::collections::BTreeMap;
 
-/// The most unfinished handlers that are tracked on a node. A trace without responses would otherwise keep them all.
+/// The maximum number of unfinished handlers that are tracked per node. A trace without responses would otherwise keep
+/// them all.
 const HANDLERS_MAX: usize = 1_000;
 
 /// A term that a node has reached, and the event that proves it.
@@ -18,7 +19,7 @@ pub(super) struct Floor {
     pub event: Option<usize>,
 }
 
-/// What was known when a handler started.
+/// The node's known state when a handler started.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Handler {
     pub floor: Floor,
@@ -50,7 +51,7 @@ fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, n
 
 #[derive(Clone, Debug)]
 pub(super) struct Node {
-    /// Its term is at least this.
+    /// A lower bound on the node's term.
     pub floor: Floor,
     /// The highest term of a request that it has accepted, which it must have persisted.
     durable_floor: Floor,
@@ -149,7 +150,7 @@ impl Node {
         }
     }
 
-    /// From now on it may append entries of its own.
+    /// Records that the node may lead this term, and may therefore append entries of its own.
     fn may_lead(&mut self, term: u32) {
         if term >= self.log_term {
             self.log.allow_term(term);
@@ -157,7 +158,7 @@ impl Node {
         }
     }
 
-    /// Something has changed the log in an unknown way.
+    /// Records that the log has changed in an unknown way.
     fn lose_track(&mut self, term: u32) {
         self.log.forget_from(0);
         self.log_term = self.log_term.max(term);

@@ -10,11 +10,12 @@ use crate::trace::mind::Mind;
 /// Far longer than the lab's network delays a request.
 const IN_FLIGHT_US: u64 = 500_000;
 
-/// All nodes after some events.
+/// The state of all nodes, as far as the messages so far prove it.
 #[derive(Clone, Debug)]
 pub(in crate::trace) struct Observer {
     pub(super) nodes: Vec<Node>,
-    /// For each node, the first event from which the trace shows its handlers. Before that, its log can change unnoticed.
+    /// For each node, the first event from which the trace shows its handlers. Before that, its log can change
+    /// unnoticed.
     visible_from: Vec<usize>,
     /// The number of events before the first sign of a missing line. After it, nothing is inferred from absence.
     pub(super) intact: usize,
@@ -120,7 +121,7 @@ impl Observer {
             _ => {}
         }
         node.has_run = true;
-        // A pre-vote changes no state, and its term is one that nobody has reached.
+        // A pre-vote changes no state, and its term may be one that no node has reached.
         let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote && it.from != it.to) else {
             return;
         };

@@ -1,4 +1,4 @@
-//! Hints about messages that never come. They need a complete recording with real times.
+//! Produces hints about expected messages that are never sent. They need a complete recording with real times.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};

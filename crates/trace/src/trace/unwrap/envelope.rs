@@ -1,4 +1,4 @@
-//! Opens the JSON records of Docker, journald, stern, Loki and Elasticsearch.
+//! Extracts log lines from the JSON records of Docker, journald, stern, Loki and Elasticsearch.
 
 use crate::trace::decode::clean;
 use crate::trace::expression::Expression;
@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// What a line of a file contains.
+/// The content of one line of a file.
 pub(in crate::trace) enum Unwrapped<'a> {
     Line(Cow<'a, str>),
     /// The result of a search, with many log lines.

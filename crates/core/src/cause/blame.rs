@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// The most events of all replays for one chain.
 pub const REPLAYED_EVENTS_MAX: u64 = 500_000;
-/// What starting a replay costs, in events.
+/// The cost of starting a replay, in events.
 const START_COST: u64 = 200;
 /// How many events earlier the replays may start, so that they omit a fault instead of ending it.
 const LEAD_MAX: u64 = 2_000;
@@ -69,7 +69,8 @@ impl Builder<'_> {
             && !self.session.actions().iter().any(|it| is_gradual(it.command))
     }
 
-    /// Where the replays leave the run. An earlier start could change who leads, and so what each later action means.
+    /// The position at which the replays branch off the run. An earlier start could change the leader, and so the
+    /// meaning of each later action.
     fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
         let is_static = self.is_static(effect);
         let election = self.journal.last(onset, &|fact| !is_static && matches!(fact.change, Change::Elected { .. }));

@@ -22,7 +22,7 @@ pub(super) struct Builder<'a> {
     pub aftermath: Vec<Clue>,
     /// The last position before anything that the chain depends on went wrong.
     pub onset: u64,
-    /// The position after the election of the leader whose fate the chain follows.
+    /// The position after the election of the leader that the chain is about.
     pub leader_since: Option<u64>,
     pub entry: Option<EntryId>,
 }
@@ -61,7 +61,7 @@ impl<'a> Builder<'a> {
         actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
     }
 
-    /// Adds a link, unless it is there. Links of one step keep the order in which they are added.
+    /// Adds a link, unless it already exists. Links of one step keep the order in which they are added.
     pub fn link(&mut self, step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> &mut Link {
         let is_same = |link: &Link| link.step == step && (link.event == event || event == Event::Other);
         let index = self.links.iter().rposition(is_same).unwrap_or_else(|| {
@@ -173,7 +173,7 @@ impl<'a> Builder<'a> {
         self.link(0, None, Event::Premise { kind }, ESSENTIAL).is_cause |= is_cause;
     }
 
-    /// The earliest position at which a replay may leave the run.
+    /// The earliest position at which a replay may branch off the run.
     pub fn floor(&self) -> u64 {
         self.leader_since.unwrap_or(0).max(self.journal.start)
     }

@@ -8,7 +8,7 @@ use serde::Serialize;
 /// Each link is one sentence, and so is each remark. Only causes and essential links can exceed this number.
 pub const SENTENCES_MAX: usize = 6;
 
-/// What a chain explains. It is always the latest occurrence, except for the first violation.
+/// The subject of a chain. It is always the latest occurrence, except for the first violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Violation,
@@ -126,7 +126,7 @@ pub enum Premise {
     ChangedRules,
 }
 
-/// What happened at a link's node.
+/// The event at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
@@ -136,14 +136,15 @@ pub enum Event {
         leader: Option<ReplicaId>,
         silent_us: u64,
         is_forced: bool,
-        /// The leader whose TimeoutNow or EndQuorumEpoch request has cut the wait short.
+        /// The leader whose TimeoutNow or EndQuorumEpoch request ended the wait early.
         told_by: Option<ReplicaId>,
     },
     RequestedPreVotes {
         is_forced: bool,
         told_by: Option<ReplicaId>,
     },
-    /// Since position `since`, `nodes` were unable to send, or their messages to `to` did not arrive. `messages` were lost.
+    /// Since position `since`, `nodes` were unable to send, or their messages to `to` did not arrive. `messages` were
+    /// lost.
     Unheard {
         obstacle: Obstacle,
         nodes: ReplicaSet,
@@ -151,7 +152,7 @@ pub enum Event {
         messages: usize,
         since: u64,
     },
-    /// A leader stepped down within its term. Programs know it as `other`.
+    /// A leader stepped down within its term. It is serialised as `other`.
     #[serde(rename = "other")]
     Resigned {
         term: u32,
@@ -242,7 +243,7 @@ pub enum Event {
         actions: usize,
         kind: Kind,
     },
-    /// The parts of a fault in the link's factor have ended. Programs know it as `other`.
+    /// The parts of a fault in the link's factor have ended. It is serialised as `other`.
     #[serde(rename = "other")]
     Repaired {
         kind: Kind,
@@ -278,7 +279,7 @@ pub struct Hop {
 /// A second sentence about a link.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Remark {
-    /// What replays without the chain's causes show.
+    /// The result of replaying the run without the chain's causes.
     Blame,
     /// This is the first event in which the standard rules act differently.
     Deviation(Difference),
@@ -342,7 +343,7 @@ pub struct Chain {
     pub has_untested_faults: bool,
 }
 
-/// What a replay is searched for. None depends on which node happens to win an election.
+/// The effect that a replay is checked for. No effect depends on which node happens to win an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
@@ -373,7 +374,7 @@ pub enum Effect {
     },
 }
 
-/// What the replays have established about a set of causes.
+/// The claim that the replays support about a set of causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Claim {
     /// Omitting any one prevents the effect.
@@ -392,7 +393,7 @@ pub struct Blame {
     pub claim: Claim,
     /// In the order of the run. Never empty.
     pub causes: Vec<Factor>,
-    /// The position at which the replays leave the run.
+    /// The position at which the replays branch off the run.
     pub start: u64,
     /// The time at which they end.
     pub end_us: u64,

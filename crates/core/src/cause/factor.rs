@@ -1,4 +1,5 @@
-//! What can be a cause: the faults, requests and unusual settings of a run, whom each affects, and for how long.
+//! The possible causes: the faults, requests and unusual settings of a run, with the nodes that each affects and its
+//! duration.
 
 use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
 use crate::scenario::Run;
@@ -141,7 +142,7 @@ impl Factor {
         self.parts.iter().filter_map(|part| part.replaces).find(|&step| parts().all(|it| it.step != step))
     }
 
-    /// Whether it strikes at random.
+    /// Whether it takes effect at random.
     pub(super) fn is_random(&self) -> bool {
         self.kind == Kind::MessageLoss
             && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. }) if conditions.loss_ppm < PPM)
@@ -157,7 +158,7 @@ impl Factor {
 #[derive(Clone, Debug)]
 pub(super) struct Clue {
     pub kinds: &'static [Kind],
-    /// The ends of a link, or one node twice. `None` stands for any nodes.
+    /// The endpoints of a link, or one node twice. `None` matches any nodes.
     pub nodes: Option<[ReplicaId; 2]>,
     pub steps: Range<u64>,
 }

@@ -15,7 +15,7 @@ use crate::sim::{TraceEvent, TraceEventKind};
 /// In a longer run, a changed rule is assumed to have acted.
 const COMPARED_EVENTS_MAX: u64 = 5_000;
 
-/// What the headline of a moment is about, apart from a violation or a stall.
+/// The subject of a moment's headline, apart from a violation or a stall.
 #[derive(Clone, Copy, Debug)]
 pub struct Focus {
     pub topic: Topic,
@@ -47,7 +47,7 @@ fn ranked(urgency: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
 }
 
 impl Inquiry {
-    /// Asks about the present moment of a run.
+    /// Starts an inquiry at the current moment of a run.
     #[must_use]
     pub fn new(session: &Session, focus: Focus) -> Self {
         let session = session.ending_at(session.position());
@@ -284,7 +284,8 @@ impl Inquiry {
                 || topic == Topic::Commit && builder.links.iter().any(is_ordinary_commit))
     }
 
-    /// The chain of a topic, before any replay has tested its causes. `None` if the topic does not apply to this moment.
+    /// The chain of a topic, before any replay has tested its causes. `None` if the topic does not apply to this
+    /// moment.
     #[must_use]
     pub fn investigate(&self, topic: Topic) -> Option<Investigation> {
         let session = &self.session;

@@ -53,7 +53,8 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     &mut links[index]
 }
 
-/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of sentences.
+/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of
+/// sentences.
 fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     // Sorting keys instead of links keeps the page's code small.
     let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
@@ -86,7 +87,7 @@ impl Investigation {
     /// `end` is the position after the effect.
     pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
         let search = effect.and_then(|effect| builder.search(effect, end));
-        // Until causes are established, the chain shows the factors that it has seen at work, and claims nothing.
+        // Until causes are established, the chain shows the factors whose effects it has observed, and claims nothing.
         let (mut links, mut shown) = (builder.links.clone(), builder.links.clone());
         let all = builder.factors(&(builder.journal.start..end));
         let is_aftermath =

@@ -24,11 +24,11 @@ pub(super) struct Contact {
     pub sent: u64,
 }
 
-/// What preceded a node's request for votes or pre-votes.
+/// The events that preceded a node's request for votes or pre-votes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Trigger {
     pub contact: Option<Contact>,
-    /// The last contact that carried entries or stood in for them. Other messages do not reset a fetch timer.
+    /// The last contact through a replication message, even an empty one. Other messages do not reset a fetch timer.
     pub replication: Option<Contact>,
     pub is_forced: bool,
     /// A TimeoutNow or EndQuorumEpoch request.
@@ -101,7 +101,7 @@ pub(super) struct Journal {
     instants: Vec<(u64, u32)>,
 }
 
-/// What is remembered of a node from one step to the next.
+/// The state of a node that is kept from one step to the next.
 #[derive(Clone, Default)]
 struct Node {
     log: Vec<Entry>,
@@ -231,7 +231,7 @@ impl Recorder {
                 |hop: &Hop| is_resignation(hop) || role.to == RoleKind::Candidate && reason_code(note) == "told";
             node.trigger.told_by = self.journal.hop(sim.steps(), None).filter(is_told).or(node.trigger.told_by);
             let trigger = node.trigger;
-            // What starts the pre-vote also starts the election that follows it.
+            // The trigger of a pre-vote is also that of the election that follows it.
             if role.to != RoleKind::Prospective {
                 node.trigger =
                     role.from.map(|_| Trigger { is_forced: false, told_by: None, ..trigger }).unwrap_or_default();

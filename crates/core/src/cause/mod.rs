@@ -5,8 +5,8 @@
 //! | `journal` | Replays the run, and records which event supplied each vote, entry and commit |
 //! | `builder` | Collects the links of a chain, and the clues to its causes |
 //! | `elections`, `succession`, `entries`, `violations`, `waiting` | Follow the journal backwards for one topic |
-//! | `obstacles` | Finds what became of a message that never came |
-//! | `factor`, `lifetime`, `repair` | List the faults, requests and settings that can be causes, and take one out of a run |
+//! | `obstacles` | Finds out why a message did not arrive |
+//! | `factor`, `lifetime`, `repair` | List the possible causes (faults, requests and settings), and omit one |
 //! | `endings` | Adds the end of each fault that a chain shows |
 //! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
 //! | `deviation` | Replays the run under the standard rules until it differs |

@@ -1,4 +1,4 @@
-//! What became of the messages that a node was waiting for.
+//! Finds out why the messages that a node was waiting for did not arrive.
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
@@ -10,10 +10,10 @@ use std::ops::Range;
 /// Only this many of the latest events are examined.
 const EVENTS_MAX: u64 = 5_000;
 
-/// What a node was waiting for.
+/// The kind of message that a node was waiting for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Awaited {
-    /// A follower waited for a message that the leader sends unasked.
+    /// A follower waited for a message that the leader sends without a request.
     Heartbeat,
     /// Either node waited for a request and its response.
     Exchange,
@@ -46,7 +46,7 @@ pub(super) struct Finding {
     step: u64,
 }
 
-/// What happened between a leader or a candidate and its peers during some steps.
+/// The events between a leader or a candidate and its peers during a range of steps.
 pub(super) struct Period {
     leader: ReplicaId,
     steps: Range<u64>,
@@ -110,7 +110,7 @@ impl Period {
         self
     }
 
-    /// What holds up a node at the end of the period.
+    /// The obstacle that is blocking a node at the end of the period.
     pub fn state_of(&self, id: ReplicaId) -> Option<Finding> {
         Some(Finding { obstacle: outage(&self.last, id)?, ends: [id; 2], step: self.steps.end })
     }

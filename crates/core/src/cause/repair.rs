@@ -15,8 +15,8 @@ fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
     LinkConditions { latency_min_us, latency_max_us, ..link }
 }
 
-/// What takes the place of an action when one of its factors is omitted. The action may have replaced an earlier fault
-/// of its kind, which must still end.
+/// The replacement for an action when one of its factors is omitted. The action may have replaced an earlier fault of
+/// its kind, which must still end.
 pub(super) fn without(run: &Session, kind: Kind, mut action: Action) -> Option<Action> {
     let (sim, id) = (run.sim(), action.place());
     match (&mut action, kind) {
@@ -66,7 +66,7 @@ fn end_on_all_links(run: &Session, kind: Kind, set: LinkConditions) -> Vec<Actio
         .collect()
 }
 
-/// What ends a factor that an earlier action has introduced.
+/// The actions that end a factor that an earlier action has introduced.
 pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> {
     let (sim, replica) = (run.sim(), action.place());
     match &mut action {

@@ -11,7 +11,7 @@ use crate::sim::{Action, Command, MarkKind};
 
 /// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
 const EXTRA_TIMEOUTS: u64 = 3;
-/// The most events in that time, for each node. A scripted run can have timeouts of an hour.
+/// The maximum number of events per node in that time. A scripted run can have timeouts of an hour.
 const EXTRA_EVENTS_PER_NODE: u64 = 600;
 
 #[derive(Clone, Copy, Debug)]
@@ -24,11 +24,11 @@ struct Scripted {
     events: u32,
 }
 
-/// What all replays for one effect have in common.
+/// The data that all replays for one effect share.
 #[derive(Clone, Debug)]
 pub(super) struct Episode {
     pub effect: Effect,
-    /// The run up to the position at which the replays leave it.
+    /// The run up to the position at which the replays branch off.
     pub start: Session,
     /// The number of events at the instant of `start`.
     events: u32,
@@ -102,7 +102,7 @@ impl Episode {
 pub(super) struct Replay {
     pub run: Session,
     omitted: Vec<Factor>,
-    /// The number of scripted actions that are done.
+    /// The number of scripted actions that have been performed.
     actions: usize,
     /// The number of events at the present instant.
     events: u32,
@@ -125,7 +125,8 @@ impl Replay {
         Self { run, omitted, actions: 0, events: episode.events, limit: None }
     }
 
-    /// Runs the events that precede an instant, and the first `events` of that instant. `None` if the budget ends first.
+    /// Runs the events that precede an instant, and the first `events` of that instant. `None` if the budget ends
+    /// first.
     fn run_to(&mut self, at_us: u64, events: u32, budget: &mut u64) -> Option<()> {
         loop {
             let (due_us, now_us) = (self.run.next_due_us(), self.run.sim().now_us());

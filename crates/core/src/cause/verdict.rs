@@ -34,11 +34,11 @@ pub(super) struct Evidence {
     pub all: Set,
     /// The factors that may be named.
     pub suspects: Set,
-    /// The suspects that the chain has seen at work.
+    /// The suspects whose effects the chain has observed.
     pub observed: Set,
-    /// The factors that need not have been seen at work to be named beside those that were.
+    /// The factors that may be named beside the observed ones, even if their own effects were not observed.
     pub evident: Set,
-    /// The factors that strike at random. They never suffice, and while one remains, samples are larger.
+    /// The factors that take effect at random. They never suffice, and while one remains, samples are larger.
     pub random: Set,
     /// Whether the search needs only the run's own random numbers.
     pub is_exact: bool,
@@ -139,8 +139,8 @@ impl Evidence {
         Ok(Some(if is_any { Claim::AnySufficient(size) } else { Claim::Together }))
     }
 
-    /// A claim without the causes that the chain has not seen at work, such as the partition of a crashed node. They are
-    /// left out if the others suffice, unless they are evident and can have the effect by themselves.
+    /// A claim without the causes whose effects the chain has not observed, such as the partition of a crashed node.
+    /// They are left out if the others suffice, unless they are evident and can have the effect by themselves.
     fn narrow_claim(&self, causes: Set, size: u32) -> Result<Option<(Set, Claim)>, Trial> {
         let seen = causes & self.observed;
         if seen == 0 || seen == causes || !self.suffices(seen)? {

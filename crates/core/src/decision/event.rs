@@ -44,7 +44,7 @@ impl<'a> Event<'a> {
         by_significance.into_iter().find_map(|find| find(self))
     }
 
-    /// What a node decided about the very message that made it step down or end its election.
+    /// A node's decision about the message that made it step down or end its election.
     pub fn after_role_change(&self) -> Option<Finding<'a>> {
         [Self::vote, Self::append, Self::rejection, Self::follower_update].into_iter().find_map(|find| find(self))
     }

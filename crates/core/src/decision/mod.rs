@@ -84,7 +84,7 @@ impl Decision {
         self.check.has_failed() && matches!(self.outcome, Outcome::GrantVote | Outcome::Append | Outcome::Commit)
     }
 
-    /// Whether it is worth interrupting playback.
+    /// Whether the decision is important enough to interrupt playback.
     pub fn is_notable(&self) -> bool {
         self.outcome.is_notable() || self.ignores_rule()
     }

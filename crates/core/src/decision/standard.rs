@@ -1,8 +1,8 @@
 //! What a node with changed rules would have decided under the standard ones.
 //!
 //! A changed rule can act long before it matters: a node forgets its vote, and later votes again. So the node's recent
-//! events are repeated on a twin that follows the standard rules and receives the same messages. Once the twin has another
-//! role, term or log, those messages no longer fit it, and it starts again from the node's own state.
+//! events are repeated on a twin that follows the standard rules and receives the same messages. Once the twin has
+//! another role, term or log, those messages no longer fit it, and it starts again from the node's own state.
 
 use super::{Decision, Outcome};
 use crate::raft::{Replica, ReplicaId, RoleKind, Verdict};
@@ -13,12 +13,12 @@ use std::collections::BTreeSet;
 /// The twin starts this many events before the decision.
 const EVENTS_MAX: u64 = 600;
 
-/// What the standard rules would have done instead.
+/// The way in which the standard rules would have acted differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Departure {
     DoesNotAccept,
     Accepts,
-    /// Of an election or a pre-vote.
+    /// It does not win the election or the pre-vote.
     DoesNotWin,
     Wins,
     CommitsLess,

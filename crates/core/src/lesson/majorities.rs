@@ -38,7 +38,7 @@ pub struct Demonstration {
     pub end: u64,
 }
 
-/// Five nodes with one committed entry, which never time out by themselves.
+/// A cluster of five nodes with one committed entry. Its election timeouts are too long to expire during the run.
 pub fn cluster(seed: u64) -> Option<Session> {
     let settings = ClassicSettings {
         election_min_ms: 60_000,
@@ -53,7 +53,7 @@ pub fn cluster(seed: u64) -> Option<Session> {
     Some(session)
 }
 
-/// Runs until `is_over` holds, and loses every message that would leave the group.
+/// Runs until `is_over` holds, and drops every message to a node outside the group.
 fn run_within(
     session: &mut Session,
     group: ReplicaSet,
@@ -123,7 +123,7 @@ impl Majorities {
         }
     }
 
-    /// Fills a group. Voters lack the entry as far as possible.
+    /// Fills a group up to a majority. For the voters, it prefers nodes that lack the entry.
     pub fn complete(&mut self, group: Group) {
         let (all, holders) = (ReplicaSet::first(NODES), self.holders);
         let lacking = if group == Group::Voters { all.without(holders) } else { all };
@@ -135,7 +135,8 @@ impl Majorities {
         }
     }
 
-    /// The commit by the holders, or the election that follows it. An incomplete group leaves the run before that.
+    /// Builds the run in which the holders commit the entry or, for the voters, the election that follows. If a group
+    /// is incomplete, the run stops before that group's phase.
     pub fn demonstration(self, group: Group, seed: u64) -> Option<Demonstration> {
         let mut session = cluster(seed)?;
         let leader = self.holders.iter().next().filter(|_| self.is_complete(Group::Holders));

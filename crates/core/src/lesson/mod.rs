@@ -1,8 +1,8 @@
 //! Lessons: ordinary runs with chapters and questions.
 //!
-//! Each choice carries a condition, so the run decides which one is correct. `crates/course/` generates `lessons/all.json` from
-//! scripts and checks their claims. The text is in one file for each language, such as `lessons/en.json`. A
-//! [`Lesson`] and its [`Words`] ignore the fields that only a `unit::Unit` holds.
+//! Each choice carries a condition, so the run decides which one is correct. `crates/course/` generates
+//! `lessons/all.json` from scripts and checks their claims. The text is in one file for each language, such as
+//! `lessons/en.json`. A [`Lesson`] and its [`Words`] ignore the fields that only a `unit::Unit` holds.
 
 #[doc(hidden)]
 pub mod beat;
@@ -32,17 +32,17 @@ use std::collections::BTreeMap;
 
 const FIRST: &str = include_str!("first.json");
 
-/// A lesson without its words, or a run that stands in the list of lessons and has no chapters.
+/// A lesson without its text. An entry without chapters is a plain run or a walkthrough in the list of lessons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// Its name, by which links know it. It never changes.
+    /// The id that links use. It never changes.
     pub name: String,
-    /// Its path: the place of its heading in the list.
+    /// The index of the heading under which it is listed.
     pub path: usize,
     /// How long it takes, in minutes.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub minutes: u8,
-    /// Its best moment, as a link.
+    /// The link fragment of a representative moment, which is used for the thumbnail.
     pub still: String,
     /// The name of the lesson to take next.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -50,7 +50,7 @@ pub struct Lesson {
     /// Its chapters, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub chapters: Vec<Chapter>,
-    /// The same lesson with other chance: whoever opens it without asking for one sees the first.
+    /// The lesson's runs for different seeds. The first variant is the default.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub variants: Vec<Variant>,
 }
@@ -69,17 +69,17 @@ impl Lesson {
     }
 }
 
-/// A moment of a lesson.
+/// One step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Chapter {
-    /// In which of the variant's runs it is.
+    /// The index of its run in [`Variant::runs`].
     #[serde(default, skip_serializing_if = "is_zero")]
     pub run: usize,
-    /// The nodes to look at, by their numbers from 1.
+    /// The nodes to highlight, numbered from 1.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub looks_at: Vec<u8>,
-    /// What is asked.
+    /// The question or the task, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub asks: Option<Question>,
 }
@@ -88,27 +88,27 @@ fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
     *number == T::default()
 }
 
-/// What is asked. The answer is what holds when it is shown.
+/// A question or a task. The correct answer is the one whose condition holds at the position that reveals it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Question {
-    /// A node is to be pressed: the one for which the condition holds with its number in the place of 0.
+    /// The student selects a node. It is correct if the condition holds with that node's number in place of 0.
     Node(Condition),
-    /// One of these is chosen. If there are words for one more, it stands for none of them. Without conditions, the
-    /// text decides the answer.
+    /// The student chooses one of these conditions. If the text has one more choice, that choice means "none of them".
+    /// Without conditions, the text specifies the answer.
     Choices(Vec<Condition>),
-    /// Something is to be brought about by hand: all of this at the same moment.
+    /// The student acts on the cluster until all of these conditions hold at once.
     Task(Vec<Condition>),
 }
 
-/// The runs of a lesson with some chance.
+/// The runs of a lesson for one seed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Variant {
     pub seed: u64,
-    /// The runs, as fragments of links, from their start.
+    /// The link fragments of the runs. Each is replayed from its start.
     pub runs: Vec<String>,
-    /// Where each chapter stands, after how many steps; and where its answer is seen, if it asks.
+    /// For each chapter, its position in steps and, if it has a question, the position that reveals the answer.
     pub places: Vec<(u64, Option<u64>)>,
 }
 
@@ -127,25 +127,25 @@ fn replay(link: &str, position: u64) -> Option<Session> {
     Some(session)
 }
 
-/// Where a lesson begins, and how it is taken.
+/// The options with which a lesson is opened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LessonStart {
-    /// Which variant, from 0.
+    /// The index of the variant.
     pub variant: usize,
-    /// Which chapter, from 0.
+    /// The index of the chapter.
     pub chapter: usize,
-    /// Whether a class votes first: then an answer is shown when somebody asks for it.
+    /// Whether a class votes first, so that an answer is shown only on request.
     pub has_class: bool,
 }
 
-/// The words of a lesson in one language.
+/// The text of a lesson in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Words {
     /// The question that the lesson answers.
     pub title: String,
-    /// Words by which it is found, beside those of its title.
+    /// Search keywords, in addition to the title.
     pub found_by: String,
-    /// For each chapter what is said.
+    /// The text of each chapter.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub chapters: Vec<ChapterWords>,
 }
@@ -165,7 +165,7 @@ impl Words {
     }
 }
 
-/// The words of a chapter.
+/// The text of a chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChapterWords {
     /// The text before the question.
@@ -173,18 +173,18 @@ pub struct ChapterWords {
     /// The question, if one is asked.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub asks: String,
-    /// What can be chosen.
+    /// The answer choices.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub choices: Vec<String>,
-    /// What is said once the answer is seen.
+    /// The text that follows the answer.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub then: String,
-    /// What the button says that goes on; without it *Next*.
+    /// The label of the button that continues the lesson. If it is empty, the label is *Next*.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub button: String,
 }
 
-/// All lessons with their words, as their two files have them. `None` if a file is damaged or lacks a lesson.
+/// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
 pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, Words)>> {
     let lessons: Vec<Lesson> = serde_json::from_str(lessons).ok()?;
@@ -192,7 +192,7 @@ pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, Words)>> {
     lessons.into_iter().map(|lesson| words.remove(&lesson.name).map(|words| (lesson, words))).collect()
 }
 
-/// The lesson that a first visit opens, which comes with the page. `words` are its texts.
+/// The lesson of a first visit, which is embedded in the page. `words` is its text as JSON.
 #[must_use]
 pub fn first(words: &str) -> Option<(Lesson, Words)> {
     Some((serde_json::from_str(FIRST).ok()?, serde_json::from_str(words).ok()?))

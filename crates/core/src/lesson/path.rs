@@ -3,7 +3,8 @@
 /// The step that is a practice run. All others are the names of lessons.
 pub const PLAY_A_NODE: &str = "play-a-node";
 
-/// The seed of that run. It is as short as any, and starts with a vote and then an append without a conflict.
+/// The seed of that run. It gives one of the shortest runs, which starts with a vote and then an append without a
+/// conflict.
 pub const NODE_SEED: u64 = 1_515;
 
 /// The chapters that only repeat the story, counted from 1.
@@ -29,7 +30,7 @@ pub fn number(name: &str) -> Option<usize> {
     STEPS.iter().position(|&step| step == name).map(|index| index + 1)
 }
 
-/// The steps that follow one. `None` if it is not on the path.
+/// The steps after the named one. `None` if it is not on the path.
 pub fn after(name: &str) -> Option<&'static [&'static str]> {
     Some(&STEPS[number(name)?..])
 }

@@ -17,8 +17,8 @@ pub struct Unit {
     pub words: Words,
     pub challenge: Option<Challenge>,
     pub notes: Notes,
-    /// For each chapter, why each choice is wrong; empty for the correct one. A question for a node has one text, with
-    /// `{node}`.
+    /// For each chapter, why each choice is wrong; empty for the correct one. A question that asks for a node has one
+    /// text, with the placeholder `{node}`.
     pub corrections: Vec<Vec<String>>,
     /// For each chapter, the question that follows it and asks for a reason.
     pub follow_ups: Vec<Option<FollowUp>>,
@@ -36,11 +36,11 @@ pub struct Unit {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answer {
-    /// The chapter that shows the matter, from 1.
+    /// The chapter that demonstrates the answer, from 1.
     pub chapter: usize,
     /// The question to display, followed by other phrasings for the search.
     pub questions: Vec<String>,
-    /// True in general, not only of the chapter's run.
+    /// The answer. It must be true in general, not only of the chapter's run.
     pub answer: String,
 }
 
@@ -64,7 +64,7 @@ pub struct OutlineLine {
     /// The text until those chapters are finished.
     pub question: String,
     pub result: String,
-    /// Whether it is a case of the last line before it that is none.
+    /// Whether it is a case of the closest preceding line that is not itself a case.
     #[serde(default)]
     pub is_case: bool,
 }
@@ -108,7 +108,7 @@ pub struct ChallengeWords {
     pub verdict: String,
     pub then: String,
     pub hints: Vec<String>,
-    /// For each check of [`Challenge::goal`], what is true while it does not hold.
+    /// For each check of [`Challenge::goal`], the text to show while that check does not hold.
     pub lacks: Vec<String>,
     /// One for each of [`Challenge::failures`].
     pub failures: Vec<String>,
@@ -127,7 +127,7 @@ impl ChallengeWords {
         ChapterWords { says, asks, then, ..ChapterWords::default() }
     }
 
-    /// The text of a template for [`Challenge::roles`]. Without roles, `{2}` is node 2.
+    /// Fills the placeholders of a template from [`Challenge::roles`]. Without roles, `{2}` is node 2.
     #[must_use]
     pub fn cast(&self, roles: &[u8]) -> Self {
         let mut words = self.clone();
@@ -138,7 +138,7 @@ impl ChallengeWords {
         words
     }
 
-    /// The task of a template, whatever the case.
+    /// The task of a template, with `N` in place of each node.
     #[must_use]
     pub fn general_task(&self) -> String {
         fill(&self.asks, |_| "N".to_owned())

@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 
 pub const STEPS_MAX: usize = 50;
 pub const CHOICES_MAX: usize = 6;
-/// The most characters of a note or an explanation.
+/// The maximum length of a note or an explanation, in characters.
 pub const NOTE_MAX: usize = 2_000;
-/// The most characters of a title or a choice.
+/// The maximum length of a title or a choice, in characters.
 pub const LINE_MAX: usize = 120;
 /// A step is replayed without a progress bar, so its run must be short.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -78,7 +78,7 @@ fn check_length(text: &str, limit: usize) -> Option<StepError> {
 }
 
 impl Step {
-    /// A step at the current moment of a run. It does not contain what happens afterwards.
+    /// A step at the current moment of a run. Later actions are not included.
     #[must_use]
     pub fn at(session: &Session) -> Self {
         Self { link: Run { chapters: Vec::new(), ..session.detached().run() }.to_link(), ..Self::default() }
@@ -95,7 +95,7 @@ impl Step {
         !self.lesson.is_empty()
     }
 
-    /// Checks everything except the text. An error has the name of the field, and what is wrong with it.
+    /// Checks everything except the text. An error holds the name of the field and a message.
     fn check_structure(&self) -> Result<(), (&str, String)> {
         if self.chapters.is_some_and(|[first, last]| !self.is_lesson() || first == 0 || last < first) {
             return Err(("chapters", "expected the first and the last chapter of a lesson, counted from 1".into()));
@@ -225,7 +225,7 @@ impl Walkthrough {
         Self::decode(fragment)?.map(|it| it.check_structure().and_then(|()| it.check_text()).map(|()| it)).transpose()
     }
 
-    /// `None` if the text is not meant to be a walkthrough. A downloaded draft opens even if its text exceeds a limit.
+    /// `None` if the text is not a walkthrough file. A downloaded draft opens even if its text exceeds a limit.
     ///
     /// # Errors
     /// If the file is invalid.

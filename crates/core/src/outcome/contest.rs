@@ -25,7 +25,8 @@ pub fn tie_crash(sim: &Sim) -> Option<ReplicaId> {
     leader.or(voters.last().copied()).filter(|_| voters.len() % 2 == 1)
 }
 
-/// The pairs of possible candidates: those with the best logs first, and then those that are furthest apart on the ring.
+/// The pairs of possible candidates: those with the best logs first, and then those that are furthest apart on the
+/// ring.
 fn pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
     let mut nodes = running_voters(sim);
     nodes.retain(|&id| sim.campaign(id).is_some() && sim.status(id).is_some_and(|it| it.role != RoleKind::Leader));

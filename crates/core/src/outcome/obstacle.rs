@@ -29,13 +29,13 @@ pub enum Obstacle {
     LogBehind {
         ahead: ReplicaSet,
     },
-    /// What prevents it at this moment, if no election is in progress. That can change.
+    /// The current obstacle, if no election is in progress. It may be temporary.
     Now(Because),
     /// Neither a way to win nor an argument was found.
     NotFound,
 }
 
-/// What the arguments about one term have in common.
+/// The facts that the arguments about one term share.
 pub(super) struct Proofs<'a> {
     sim: &'a Sim,
     term: u32,

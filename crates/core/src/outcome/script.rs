@@ -5,7 +5,7 @@ use crate::raft::{ReplicaId, Traffic, Verdict};
 use crate::session::{Budget, Driver, DryRun};
 use crate::sim::{Command, EventName, FlightName, Sim};
 
-/// For each phase, such as the rest of a term without a winner.
+/// The budget of each phase, such as the rest of a term without a winner.
 pub(super) const BUDGET: Budget = Budget(2_000);
 
 #[derive(Clone)]

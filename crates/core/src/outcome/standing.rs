@@ -1,7 +1,7 @@
 //! Whether a node can still win the election or the pre-vote that it is holding, and if not, why.
 //!
-//! A candidate can win only if the messages in flight can elect it, and has lost only if an argument excludes it. Otherwise nothing is
-//! claimed.
+//! A candidate can win only if the messages in flight can elect it, and has lost only if an argument excludes it.
+//! Otherwise nothing is claimed.
 
 use super::obstacle::{Obstacle, Proofs};
 use super::script::{BUDGET, messages};

@@ -6,7 +6,8 @@ use crate::raft::{Log, ReplicaId, RoleKind, TimerKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};
 
-/// A pre-vote and a vote take four waves, and a node may first have to catch up with the term.
+/// A wave delivers the messages in flight once. A pre-vote and a vote take four waves, and a node may first have to
+/// catch up with the term.
 const WAVES_MAX: u32 = 16;
 
 /// Fires a node's timers of one kind. Returns whether it had any.

@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 
 const DECISIONS: RangeInclusive<usize> = 8..=12;
 const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
-/// The most events of one phase, and how often a phase is tried from the same state.
+/// The maximum number of events in one phase, and how often a phase is tried from the same state.
 const EVENTS_MAX: u32 = 120;
 const TRIES: u32 = 6;
 /// Every term and index, and the next one, has a single digit.
@@ -79,7 +79,7 @@ fn separate(run: &mut Run, nodes: &[ReplicaId]) {
     run.apply(Command::Partition { groups });
 }
 
-/// What only a decision may change.
+/// The state that only a decision may change.
 fn decided_state(run: &Run, id: ReplicaId) -> Option<impl PartialEq + use<>> {
     let NodeState { role, term, voted_for, log, commit_index, .. } = NodeState::of(id, run.replica(id)?);
     Some((role, term, voted_for, log, run.sim.votes(id)?.granted, (role == RoleKind::Leader).then_some(commit_index)))
@@ -102,7 +102,7 @@ impl Play {
         self.decisions.iter().filter(|it| it.kind() == kind).count()
     }
 
-    /// By how many the positive replies of a kind exceed the rejections.
+    /// The number of positive replies of a kind, minus the number of rejections.
     fn lead_of_yes(&self, kind: Kind) -> i32 {
         self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.says_yes() { 1 } else { -1 }).sum()
     }
@@ -146,7 +146,8 @@ impl Play {
         (0..TRIES).find_map(|_| phase(self.clone(), draws))
     }
 
-    /// Elects a leader while the student and `old_leader` are cut off. With a case, the student does get the RequestVote.
+    /// Elects a leader while the student and `old_leader` are isolated. With a case, the student does get the
+    /// RequestVote.
     fn elect_apart(&mut self, leader: ReplicaId, old_leader: ReplicaId, case: Option<Case>) -> Option<()> {
         let Some(case) = case else {
             elect(&mut self.run, leader);
@@ -162,7 +163,8 @@ impl Play {
         Some(())
     }
 
-    /// The history until the node rejoins the cluster. With `has_conflict`, the node stores entries that the next leader lacks.
+    /// The history until the node rejoins the cluster. With `has_conflict`, the node stores entries that the next
+    /// leader lacks.
     fn prepare(&mut self, draws: &mut Draws, has_conflict: bool) -> Option<()> {
         let first = draws.pick(self.others())?;
         let second = draws.pick(self.others().filter(|&id| id != first))?;
@@ -199,8 +201,8 @@ impl Play {
             self.elect_apart(leader, second, case)?;
             let run = &mut self.run;
             if round == missed {
-                // The old leader stays behind, so that the student will have a follower to repair. If another node does too,
-                // the last entry is not committed before the student stores it.
+                // The old leader stays behind, so that the student will have a follower to repair. If another node does
+                // too, the last entry is not committed before the student stores it.
                 let other = draws.pick(run.sim.ids().filter(|id| ![second, leader, self.node].contains(id)))?;
                 isolated.extend((draws.below(4) > 0).then_some(other));
                 run.apply(Command::Heal);
@@ -322,7 +324,8 @@ impl Play {
     }
 }
 
-/// Continues a new run to its end. Returns the student's node and its decisions, or `None` if this run does not work out.
+/// Continues a new run to its end. Returns the student's node and its decisions, or `None` if this run does not work
+/// out.
 pub(super) fn play(run: &mut Run, draws: &mut Draws, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
     let mut play = Play { run: run.clone(), node: draws.pick(run.sim.ids())?, decisions: Vec::new() };
     play.prepare(draws, case == Case::Conflict)?;

@@ -109,8 +109,8 @@ impl Problem {
         }
     }
 
-    /// The runs that demonstrate the answer, each with the positions from which a step is to be played: one run for each
-    /// candidate or listed event.
+    /// The runs that demonstrate the answer, each with the positions from which a step is to be played: one run for
+    /// each candidate or listed event.
     #[must_use]
     pub fn demonstrations(&self) -> Vec<(&Record, Range<u64>)> {
         let event = |it: &Delivery| (&self.record, it.position..it.position + 1);

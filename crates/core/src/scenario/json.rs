@@ -10,9 +10,9 @@ use serde::de::DeserializeOwned;
 use serde_json::error::Category;
 use serde_path_to_error::Track;
 
-/// The longest text that is read, in bytes.
+/// The maximum size of the input, in bytes.
 const TEXT_MAX: usize = 8_000_000;
-/// The longest path and the longest sentence of an error, in characters.
+/// The maximum lengths of an error's path and message, in characters.
 const PATH_SHOWN: usize = 120;
 const SAYS_SHOWN: usize = 600;
 
@@ -55,7 +55,7 @@ fn omits_behaviour(text: &str) -> bool {
     matches!(serde_json::from_str(text), Ok(Header { behaviour: None }))
 }
 
-/// Reads anything that has a JSON form. Errors that are of no field carry the name `what`.
+/// Deserialises JSON text. Errors that belong to no field have the path `what`.
 ///
 /// # Errors
 /// As with [`from_json`](super::from_json).
@@ -71,9 +71,9 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
         if error.classify() != Category::Data {
             return InputError::new(Code::Shape, what, format!("invalid JSON: {says}"));
         }
-        // Where a field is, its path says.
+        // The path already locates the error.
         says.truncate(says.rfind(" at line ").unwrap_or(says.len()));
-        // The parser's list of all fields says nothing to whoever mistyped one.
+        // Serde's list of all expected names does not help a user who mistyped one.
         says.truncate(says.find(", expected one of").unwrap_or(says.len()));
         let mut path = track.path().to_string();
         if path == "." {
@@ -83,12 +83,13 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
             path = if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
         }
         let path = if path.is_empty() { what } else { &path };
-        // It quotes what it was given.
+        // The path and the message quote untrusted input.
         InputError::new(Code::Shape, plain(path, PATH_SHOWN), plain(&says, SAYS_SHOWN))
     })
 }
 
-/// The name of an unknown variant if it is an object's key, such as a misspelt command. The tracked path ends before it.
+/// The name of an unknown variant if it is an object's key, such as a misspelt command. The tracked path ends before
+/// it.
 fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> Option<&'a str> {
     let (name, _) = message.strip_prefix("unknown variant `")?.split_once('`')?;
     let rest = text.lines().nth(error.line().checked_sub(1)?)?.get(error.column()..)?;

@@ -1,13 +1,13 @@
-//! The link: a record as the fragment of an address.
+//! Encodes a run as a URL fragment.
 //!
-//! The envelope is frozen for ever: version, `.`, then base64url without padding, whose last six characters are a
-//! CRC-32 (big-endian, as base64url) over every character before them, version and point included. A wrong sum means
-//! *damaged*; a right sum with a version this code does not know means *unknown*. Non-zero spare bits are refused, so
-//! no two texts mean the same bytes. What is inside version 1 is format 1 ([`super::v1`]). Version 0 was a preview, and is
-//! not known any more.
+//! The envelope never changes: a version, `.`, the payload, and a six-character checksum. The payload and the checksum
+//! are base64url without padding. The checksum is the big-endian CRC-32 of all preceding characters, including the
+//! version and the dot. A wrong checksum means that the link is *damaged*; a correct one with an unsupported version
+//! means that it is *unknown*. Non-zero trailing bits are rejected, so each payload has exactly one encoding. The
+//! payload of version 1 is format 1 ([`super::v1`]). Version 0 was a preview, and is no longer supported.
 //!
-//! The loader ignores what chats and mails add behind an address, and takes back what an address bar or a relay
-//! escapes.
+//! The decoder ignores the punctuation that chat and mail programs append to a URL, and reverses the percent-encoding
+//! that an address bar or a redirect service adds.
 
 pub use super::released::{decode, encode};
 
@@ -17,31 +17,31 @@ use super::validate::{Code, InputError};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-/// The longest fragment that is looked at, in characters. Nothing longer should be kept or shared.
+/// The maximum length of a fragment, in characters. A longer one is rejected, so it must not be stored or shared.
 pub const FRAGMENT_MAX: usize = 2_000_000;
-/// Characters of the checksum.
+/// The length of the checksum, in characters.
 const SUM_LEN: usize = 6;
 /// The version this code writes.
 const VERSION: &str = "1";
-/// The checksum: the common CRC-32, with one small table, because what a page loads is counted.
+/// The standard CRC-32. It uses a single small lookup table to keep the page's download small.
 const CRC_32: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
 
-/// What is wrong with a link.
+/// Why a link cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     /// Characters are missing, added or changed.
     #[error("the link is incomplete or damaged")]
     Damaged,
-    /// It is whole, but of a version this page does not know.
+    /// The link is intact, but its version is not supported.
     #[error("link format version {0} is not supported")]
     Unknown(String),
-    /// It is whole, but what it says cannot be.
+    /// The link is intact, but its content is invalid.
     #[error("the link contains an invalid scenario: {0}")]
     Invalid(#[from] InputError),
 }
 
 impl LinkError {
-    /// Its code, for programs: `damaged`, `version`, or what is wrong with the scenario.
+    /// The machine-readable code: `damaged`, `version`, or that of the scenario's error.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -56,14 +56,15 @@ fn sum(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(CRC_32.checksum(text.as_bytes()).to_be_bytes())
 }
 
-/// Puts a payload into the envelope.
+/// Wraps a payload in the envelope.
 pub(super) fn seal(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
     let sum = sum(&text);
     text + &sum
 }
 
-/// What stands behind the `#` of an address; a text without one is a fragment, unless it is an address all the same.
+/// The fragment of a URL. Text without `#` is itself the fragment, unless it contains `/`: then it is a URL with an
+/// empty fragment.
 #[must_use]
 pub fn fragment_of(text: &str) -> &str {
     text.split_once('#').map_or(if text.contains('/') { "" } else { text }, |(_, fragment)| fragment)
@@ -140,7 +141,7 @@ pub(super) fn unseal(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
     Ok(Some(bytes))
 }
 
-/// Takes back what a relay escapes that escapes everything but letters and digits.
+/// Decodes the percent-encoded `.`, `-` and `_`. Some redirect services escape everything except letters and digits.
 #[doc(hidden)]
 pub fn unescape(text: &str) -> String {
     let mut text = text.to_owned();
@@ -152,7 +153,7 @@ pub fn unescape(text: &str) -> String {
     text
 }
 
-/// Takes off what programs add behind an address; an address bar escapes some of it.
+/// Removes the trailing punctuation and whitespace that programs append to a URL, even if they are percent-encoded.
 fn trim_tail(text: &str) -> &str {
     let is_added = |letter: char| letter.is_whitespace() || ".,;:!?)]>'\"*".contains(letter);
     let mut text = text;

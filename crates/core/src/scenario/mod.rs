@@ -1,10 +1,10 @@
 //! A run as data, and its encodings.
 //!
-//! A [`Run`] holds the settings, the seed, the actions and the moment to show. It travels as a [`link`] and as JSON. All
-//! input passes [`Run::validate`], whose errors name the field.
+//! A [`Run`] holds the settings, the seed, the actions and the moment to show. It is encoded as a [`link`] or as JSON.
+//! All input passes [`Run::validate`], whose errors name the field.
 //!
-//! Each format is frozen in a module of its own, with types of its own: nothing of the simulation is serialised, everything
-//! is converted by hand.
+//! Each format version is frozen in a separate module with its own types. The simulation's types are never serialised
+//! directly; they are converted explicitly.
 
 pub(crate) mod document;
 mod json;

@@ -1,10 +1,11 @@
-//! Numbers that people type, in the units in which they think.
+//! Parses and formats the decimal numbers of input fields.
 //!
-//! A field is text until it is used. Then it becomes a whole number of the smallest unit, or an error that names the field.
+//! A field holds text until it is used. The text is then converted to an integer in the base unit, such as
+//! microseconds, or to an error that names the field.
 
 use super::validate::{Code, InputError};
 
-/// A number of the smallest unit as people write it, where `unit` of them are a whole one: 1500 µs of 1000 are `1.5`.
+/// Formats `value / unit` as a decimal, where `unit` is a power of ten. For example, 1500 with a unit of 1000 is `1.5`.
 #[must_use]
 pub fn shown(value: u32, unit: u32) -> String {
     let (whole, rest) = (value / unit, value % unit);
@@ -30,7 +31,7 @@ pub fn ascii_number(text: &str) -> String {
     }
 }
 
-/// What somebody typed, as a number of the smallest unit.
+/// Parses a decimal and multiplies it by `unit`, which is a power of ten.
 ///
 /// # Errors
 /// [`InputError`] for the field at `path`.

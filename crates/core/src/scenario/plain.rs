@@ -1,10 +1,11 @@
-//! Text from outside, made fit to be shown: nothing unseen, nothing that turns its neighbours round, and no longer than
-//! its place. What is kept, shared and exported is the text as it came.
+//! Sanitises untrusted text for display: removes invisible characters, isolates right-to-left text and limits the
+//! length. Storage, links and exports keep the original text.
 
-/// The longest name that is shown, in characters.
+/// The maximum length of a displayed name, in characters.
 const NAME_SHOWN: usize = 16;
 
-/// Whether a character is not seen, or turns round those after it. What joins the parts of an emoji stays.
+/// Whether a character is invisible or changes the text direction. The zero-width joiner is excluded, because emoji
+/// sequences need it.
 fn is_unseen(letter: char) -> bool {
     letter.is_control()
         || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200c}' | '\u{200e}' | '\u{200f}')
@@ -16,20 +17,20 @@ const fn is_leftward(letter: char) -> bool {
     matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
 }
 
-/// Whether a character belongs to the one before it.
+/// Whether a character combines with the preceding one.
 const fn is_joined(letter: char) -> bool {
     matches!(letter, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f3fb}'..='\u{1f3ff}')
 }
 
-/// A text in one line of at most so many characters; what is cut ends in an ellipsis. Text that is written from right to
-/// left stands by itself, so that it does not move what is around it.
+/// Sanitises `text` to a single line of at most `max_chars` characters. Truncated text ends in an ellipsis.
+/// Right-to-left text is enclosed in Unicode isolates, so that it cannot reorder the surrounding text.
 #[must_use]
-pub fn plain(text: &str, most: usize) -> String {
+pub fn plain(text: &str, max_chars: usize) -> String {
     let seen = text.chars().map(|letter| if letter.is_whitespace() { ' ' } else { letter });
-    let mut letters: Vec<char> = seen.filter(|&letter| !is_unseen(letter)).take(most + 1).collect();
-    if letters.len() > most {
-        letters.truncate(most);
-        // Nothing that is drawn as one is cut in two.
+    let mut letters: Vec<char> = seen.filter(|&letter| !is_unseen(letter)).take(max_chars + 1).collect();
+    if letters.len() > max_chars {
+        letters.truncate(max_chars);
+        // Avoid truncating inside a combining or emoji sequence.
         while letters.last().is_some_and(|&last| is_joined(last)) {
             letters.pop();
         }
@@ -41,13 +42,13 @@ pub fn plain(text: &str, most: usize) -> String {
     if text.chars().any(is_leftward) { format!("\u{2068}{text}\u{2069}") } else { text.to_owned() }
 }
 
-/// The names of nodes as they are shown; empty where a node has only its number.
+/// The display names of the nodes. An unnamed node has an empty string.
 #[must_use]
 pub fn plain_names(names: &[String]) -> Vec<String> {
     let mut shown: Vec<String> = Vec::new();
     for (index, name) in names.iter().enumerate() {
         let mut name = plain(name, NAME_SHOWN);
-        // Two that are cut to the same are told apart.
+        // Distinguish names that are equal after truncation.
         if !name.is_empty() && shown.contains(&name) {
             name = format!("{name} ({})", index + 1);
         }
@@ -74,7 +75,7 @@ mod tests {
         assert_eq!(plain("a\u{202e}b\u{2066}c\nd", 16), "abc d");
         assert_eq!(plain("שלום", 16), "\u{2068}שלום\u{2069}");
         assert_eq!(plain("<img src=x onerror=alert(1)>", 16), "<img src=x oner…");
-        // An emoji of several code points goes whole.
+        // An emoji sequence is removed as a whole.
         assert_eq!(plain("123456👩‍👩‍👧‍👦", 8), "123456…");
     }
 

@@ -1,5 +1,5 @@
-//! [`Record`] and its calls, as released in version 1.2. They convert to and from [`Run`], and reject a run that uses an
-//! extension.
+//! [`Record`] and its functions, as released in version 1.2. They convert to and from [`Run`], and reject a run that
+//! uses an extension.
 
 #![allow(
     clippy::disallowed_types,
@@ -19,35 +19,35 @@ use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
 /// A run without extensions. [`Run`] succeeds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// What the run is called; may be empty.
+    /// The title, which may be empty.
     pub title: String,
-    /// How many replicas.
+    /// The number of replicas.
     pub replicas: u8,
-    /// What the replicas are called: one name a replica, empty where that is its number; or no names at all.
+    /// One name per replica, or no names at all. A replica with an empty name is shown by its number.
     pub names: Vec<String>,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// How every link starts out.
+    /// The initial conditions of every link.
     pub links: LinkConditions,
-    /// How the clients work on their executors.
+    /// The executor settings of each node's Raft client.
     pub client: ClientSettings,
     /// The protocol.
     pub protocol: ProtocolSettings,
-    /// How each replica starts; empty when all start empty.
+    /// One initial state per replica, or none if all start empty.
     pub starts: Vec<Start>,
-    /// What was done, in order.
+    /// The applied commands, in order.
     pub commands: Vec<Placed>,
-    /// What is still to be done at a time, rising by it.
+    /// The scheduled commands, ordered by time.
     pub plans: Vec<Plan>,
-    /// Places with something to say about them, rising by position.
+    /// The annotated positions, in ascending order.
     pub chapters: Vec<Chapter>,
-    /// The position to look at, in steps.
+    /// The position at which the run opens, in steps.
     pub position: u64,
     /// How many executor tasks of the next step have run at that position.
     pub tasks: u32,
-    /// The playhead at that position, in microseconds; not before the last step nor after the next.
+    /// The playhead at that position, in microseconds. It is between the times of the previous and the next step.
     pub playhead_us: u64,
-    /// The upper half of the state's digest there; without it nothing is compared.
+    /// The upper 32 bits of the state digest at that position. If it is `None`, the replayed state is not verified.
     pub digest: Option<u32>,
 }
 
@@ -263,7 +263,8 @@ pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
     from_current(wire.into())?.try_into()
 }
 
-/// A record as the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps them all.
+/// Converts a record to the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps all
+/// options.
 #[must_use]
 pub fn to_wire(record: &Record) -> v1::Scenario {
     to_current(&record.to_run()).into()
@@ -285,7 +286,7 @@ pub fn into_command(wire: &v1::Command) -> Result<Command, InputError> {
     action_from_wire(&wire.clone().into())?.as_command().ok_or_else(|| unsupported("command"))
 }
 
-/// A command as its JSON type.
+/// Converts a command to its JSON type.
 ///
 /// # Panics
 /// Never: every command has a released form.

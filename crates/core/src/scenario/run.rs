@@ -5,30 +5,30 @@ use crate::raft::kraft::Behaviour;
 use crate::raft::{ClientSettings, Family, ProtocolSettings, ReplicaId, StateEdit};
 use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
 
-/// How a replica starts, where it does not start empty.
+/// The initial state of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
     /// The epoch of each record of its log, by offset.
     pub log: Vec<u32>,
     pub epoch: u32,
-    /// Whom it voted for in that epoch.
+    /// The candidate that it voted for in that epoch.
     pub voted: Option<ReplicaId>,
-    /// Who leads that epoch, where the protocol keeps that on disk.
+    /// The leader of that epoch. Only KRaft persists it.
     pub leader: Option<ReplicaId>,
-    /// The high watermark it knows.
+    /// Its high watermark or commit index, if it knows one.
     pub high_watermark: Option<u64>,
 }
 
-/// A place in the run with something to say about it.
+/// A position in the run with a note or a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chapter {
-    /// After how many steps.
+    /// The number of preceding steps.
     pub position: u64,
-    /// What is said.
+    /// The note or the question.
     pub text: String,
-    /// What can be answered, if it asks something.
+    /// The answer choices, if the text is a question.
     pub choices: Vec<String>,
-    /// Which of the choices is right, from 0, if whoever asks says so.
+    /// The index of the correct choice, if the author has specified one.
     pub right: Option<u8>,
 }
 
@@ -36,48 +36,48 @@ pub struct Chapter {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Run {
-    /// What the run is called; may be empty.
+    /// The title, which may be empty.
     pub title: String,
-    /// How many replicas.
+    /// The number of replicas.
     pub replicas: u8,
-    /// What the replicas are called: one name a replica, empty where that is its number; or no names at all.
+    /// One name per replica, or no names at all. A replica with an empty name is shown by its number.
     pub names: Vec<String>,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// How every link starts out.
+    /// The initial conditions of every link.
     pub links: LinkConditions,
-    /// How the clients work on their executors.
+    /// The executor settings of each node's Raft client.
     pub client: ClientSettings,
     /// The protocol.
     pub protocol: ProtocolSettings,
     /// The settings that version 1.2 does not have.
     pub extensions: Extensions,
-    /// How each replica starts; empty when all start empty.
+    /// One initial state per replica, or none if all start empty.
     pub starts: Vec<Start>,
     /// The actions, in order.
     pub commands: Vec<Placed<Action>>,
     /// The scheduled actions, ordered by time.
     pub plans: Vec<Plan<Action>>,
-    /// Places with something to say about them, rising by position.
+    /// The annotated positions, in ascending order.
     pub chapters: Vec<Chapter>,
-    /// The position to look at, in steps.
+    /// The position at which the run opens, in steps.
     pub position: u64,
     /// How many executor tasks of the next step have run at that position.
     pub tasks: u32,
-    /// The playhead at that position, in microseconds; not before the last step nor after the next.
+    /// The playhead at that position, in microseconds. It is between the times of the previous and the next step.
     pub playhead_us: u64,
-    /// The upper half of the state's digest there; without it nothing is compared.
+    /// The upper 32 bits of the state digest at that position. If it is `None`, the replayed state is not verified.
     pub digest: Option<u32>,
 }
 
 impl Run {
-    /// A cluster at its start, with the default links and executors.
+    /// A run without actions, with the default link and executor settings.
     #[must_use]
     pub fn new(protocol: ProtocolSettings, replicas: u8, seed: u64) -> Self {
         Self { replicas, seed, protocol, ..Self::default() }
     }
 
-    /// The same cluster at its start, with nothing done yet, and with another seed.
+    /// A copy with the given seed and without actions or chapters, which opens at its start.
     #[must_use]
     pub fn at_start(&self, seed: u64) -> Self {
         Self {
@@ -93,14 +93,14 @@ impl Run {
         }
     }
 
-    /// The same record under the latest revision of the rules.
+    /// The same run under the latest revision of the rules.
     #[must_use]
     pub fn with_latest_behaviour(self) -> Self {
         self.with_behaviour(Behaviour::default(), Revision::Repairing)
     }
 
-    /// The same record as the basis of a new run on the page or in a lesson. Pipelining stays only if it was chosen:
-    /// runs under the older revisions had it by default.
+    /// Prepares the run as the basis of a new run on the page or in a lesson. Pipelining stays enabled only if it was
+    /// chosen explicitly: the older revisions enabled it by default.
     #[doc(hidden)]
     #[must_use]
     pub fn into_new_run(mut self) -> Self {
@@ -144,7 +144,7 @@ impl Run {
     }
 
     /// The run to replay first and, if its revision is unspecified, those to try next. The candidate that version 1.2
-    /// preferred comes first, so that a file keeps its future even if later rules reproduce its past.
+    /// preferred comes first, so that a file continues as before even if later rules also reproduce its recorded part.
     pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
         let others: &[Behaviour] = match &self.protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
@@ -177,8 +177,8 @@ impl Run {
         matches!(&self.protocol, ProtocolSettings::Classic(settings) if settings.reads == Reads::Local)
     }
 
-    /// The run of a visitor without a link: a first election of the paper's Raft, slow enough to follow.
-    /// `scenarios/newcomer.json` is the same.
+    /// The run for a visitor without a link: a first Raft election, slow enough to follow. `scenarios/newcomer.json`
+    /// holds the same run.
     #[must_use]
     pub fn newcomer() -> Self {
         Self {
@@ -193,7 +193,7 @@ impl Run {
         }
     }
 
-    /// Five nodes of a protocol at their start, with the default settings.
+    /// A five-node cluster of the given protocol, with the default settings.
     #[must_use]
     pub fn of(family: Family) -> Self {
         Self {
@@ -218,8 +218,8 @@ impl Run {
 }
 
 impl Run {
-    /// The same cluster at its start under a protocol. Each action that [suits any run](Action::suits_any_run) is scheduled
-    /// for its time.
+    /// Converts the run to the given protocol, and rewinds it. Each action that [suits any run](Action::suits_any_run)
+    /// is scheduled for its original time, and the others are dropped.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
         let done = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
@@ -233,7 +233,7 @@ impl Run {
             starts: self.starts.iter().map(start).collect(),
             commands: Vec::new(),
             plans,
-            // They speak of positions of the other run.
+            // Their positions refer to the original run.
             chapters: Vec::new(),
             ..self.clone()
         }
@@ -246,7 +246,8 @@ impl Run {
         Self { position: 0, tasks: 0, playhead_us: 0, digest: None, ..self }
     }
 
-    /// Changes the number of nodes. Names and initial states are removed, because a smaller cluster may lack their nodes.
+    /// Changes the number of nodes. Names and initial states are removed, because a smaller cluster may lack their
+    /// nodes.
     #[doc(hidden)]
     #[must_use]
     pub fn resized(self, replicas: u8) -> Self {

@@ -1,4 +1,4 @@
-//! The one check that everything from outside passes.
+//! Validates all external input: runs, commands and actions.
 
 use super::run::{Run, Start};
 use crate::raft::classic::{ClassicSettings, Reads, Rule, Variant};
@@ -9,48 +9,47 @@ use crate::raft::{
 use crate::sim::Durations;
 use crate::sim::{Action, CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
 
-/// A year in milliseconds would fit; an hour is more than anybody watches.
+/// The maximum timeout: one hour, which is longer than anyone watches a run.
 const TIMEOUT_MS_MAX: u32 = 3_600_000;
-/// The largest epoch to start from: far below what 31 bits hold.
+/// The maximum initial epoch, which is well below 2^31.
 const EPOCH_MAX: u32 = 1_000_000_000;
-/// The longest flight: ten minutes.
+/// The maximum latency: ten minutes.
 const LATENCY_US_MAX: u32 = 600_000_000;
-/// The latest time, in microseconds: three hundred years.
+/// The maximum time, in microseconds: about 300 years.
 pub(crate) const AT_US_MAX: u64 = 10_000_000_000_000_000;
-/// The shortest longest flight: a tenth of a millisecond.
+/// The lower limit of a link's maximum latency: 0.1 ms.
 const LATENCY_MAX_US_MIN: u32 = 100;
-/// The most commands of one run.
+/// The maximum number of applied commands in a run, and also of scheduled ones.
 pub(crate) const COMMANDS_MAX: usize = 100_000;
-/// The most records of a replica's log at the start.
+/// The maximum number of records in an initial log.
 pub(super) const START_RECORDS_MAX: u64 = 10_000;
-/// The longest title, name or text of a chapter, in bytes. What is longer than its place is cut where it is shown.
+/// The maximum size of a title, a name or a chapter's text, in bytes. Long text is truncated when it is displayed.
 const TEXT_MAX: usize = 400_000;
-/// The most chapters.
 const CHAPTERS_MAX: usize = 1_000;
-/// The furthest position of a record, in steps: some ten seconds of replay. Runs stop there.
+/// The maximum position of a run, in steps. A run stops there, and replaying it takes about ten seconds.
 pub const POSITION_MAX: u64 = 10_000_000;
 
-/// What kind of mistake something from outside has.
+/// The category of an [`InputError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
-    /// It is not JSON, or JSON of another shape: a field is missing, is not known, or is of another type.
+    /// The input is malformed: it is not JSON, or a field is missing, unknown or of the wrong type.
     Shape,
     /// A number is too small or too large.
     Range,
-    /// There is more of it than there may be.
+    /// The input exceeds a size limit.
     TooMuch,
-    /// It names something that does not exist.
+    /// The input refers to something that does not exist.
     NoSuch,
-    /// It contradicts something else that is said, or what can be.
+    /// A value conflicts with another value, or describes an impossible state.
     Contradiction,
-    /// It is of a format or behaviour that is not known here.
+    /// The format or the behaviour revision is not supported.
     Version,
-    /// It cannot be done where it stands in the run.
+    /// A command cannot be applied at its position in the run.
     CannotBeDone,
 }
 
 impl Code {
-    /// As the JavaScript package names it.
+    /// The code's name in the JavaScript package.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -65,20 +64,20 @@ impl Code {
     }
 }
 
-/// What is wrong with something from outside.
+/// An error in external input.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {says}")]
 pub struct InputError {
-    /// What kind of mistake it is.
+    /// The category of the error.
     pub code: Code,
     /// The path of the field.
     pub path: String,
-    /// What is wrong, in a sentence a teacher can act on.
+    /// The message, written for the user who has to correct the input.
     pub says: String,
 }
 
 impl InputError {
-    /// What is wrong with the field at `path`.
+    /// Creates an error for the field at `path`.
     pub fn new(code: Code, path: impl Into<String>, says: impl Into<String>) -> Self {
         Self { code, path: path.into(), says: says.into() }
     }
@@ -130,18 +129,18 @@ fn check_kraft(path: &str, k: &KRaftSettings) -> Result<(), InputError> {
     within(&format!("{path}.election_backoff_max_ms"), k.election_backoff_max_ms.into(), 0, TIMEOUT_MS_MAX.into())
 }
 
-/// Clocks between a tenth and ten times as fast as the true one.
+/// The range of clock rates: from a tenth to ten times the global rate.
 const RATE_PPM: (u32, u32) = (PPM / 10, PPM * 10);
-/// The largest number of a group: as many as there are letters.
+/// The highest group number of a partition. With group 0, there is one group for each letter of the alphabet.
 const GROUPS_MAX: u64 = 25;
-/// The shortest time between two requests of a client's steady rate: a millisecond.
+/// The minimum interval between a client's continuous writes: one millisecond.
 const EVERY_US_MIN: u32 = 1_000;
 
-/// Checks a command from outside for a cluster of so many replicas. Whether it can be carried out where it stands, only the
-/// run itself tells.
+/// Validates a command for a cluster of `replicas` nodes. Whether the cluster's state allows the command is checked
+/// when it is applied.
 ///
 /// # Errors
-/// [`InputError`] with the path of the first field that is wrong.
+/// [`InputError`] with the path of the first invalid field.
 pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(), InputError> {
     let exists = |field: &str, id: ReplicaId| {
         if id.0 < replicas {
@@ -161,7 +160,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             ))
         }
     };
-    // An end of a link is a replica's or a client's; a link joins two replicas, or a client and a replica.
+    // A link connects two replicas, or a client and a replica.
     let end = |field: &str, id: ReplicaId| match client_number(id) {
         Some(client) => client_exists(field, client),
         None => exists(field, id),
@@ -300,7 +299,7 @@ fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Checks that the variants and the quorum sizes fit each other and the other settings.
+/// Checks that the variants and the quorum sizes are compatible with each other and with the other settings.
 fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError> {
     let conflict = |field: &str, says: String| {
         Err(InputError::new(Code::Contradiction, format!("protocol.classic.{field}"), says))
@@ -336,7 +335,6 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
     Ok(())
 }
 
-/// Checks the protocol's settings.
 fn check_protocol(record: &Run) -> Result<(), InputError> {
     match &record.protocol {
         ProtocolSettings::KRaft(kraft) => {
@@ -379,7 +377,7 @@ fn check_protocol(record: &Run) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Checks what the replicas are called. Names are any text: how they are shown is the page's business.
+/// Checks the node names. They may contain any characters, because they are sanitised for display.
 fn check_names(record: &Run) -> Result<(), InputError> {
     if record.names.is_empty() {
         return Ok(());
@@ -415,7 +413,6 @@ fn check_text(path: &str, text: &str) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Checks the chapters.
 fn check_chapters(record: &Run) -> Result<(), InputError> {
     if record.chapters.len() > CHAPTERS_MAX {
         return Err(InputError::new(Code::TooMuch, "chapters", format!("there are more than {CHAPTERS_MAX} chapters")));
@@ -443,7 +440,7 @@ fn check_chapters(record: &Run) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Checks how the replicas start: each for itself, then against each other.
+/// Checks each initial state on its own, and then the states against each other.
 fn check_starts(record: &Run) -> Result<(), InputError> {
     let voters = record.protocol.voters(record.replicas);
     if record.starts.is_empty() {
@@ -456,7 +453,7 @@ fn check_starts(record: &Run) -> Result<(), InputError> {
     for (id, start) in (0..record.replicas).map(ReplicaId).zip(&record.starts) {
         check_start(&format!("starts[{}]", id.0), id, start, record.replicas, voters)?;
     }
-    // One leader an epoch.
+    // Election Safety: an epoch has at most one leader.
     let mut leaders: Vec<(u32, ReplicaId)> = Vec::new();
     for (index, start) in record.starts.iter().enumerate() {
         let Some(leader) = start.leader else { continue };
@@ -469,7 +466,7 @@ fn check_starts(record: &Run) -> Result<(), InputError> {
             None => leaders.push((start.epoch, leader)),
         }
     }
-    // Logs that have the same epoch at one place are the same up to there.
+    // Log Matching: logs with the same epoch at an offset are identical up to that offset.
     for (index, start) in record.starts.iter().enumerate() {
         for (other, theirs) in record.starts[..index].iter().enumerate() {
             let last = start.log.iter().zip(&theirs.log).rposition(|(one, other)| one == other);
@@ -483,7 +480,7 @@ fn check_starts(record: &Run) -> Result<(), InputError> {
             }
         }
     }
-    // What is committed is the same everywhere, and a majority holds it.
+    // All nodes agree on the committed records, and a majority stores them.
     let furthest = record.starts.iter().max_by_key(|start| start.high_watermark);
     let Some((committed, source)) = furthest.and_then(|start| Some((start.high_watermark?, start))) else {
         return Ok(());
@@ -579,7 +576,7 @@ pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), 
 }
 
 impl Run {
-    /// Checks a run from outside.
+    /// Validates a run from an external source.
     ///
     /// # Errors
     /// [`InputError`] with the path of the first invalid field.

@@ -1,4 +1,4 @@
-//! What can be wrong with a state table. Indexes count from 1.
+//! The problems that a state table can have. Indexes count from 1.
 
 use super::table::Column;
 use crate::raft::ReplicaId;

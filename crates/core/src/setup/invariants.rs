@@ -1,5 +1,5 @@
-//! Necessary conditions for a state that Raft reaches with a fixed voter set and intact disks. A finding proves that the
-//! state is unreachable. The absence of findings does not prove the opposite.
+//! Necessary conditions for a state that Raft reaches with a fixed voter set and intact disks. A finding proves that
+//! the state is unreachable. The absence of findings does not prove the opposite.
 
 use super::finding::{Cell, Finding, Problem};
 use super::parse::{Node, State, last};
@@ -105,7 +105,7 @@ fn progress(state: &State, node: &Node) -> Option<Finding> {
     (node.matched? as usize > limit).then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
 }
 
-/// Nodes in later terms that stand for the voters which must have rejected the leader of `term`.
+/// Nodes in later terms, each of which accounts for a voter that must have rejected the leader of `term`.
 ///
 /// Such a node may have received a more up-to-date log after voting. But that log came from a node which already had it
 /// when `term` began, and one node cannot have had two diverging logs. So each of them accounts for one rejection.

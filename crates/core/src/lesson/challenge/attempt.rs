@@ -22,7 +22,7 @@ pub struct Attempt {
     failure: Option<Failure>,
 }
 
-/// Playing on does not revive a failed attempt. Going back or undoing an action does.
+/// A failed attempt stays failed while the run continues. Rewinding or undoing an action reopens it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Failure {
     outcome: Outcome,
@@ -74,7 +74,7 @@ impl Attempt {
         !self.whole.cases.is_empty()
     }
 
-    /// Gives the attempt to a student, with the help that they have had so far.
+    /// Sets up the attempt for a student, with the help that they have had so far.
     pub fn assign(&mut self, round: usize, is_fixed: bool, help: Help) {
         (self.is_fixed, self.help) = (is_fixed, help);
         self.select(round, is_fixed);
@@ -107,7 +107,7 @@ impl Attempt {
         self.challenge.start(self.setting, self.seed())
     }
 
-    /// The solution's run at the start of the challenge. Its end is the known future.
+    /// The solution's run, positioned at the start of the challenge. The rest of the solution is already recorded.
     pub fn solution(&self) -> Option<Session> {
         let start = self.challenge.start(self.challenge.setting, self.seed())?.position();
         let (mut session, _) = self.challenge.solve(self.seed())?;
@@ -116,7 +116,7 @@ impl Attempt {
         Some(session)
     }
 
-    /// Starts again with the same seed.
+    /// Starts again with the given setting and the same seed.
     pub const fn choose(&mut self, setting: usize) {
         (self.setting, self.failure) = (setting, None);
     }
@@ -148,7 +148,7 @@ impl Attempt {
         self.failure.map_or_else(|| self.challenge.unmet(session), |failure| failure.unmet)
     }
 
-    /// Judges the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
+    /// Evaluates the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
     pub fn watch(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
         let (position, actions) =

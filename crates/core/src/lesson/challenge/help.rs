@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The most failed attempts that are counted.
+/// The maximum number of failed attempts that are counted.
 const FAILURES_MAX: usize = 99;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,10 +1,11 @@
 //! The challenge that ends a lesson: a goal to reach on a live cluster, with a limited set of actions.
 //!
 //! A challenge is a run of scheduled actions, so it works with any seed. The actions before `start_ms` set up the
-//! cluster. The later ones are either faults that happen to the student, or the solution. [`Challenge::judge`] looks only
-//! at the run, so any valid solution counts.
+//! cluster. The later ones are either faults that the student has to handle, or the solution. [`Challenge::judge`]
+//! examines only the run, so any valid solution counts.
 //!
-//! The page, the generator and the grading of assignments therefore agree. A run's seed identifies the challenge's case.
+//! The page, the generator and the grading of assignments therefore agree. A run's seed identifies the challenge's
+//! case.
 
 mod attempt;
 mod check;
@@ -35,7 +36,7 @@ pub struct Challenge {
     /// How long the run plays after each action.
     pub turn_ms: u64,
     pub tools: Vec<Tool>,
-    /// The most actions; 0 for no limit.
+    /// The maximum number of actions; 0 for no limit.
     pub actions: usize,
     /// All of these must hold at once.
     pub goal: Vec<Check>,
@@ -159,7 +160,7 @@ impl Challenge {
         Some(self.wait(&mut session))
     }
 
-    /// Runs until the attempt ends, or else until a time.
+    /// Runs until the attempt ends, or at most until `until_us`.
     pub fn play(&self, session: &mut Session, until_us: u64) -> Option<Outcome> {
         loop {
             let outcome = self.judge(session);
@@ -216,7 +217,7 @@ impl Challenge {
     }
 }
 
-/// A client joins by itself with the first write or read.
+/// Adding a client does not count as an action, because the first write or read does it automatically.
 const fn is_free(action: Action) -> bool {
     matches!(action, Action::Command(Command::AddClient { .. }))
 }

@@ -36,7 +36,7 @@ impl Need {
     }
 }
 
-/// Whether a refusal or a missing majority has never been overcome.
+/// Whether a decision is a rejection or a missing majority that no later decision has overcome.
 fn is_unresolved(decision: &Decision, later: &[(u64, Decision)], session: &Session) -> bool {
     let mut later = later.iter().map(|(_, decision)| decision);
     let candidate = match decision.outcome {

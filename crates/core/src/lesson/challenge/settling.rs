@@ -1,4 +1,4 @@
-//! Keeps a verdict from contradicting what the messages in flight are about to do.
+//! Takes the messages in flight into account, so that their delivery cannot contradict a verdict.
 
 use super::Challenge;
 use crate::session::Session;

@@ -23,7 +23,7 @@ impl Course {
         if let Prompt::Challenge(attempt) = &mut self.current_mut().prompt { Some(attempt) } else { None }
     }
 
-    /// Gives the lesson's challenge to a student.
+    /// Sets up the lesson's challenge for a student, with the help that they have had so far.
     #[doc(hidden)]
     pub fn assign_challenge(&mut self, is_fixed: bool, help: Help) {
         if let Some(step) = self.steps.last_mut()
@@ -34,7 +34,8 @@ impl Course {
         }
     }
 
-    /// Notes a solution that is about to be shown, or leaves such a case before the next attempt.
+    /// Records that a solution is about to be shown. Before a new attempt, skips the cases whose solutions have been
+    /// shown.
     #[doc(hidden)]
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {
@@ -71,7 +72,7 @@ impl Course {
         self.is_step_finished() && self.steps_ahead().all(|index| self.steps[index].is_challenge())
     }
 
-    /// Judges the open challenge. Returns true if the attempt has just ended.
+    /// Evaluates the open challenge. Returns true if the attempt has just ended.
     #[doc(hidden)]
     pub fn watch_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
         let is_open = self.is_open();

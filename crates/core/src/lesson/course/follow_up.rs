@@ -1,4 +1,5 @@
-//! What follows a chapter: a question that asks why, or an exercise. Links and stored progress count chapters, so it has no number.
+//! The follow-up of a chapter: a question that asks why, or an exercise. It has no number of its own, because links and
+//! stored progress count chapters.
 
 use super::step::{Prompt, Step};
 use super::{Course, Guess, Ordering, Stage};
@@ -32,7 +33,7 @@ impl Course {
         self.is_at_follow_up
     }
 
-    /// In the story, a follow-up is optional, so it does not count.
+    /// Whether a follow-up comes next. In the story, follow-ups are optional, so the result is false.
     #[doc(hidden)]
     pub fn precedes_follow_up(&self) -> bool {
         self.current().follow_up.as_ref().is_some_and(|step| step.story.is_none()) && !self.skips_follow_up()

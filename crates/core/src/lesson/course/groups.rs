@@ -24,7 +24,7 @@ impl Course {
         self.majorities
     }
 
-    /// Adopts stored choices. The run has to be [prepared](Self::prepare_majorities) again.
+    /// Restores stored choices. The run has to be [prepared](Self::prepare_majorities) again.
     #[doc(hidden)]
     pub const fn restore_groups(&mut self, majorities: Majorities) {
         self.majorities = majorities;

@@ -1,4 +1,4 @@
-//! The student's progress through a list of steps. The released calls name a step a chapter.
+//! The student's progress through a list of steps. The released methods call a step a chapter.
 
 mod challenge;
 mod follow_up;
@@ -117,7 +117,7 @@ impl Course {
         self.trial_beats().map_or(&self.current().beat_words, |(_, words)| words)
     }
 
-    /// Whether the question is what is committed at the very moment on display.
+    /// Whether the question asks which entries are committed at the moment on display.
     #[doc(hidden)]
     pub fn asks_about_current_commits(&self) -> bool {
         let step = self.current();
@@ -192,7 +192,7 @@ impl Course {
         if let Prompt::Task(all) = &self.current().prompt { all } else { &[] }
     }
 
-    /// Whether an open question or task has something to reveal. A goal has no solution, but may have an explanation.
+    /// Whether an open question or task has an answer to reveal. A goal has no solution, but may have an explanation.
     #[doc(hidden)]
     pub fn can_reveal(&self) -> bool {
         self.is_open() && (self.goal().is_none() || !self.words().then.is_empty())
@@ -304,7 +304,7 @@ impl Course {
         step.answer(step.answered_run().as_ref())
     }
 
-    /// Closes the open task if the run solves it, and says whether it did.
+    /// Closes the open task if the run solves it, and returns whether it did.
     pub fn watch(&mut self, session: &Session) -> bool {
         let Some(Prompt::Task(all)) = self.open_prompt() else { return false };
         let holds = |&condition: &Condition| {
@@ -324,7 +324,7 @@ impl Course {
         self.current_mut().given = Some(Guess::Did);
     }
 
-    /// The start that leads to the current chapter.
+    /// The options that reopen the lesson at the current chapter.
     #[must_use]
     pub const fn start(&self) -> LessonStart {
         LessonStart { variant: self.variant, chapter: self.index, has_class: self.has_class }
@@ -395,7 +395,7 @@ impl Course {
         }
     }
 
-    /// Marks the guess if the run has reached the answer. The result is kept, because the run may continue.
+    /// Grades the guess if the run has reached the answer. The result is stored, because the run may continue.
     pub fn arrive(&mut self, session: &Session) {
         if let Stage::Guessed(guess) = self.stage
             && session.position() >= self.target(session)

@@ -6,14 +6,14 @@ use super::{Course, Stage};
 /// The student's progress. Each number is the index of a choice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ordering {
-    /// The choices that are in their place, in order.
+    /// The choices that have been placed correctly, in order.
     pub placed: Vec<usize>,
     /// The last choice, if it came too early.
     pub mistake: Option<usize>,
 }
 
 impl Course {
-    /// `None` if the current step asks for no order. Once it is closed, all choices are in their place.
+    /// `None` if the current step is not an ordering question. Once the step is closed, all choices are placed.
     #[doc(hidden)]
     pub fn ordering(&self) -> Option<Ordering> {
         let Prompt::Order(order) = &self.current().prompt else { return None };
@@ -24,7 +24,7 @@ impl Course {
         })
     }
 
-    /// Takes a choice as the next step. Returns false if the current step asks for no order.
+    /// Tries a choice as the next item in the order. Returns false if no ordering question is open.
     pub(super) fn place_next(&mut self, choice: usize) -> bool {
         let Some(Prompt::Order(order)) = self.open_prompt() else { return false };
         let remaining = &order[self.ordering.placed.len()..];

@@ -73,7 +73,7 @@ fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
     Some(Course::of_unit(unit.clone(), LessonStart::default())?.steps)
 }
 
-/// The chapters that a reference names. One step stands in for all that are missing.
+/// The chapters that a reference names. One placeholder step represents all missing chapters.
 fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     let name = plain(&reference.lesson, LINE_MAX);
     let missing = |chapter| Step {
@@ -89,7 +89,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     let [first, last] = reference.chapters.map_or([1, count], |range| range.map(usize::from));
     let mut steps: Vec<Step> = all.into_iter().take(last).skip(first.saturating_sub(1)).collect();
     if let Some(step) = steps.last_mut() {
-        // It announces a chapter that does not follow here.
+        // The button's label announces a chapter that is not included.
         step.words.button.clear();
         step.follow_up.iter_mut().for_each(|it| it.words.button.clear());
     }

@@ -1,4 +1,5 @@
-//! Skips what a student on the path has already seen. A class, a lecture or a link still gets the whole lesson.
+//! Skips the chapters and exercises that repeat other material on the numbered path. A class, a lecture or a link still
+//! gets the whole lesson.
 
 use super::Course;
 use crate::lesson::path::{REPEATED_CHAPTERS, REPEATED_EXERCISES};

@@ -1,4 +1,4 @@
-//! One step of a lesson, a walkthrough or a goal, and how its answer is marked.
+//! One step of a lesson, a walkthrough or a goal, and how its answer is graded.
 
 use crate::lesson::beat::{BeatWords, Beats};
 use crate::lesson::challenge::Attempt;
@@ -22,7 +22,7 @@ pub enum Guess {
     Did,
 }
 
-/// What a step asks of the student.
+/// The input that a step expects from the student.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Prompt {
     /// Only read the text.
@@ -88,7 +88,7 @@ pub(super) struct Step {
     pub words: ChapterWords,
     pub beats: Beats,
     pub beat_words: BeatWords,
-    /// In the story, the beats that replace those after each choice.
+    /// In the story, the beats and their text for each choice. They replace `beats` and `beat_words` once it is chosen.
     pub trials: Vec<(Beats, BeatWords)>,
     /// Why each choice is wrong.
     pub corrections: Vec<String>,

@@ -10,7 +10,7 @@ use crate::lesson::challenge::{Attempt, Challenge};
 use crate::lesson::story::{Activity, Chapter, ChapterText, Clip, Story, prose};
 use std::sync::Arc;
 
-/// The student's place in the story.
+/// The student's position in the story.
 #[derive(Clone, Copy, Debug)]
 pub struct StoryPlace<'a> {
     pub story: &'a Story,
@@ -19,7 +19,7 @@ pub struct StoryPlace<'a> {
     pub text: &'a ChapterText,
     /// The index of the trial that the student has chosen.
     pub trial: Option<usize>,
-    /// The clip that has the design on the stage.
+    /// The clip whose design is on display.
     pub clip: &'a Clip,
     /// Whether the student is attacking the repaired design.
     pub is_retest: bool,

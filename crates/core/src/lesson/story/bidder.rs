@@ -5,10 +5,10 @@
 use crate::raft::ReplicaId;
 use crate::sim::Groups;
 
-/// Its discriminant is its number as a client.
+/// The discriminant is the bidder's client number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bidder {
-    /// She stands on the left, and bids the even values.
+    /// She is drawn on the left, and bids the even values.
     Alice,
     Bob,
 }
@@ -16,7 +16,7 @@ pub enum Bidder {
 impl Bidder {
     pub const ALL: [Self; 2] = [Self::Alice, Self::Bob];
 
-    /// The node on whose side of a partition the bidder is. Of two sides, each has one bidder.
+    /// A node on the bidder's side of a partition. With two sides, each side has one bidder.
     #[must_use]
     pub fn neighbour(self, groups: &Groups) -> ReplicaId {
         let [first, second, third] = [0, 1, 2].map(ReplicaId);
@@ -33,7 +33,7 @@ impl Bidder {
         !groups.are_apart(self.neighbour(groups), node)
     }
 
-    /// The bidder's lowest value above another.
+    /// The lowest value above `value` that this bidder can bid.
     #[must_use]
     pub fn outbid(self, value: u64) -> u64 {
         if Self::of_value(value + 1) == self { value + 1 } else { value + 2 }
@@ -43,7 +43,8 @@ impl Bidder {
         if value.is_multiple_of(2) { Self::Alice } else { Self::Bob }
     }
 
-    /// A partition decides who has bid at a node. Otherwise the value does.
+    /// The bidder who sent `value` to `node`. The value's parity decides, unless a partition lets only the other bidder
+    /// reach the node.
     pub(super) fn of_bid(node: ReplicaId, value: u64, groups: &Groups) -> Self {
         let usual = Self::of_value(value);
         [usual].into_iter().chain(Self::ALL).find(|bidder| bidder.reaches(node, groups)).unwrap_or(usual)

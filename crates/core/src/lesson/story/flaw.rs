@@ -21,9 +21,9 @@ pub enum Flaw {
     Disagreement,
     /// One term has two leaders.
     TwoLeaders,
-    /// There is no leader, or a write is waiting, and time will not help.
+    /// There is no leader or a write is waiting, and the cluster will not recover by itself.
     Stuck,
-    /// Two terms have elected nobody, and the responses of the last one have arrived.
+    /// Two terms have passed without a leader, and the responses of the last one have arrived.
     NoWinner,
 }
 

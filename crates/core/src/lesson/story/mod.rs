@@ -3,7 +3,8 @@
 //! Every design is Raft with some rules disabled or changed. `crates/course/src/story` generates the runs in
 //! `lessons/story.json`, and the text is in `lessons/<language>-story.json`.
 //!
-//! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It has one run, and plays by itself.
+//! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It has one run, and plays by
+//! itself.
 
 mod bidder;
 mod flaw;
@@ -30,7 +31,7 @@ pub const NAME: &str = "invent-raft";
 /// The id of the tour.
 pub const TOUR: &str = "tour";
 
-/// The latest idea that has been introduced. The page shows none of the later ones.
+/// The latest concept that the story has introduced. The page hides all later ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Vocabulary {
@@ -46,7 +47,7 @@ pub enum Vocabulary {
     Rpcs,
 }
 
-/// A stretch of a run, told in beats.
+/// A part of a run, narrated in beats.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clip {
     /// The fragment of a link.
@@ -55,10 +56,10 @@ pub struct Clip {
     /// The position of the last beat.
     pub end: u64,
     pub vocabulary: Vocabulary,
-    /// What has gone wrong at the end.
+    /// The failure at the end of the clip, if there is one.
     pub flaw: Option<Flaw>,
     pub beats: Vec<Beat>,
-    /// The index of the beat at which a promise breaks or a new rule acts. The article shows this one.
+    /// The index of the beat at which a guarantee is violated or a new rule takes effect. The article shows this beat.
     pub deciding: usize,
 }
 
@@ -70,7 +71,7 @@ impl Clip {
     }
 }
 
-/// What the student does in a chapter.
+/// The student's activity in a chapter.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Activity {
@@ -80,7 +81,8 @@ pub enum Activity {
         challenge: Box<Challenge>,
         solution: Clip,
     },
-    /// Tries to tell the chapter's clip from this one, as node 2 sees them. The last choice says that it cannot.
+    /// Tries to distinguish the chapter's clip from this one, as node 2 sees them. The last choice says that node 2
+    /// cannot.
     Compare(Clip),
     /// Chooses among repairs. The trial without a flaw is correct, and `retest` attacks its design. The goal of that
     /// challenge is the moment at which the new rule stops the attack.
@@ -116,7 +118,7 @@ impl Chapter {
         if let Activity::Repair { trials, .. } | Activity::Rematch(trials) = &self.activity { trials } else { &[] }
     }
 
-    /// The index of the first trial that ends well.
+    /// The index of the first trial without a flaw.
     #[must_use]
     pub fn sound_trial(&self) -> Option<usize> {
         self.trials().iter().position(|trial| trial.flaw.is_none())

@@ -1,4 +1,4 @@
-//! What has become of each bid.
+//! Tracks the status of each bid.
 //!
 //! A bidder sends a bid directly to a leader, and is told "saved" when a leader commits it. All values are distinct, so
 //! a value identifies its bid.
@@ -8,7 +8,7 @@ use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Groups, Sim};
 
-/// How long a bid or an answer travels. The messages between the story's nodes take as long.
+/// The latency of a bid or its response. The messages between the story's nodes have the same latency.
 pub const TRIP_US: u64 = 50_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +136,7 @@ pub fn next_bid(session: &Session, bidder: Bidder) -> u64 {
     bidder.outbid(receipts(session).iter().map(|receipt| receipt.bid.value).max().unwrap_or(0))
 }
 
-/// The bid that has left its bidder, and has not reached its node.
+/// The bid that is in flight from its bidder to its node.
 #[must_use]
 pub fn arriving_bid(session: &Session) -> Option<Bid> {
     bids(session).into_iter().find(|bid| bid.step >= session.begun() && bid.at_us <= session.playhead_us() + TRIP_US)

@@ -1,4 +1,4 @@
-//! Lists from outside end where they may, before they take memory.
+//! Limits the length of lists during deserialisation, so that untrusted input cannot exhaust memory.
 
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use std::fmt;
@@ -33,7 +33,7 @@ impl<'de, T: Deserialize<'de>, const N: usize> Visitor<'de> for AtMost<T, N> {
     }
 }
 
-/// A list of at most `N`.
+/// Deserialises a list of at most `N` elements.
 pub(super) fn at_most<'de, const N: usize, T: Deserialize<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Vec<T>, D::Error> {

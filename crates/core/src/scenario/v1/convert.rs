@@ -1,5 +1,5 @@
-//! From and to the simulation's types, by hand: so a field that is renamed or added there breaks a conversion here and not
-//! a file out there.
+//! Converts between the wire types and the simulation's types. The conversions are explicit, so renaming or adding a
+//! field in the simulation causes a compile error here instead of breaking existing files.
 
 use super::wire::{self, Big};
 use crate::raft::classic::{
@@ -17,10 +17,10 @@ use crate::sim::{
     FlightName, Groups, LinkConditions, Placed, Plan, SyncMode, Writes, client_id, client_number,
 };
 
-/// The format of this module.
+/// The format version that this module implements.
 pub(in crate::scenario) const FORMAT: u16 = 1;
 
-/// Each rule of Raft beside its name in files.
+/// Each Raft rule with its name in files.
 const RULES: [(Rule, wire::ClassicSwitch); 27] = [
     (Rule::OneVote, wire::ClassicSwitch::OneVote),
     (Rule::VoteOnDisk, wire::ClassicSwitch::VoteOnDisk),
@@ -75,10 +75,10 @@ fn id_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
     shown.checked_sub(1).map(ReplicaId).ok_or_else(|| InputError::new(Code::NoSuch, path, "nodes are numbered from 1"))
 }
 
-/// What is added to a client's number where it stands among replicas.
+/// The number of the first client. Nodes and clients share one range of numbers.
 const CLIENTS_FROM: u8 = 101;
 
-/// The end of a link: a replica, or a client.
+/// Reads an endpoint of a link, which is a replica or a client.
 fn end_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
     match shown.checked_sub(CLIENTS_FROM) {
         None => {
@@ -200,7 +200,7 @@ fn groups_out(groups: &Groups) -> Vec<Vec<u8>> {
     all
 }
 
-/// How a node or a client of the cluster is numbered for people.
+/// The user-facing number of a node (from 1) or a client (from 101).
 #[must_use]
 pub fn shown(id: ReplicaId) -> u8 {
     client_number(id).map_or(id.0 + 1, |client| client + CLIENTS_FROM)
@@ -746,7 +746,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
 }
 
 pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
-    // Without `..`: whoever adds a field is led here.
+    // There is no `..`, so a new field causes a compile error here.
     let Run {
         title,
         replicas,
@@ -784,7 +784,7 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
             ProtocolSettings::KRaft(settings) => settings.behaviour as u16,
             ProtocolSettings::Classic(settings) => match settings.off.revision() {
                 Revision::Original => 1,
-                // Every release reads the first.
+                // Every release can read revision 1.
                 Revision::Unspecified if settings.off.has_pipelining() && !record.can_lose_entries() => 1,
                 _ => 3,
             },
@@ -812,7 +812,7 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
     }
 }
 
-/// Whether this module knows what these numbers mean.
+/// Whether the format version and the behaviour revision are supported.
 pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
     format == FORMAT && matches!(behaviour, 1..=4)
 }

@@ -1,9 +1,11 @@
-//! How a record lies in a link: postcard, with settings that differ from the defaults as lists, and commands in columns.
+//! The binary layout of a run in a link. It uses postcard, lists only the settings that differ from the defaults, and
+//! stores the commands in columns.
 //!
-//! `docs/reference/link-format.md` says it byte by byte. The first byte says whether the rest is deflated, which it is only when that
-//! makes it shorter.
+//! `docs/reference/link-format.md` specifies every byte. The first byte says whether the rest is deflated, which is
+//! done only if it saves space.
 //!
-//! Frozen, with the types of `wire` that lie in it whole: links, raft client, starts, commands and flights.
+//! The layout is frozen, and so are the `wire` types that it embeds: `Links`, `RaftClient`, `Start`, `Command` and
+//! `Flight`.
 
 use super::bounds::at_most;
 use super::convert::is_known;
@@ -15,26 +17,26 @@ use serde::de::{Error, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
 
-/// The most bytes of a record.
+/// The maximum size of a decompressed payload, in bytes.
 pub const UNPACKED_MAX: usize = 2 * 1024 * 1024;
-/// The first byte: as it is, or deflated.
+/// The values of the first byte.
 const PLAIN: u8 = 0;
 const DEFLATED: u8 = 1;
-/// The strongest that deflates small texts; what a link holds is small.
+/// The deflate level. Payloads are small, so a high level costs little time.
 const STRENGTH: u8 = 9;
 
-/// Why bytes are no record of this format.
+/// Why a payload cannot be decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unreadable {
-    /// They are of another format or behaviour, or use what came later.
+    /// Its format, behaviour revision or compression method is not supported.
     Unknown,
-    /// They make no sense.
+    /// It is malformed.
     Senseless,
-    /// They are more than a record may have.
+    /// It exceeds the size limit.
     TooMuch,
 }
 
-/// Options of a struct that differ from its defaults, as a list that can grow.
+/// Encodes a struct as a list of the fields that differ from their defaults, so that fields can be added later.
 macro_rules! sparse {
     ($options:ident of $wire:ident { $($name:ident($field:ident: $type:ty),)* } $(and $rest:ident)?) => {
         #[derive(Serialize, Deserialize)]
@@ -43,7 +45,7 @@ macro_rules! sparse {
         impl $options {
             fn of(wire: &wire::$wire) -> Vec<Self> {
                 let usual = wire::$wire::default();
-                // Without `..`: whoever adds a field is led here.
+                // There is no `..`, so a new field causes a compile error here.
                 let wire::$wire { $($field,)* $($rest: _)? } = wire;
                 let mut all = Vec::new();
                 $(if *$field != usual.$field { all.push(Self::$name($field.clone())); })*
@@ -137,24 +139,24 @@ enum Protocol {
     Classic(Vec<ClassicOption>, Vec<ClassicRule>),
 }
 
-/// Commands, in columns: that way what is alike lies together.
+/// The commands in columns, so that similar values are adjacent and compress well.
 #[derive(Serialize, Deserialize)]
 struct Commands {
-    /// How many steps after the one before.
+    /// The steps since the previous command.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     steps: Vec<u64>,
-    /// How many microseconds after the one before.
+    /// The microseconds since the previous command.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     times: Vec<u64>,
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     commands: Vec<wire::Command>,
-    /// Those within a step: which, and after how many tasks.
+    /// For each command within a step, its index and the number of preceding tasks.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     within: Vec<(u32, u32)>,
-    /// Those that were planned.
+    /// The indexes of the commands that were scheduled.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     planned: Vec<u32>,
-    /// Those without a check byte.
+    /// The indexes of the commands without a check byte.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     unchecked: Vec<u32>,
     /// The check bytes of the others.
@@ -164,7 +166,7 @@ struct Commands {
 
 #[derive(Serialize, Deserialize)]
 struct Plans {
-    /// How many microseconds after the one before.
+    /// The microseconds since the previous command.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     times: Vec<u64>,
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
@@ -179,7 +181,7 @@ struct Chapter {
     choices: Vec<String>,
 }
 
-/// Each at most once; what is not there is empty, or as usual.
+/// Each section occurs at most once. An omitted section is empty or has its default value.
 #[derive(Serialize, Deserialize)]
 enum Section {
     Title(String),
@@ -196,7 +198,7 @@ enum Section {
         playhead_us: u64,
         digest: Option<u32>,
     },
-    /// Which choices are right: the chapter and the choice, both from 0.
+    /// The correct answers: the index of a chapter and the index of its choice.
     Right(#[serde(deserialize_with = "at_most::<1_000, _, _>")] Vec<(u32, u8)>),
     Disk(Vec<DiskOption>),
     ReserveNodes(u8),
@@ -221,7 +223,7 @@ impl Section {
     }
 }
 
-/// Sections, each at most once: whoever repeats one ends before it takes memory.
+/// Deserialises the sections, and stops at the first duplicate, so that repeated sections cannot exhaust memory.
 fn once_each<'de, D: Deserializer<'de>>(source: D) -> Result<Vec<Section>, D::Error> {
     struct Sections;
 
@@ -260,14 +262,14 @@ struct Layout {
     sections: Vec<Section>,
 }
 
-/// Each number less the one before it.
+/// The difference between each number and its predecessor.
 fn steps_between(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut before = 0u64;
     let less = |number: u64| number.wrapping_sub(std::mem::replace(&mut before, number));
     numbers.map(less).collect()
 }
 
-/// The other way round.
+/// The running sums, which reverse the delta encoding.
 fn sums(steps: &[u64]) -> impl Iterator<Item = u64> {
     steps.iter().scan(0u64, |sum, step| {
         *sum = sum.wrapping_add(*step);
@@ -326,7 +328,7 @@ fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
         }
     });
     let placed: Vec<wire::Placed> = placed.collect();
-    // Nothing is said of commands that are not there.
+    // Every index must refer to a command.
     let is_used = within.next().is_none() && planned.next().is_none() && unchecked.next().is_none();
     is_used.then_some(placed)
 }
@@ -456,7 +458,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
     Some(record)
 }
 
-/// The bytes of a record.
+/// Encodes a scenario as a payload.
 ///
 /// # Panics
 /// Never: every record has a binary form.
@@ -473,7 +475,7 @@ pub(super) fn compress(plain: Vec<u8>) -> Vec<u8> {
     all
 }
 
-/// What bytes say.
+/// Decodes a payload. The scenario is not validated.
 pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, Unreadable> {
     let plain = &decompress(bytes)?;
     let ((format, behaviour), _) = postcard::take_from_bytes::<(u16, u16)>(plain).map_err(|_| Unreadable::Senseless)?;

@@ -1,17 +1,17 @@
-//! Format 1. It grows only at its ends: what is here opens every link and file that was ever written in it, and gives the same run.
+//! Format 1. It is only ever extended, so every link and file written in it still opens and gives the same run.
 //!
-//! | file | holds |
+//! | File | Content |
 //! | --- | --- |
-//! | `wire` | the types, as JSON and the JavaScript package have them |
-//! | `released`, `released_commands` | the public types that the ones in `wire` have outgrown |
-//! | `layout` | how they lie in a link |
-//! | `bundle` | links that hold a walkthrough or a state table |
-//! | `convert` | from and to the simulation's own types |
-//! | `preview` | links and files of the preview release |
-//! | `bounds` | how long lists may be |
+//! | `wire` | The types of JSON files and of the JavaScript package |
+//! | `released`, `released_commands` | The released predecessors of the types in `wire` |
+//! | `layout` | The binary layout of a link |
+//! | `bundle` | Links that hold a walkthrough or a state table |
+//! | `convert` | Conversions to and from the simulation's types |
+//! | `preview` | Links and files of the preview release |
+//! | `bounds` | Limits on the length of lists |
 //!
-//! `docs/maintaining/development.md` says how to add a setting or an action. Any other change needs a new format, in a module beside this
-//! one.
+//! `docs/maintaining/development.md` says how to add a setting or an action. Any other change needs a new format, in a
+//! module beside this one.
 
 mod bounds;
 mod bundle;

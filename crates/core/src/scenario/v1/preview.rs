@@ -1,7 +1,7 @@
 //! Rewrites the links and files of the preview release in the layout of format 1.
 //!
-//! The preview also stored the selection and the open panel of its page, which are discarded, and its `add_client` command had
-//! no `writes`. `session::preview` migrates the run itself.
+//! The preview also stored the selection and the open panel of its page, which are discarded, and its `add_client`
+//! command had no `writes`. `session::preview` migrates the run itself.
 
 use super::wire;
 use serde::Deserialize;

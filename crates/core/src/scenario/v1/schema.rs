@@ -1,4 +1,4 @@
-//! The JSON schema of a scenario file, made from the types: `docs/scenario.schema.json`.
+//! Generates `docs/scenario.schema.json`, the JSON schema of a scenario file, from the wire types.
 
 use super::wire::{self, Big};
 use schemars::generate::SchemaSettings;
@@ -19,7 +19,6 @@ impl JsonSchema for Big {
     }
 }
 
-/// The schema.
 pub fn schema() -> Schema {
     SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<wire::Scenario>()
 }

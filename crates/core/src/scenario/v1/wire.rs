@@ -1,12 +1,13 @@
-//! The types of format 1, as JSON and the JavaScript package have them.
+//! The types of format 1, as they appear in JSON and in the JavaScript package.
 //!
-//! Frozen. A field that is left out of a file has the value it has here, for ever; new fields come with the value under
-//! which old files mean what they meant, new commands at the end. 64-bit numbers that JavaScript would round are text.
+//! The types are frozen, and so are the defaults of omitted fields. A new field needs a default that preserves the
+//! meaning of old files, and a new command goes at the end. 64-bit numbers are strings, because JavaScript would round
+//! them.
 
 use super::bounds::at_most;
 use serde::{Deserialize, Serialize};
 
-/// A `u64` that is decimal text for people and JSON, and a plain number in the binary form.
+/// A `u64` that is a decimal string in JSON, and an integer in the binary form.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Big(pub u64);
 
@@ -1106,22 +1107,22 @@ pub struct Scenario {
     pub view: View,
 }
 
-/// What the writes of a client do of which a file says nothing.
+/// The default of an omitted `writes` field.
 pub(super) const fn writes() -> Writes {
     Writes::Set
 }
 
-/// The behaviour of a file that names none.
+/// The default of an omitted `behaviour` field.
 pub(super) const fn behaviour() -> u16 {
     2
 }
 
-/// How many nodes a file has that names no number.
+/// The default of an omitted `replicas` field.
 pub(super) const fn replicas() -> u8 {
     5
 }
 
-/// The seed of a file that names none.
+/// The default of an omitted `seed` field.
 pub(super) const fn seed() -> Big {
     Big(1)
 }

@@ -8,7 +8,7 @@ use crate::setup::table::Role;
 use crate::sim::{Stream, scale};
 use std::collections::BTreeSet;
 
-/// The most combinations of terms that are checked, for a proof and for the search.
+/// The maximum number of combinations of terms that are checked, for a proof and for the search.
 const COMBINATIONS_MAX: u32 = 4_000;
 
 const fn campaigns(node: &Node) -> bool {

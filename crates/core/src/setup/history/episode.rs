@@ -15,7 +15,7 @@ pub struct Entries {
     pub replaces: bool,
 }
 
-/// What has happened between the previous episode and `position`.
+/// The changes between the previous episode and `position`.
 #[derive(Clone, Debug, Default)]
 pub struct Episode {
     pub position: u64,

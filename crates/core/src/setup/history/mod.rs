@@ -1,7 +1,7 @@
 //! Finds a history of plain Raft that leads from empty nodes to the state in a table.
 //!
-//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `strategy` plays
-//! a plan in the simulator, and also steers the commit indexes. Only a run that ends in the state is an answer.
+//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `strategy`
+//! plays a plan in the simulator, and also steers the commit indexes. Only a run that ends in the state is an answer.
 //! `completion` supplies other terms for empty cells, and `episode` divides the run for its captions.
 
 mod completion;
@@ -25,9 +25,9 @@ use plan::Planner;
 pub const NODES_MAX: usize = 9;
 pub const TERM_MAX: u32 = 50;
 pub const ENTRIES_MAX: usize = 50;
-/// The most plans that are played.
+/// The maximum number of plans that are played.
 pub const ATTEMPTS_MAX: u32 = 480;
-/// The most partial plans that are examined.
+/// The maximum number of partial plans that are examined.
 pub const STATES_MAX: u32 = 800_000;
 /// The shares of one completion. The editor's defaults get half of each limit.
 const COMPLETION_ATTEMPTS: u32 = 12;

@@ -13,15 +13,15 @@ use crate::setup::parse::State;
 use crate::setup::table::{Column, Role, Table};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, Sim, Stream, scale};
 
-/// For the whole history.
+/// The budget of the whole history.
 const BUDGET: Budget = Budget(20_000);
-/// How often a leader repeats its requests before a follower is given up.
+/// How often a leader repeats its requests before the strategy gives up on a follower.
 const HEARTBEATS_MAX: u32 = 2;
-/// The most entries per AppendEntries in each attempt. Large batches need no acknowledgements, so they leave the commit
-/// indexes free; small ones can stop a repair at any entry.
+/// The maximum number of entries per AppendEntries in each attempt. Large batches need no acknowledgements, so they do
+/// not constrain the commit indexes; small ones can stop a repair at any entry.
 const BATCHES: [u8; 4] = [16, 1, 16, 2];
 
-/// What happens in one term.
+/// The events of one term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Stage {
     /// The position at which it starts.
@@ -38,7 +38,7 @@ pub struct Stage {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
-    /// It opens at its end.
+    /// The run, which opens at its last position.
     pub run: Run,
     pub stages: Vec<Stage>,
 }
@@ -219,7 +219,7 @@ impl Strategy<'_> {
         Some(())
     }
 
-    /// Brings a node that has heard nothing of its last term into it.
+    /// Advances a node to its final term if it has received no message from that term.
     fn catch_up(&mut self, term: &Term<'_>, goal: &Goal<'_>) -> Option<()> {
         let (id, status) = (goal.id, self.status(goal.id));
         let informed = self.sim().ids().find(|&other| self.status(other).epoch == term.term);

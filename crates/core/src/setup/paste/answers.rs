@@ -1,4 +1,4 @@
-//! What the user can say about a paste. Drafts store the answers, so their serialised names must stay readable.
+//! The user's answers and corrections for a paste. Drafts store them, so their serialised names must stay readable.
 
 use crate::setup::table::Column;
 use serde::{Deserialize, Serialize};

@@ -171,7 +171,7 @@ fn strip_html(text: &str) -> String {
     plain
 }
 
-/// What replaces a LaTeX command, and how many of its arguments only describe the layout.
+/// The replacement for a LaTeX command, and how many of its arguments only describe the layout.
 fn latex_command(name: &str) -> Option<(&'static str, usize)> {
     Some(match name {
         "leftarrow" | "gets" => ("←", 0),

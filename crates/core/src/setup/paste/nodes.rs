@@ -50,7 +50,7 @@ impl<'a> Node<'a> {
     }
 }
 
-/// What one record says. A name after a name and its values starts another node.
+/// The nodes that one record describes. A name after a name and its values starts another node.
 fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
     let (mut all, mut node) = (Vec::new(), Node { is_item: record.is_item, ..Node::default() });
     for field in &record.fields {

@@ -50,12 +50,12 @@ const WEB: [&str; 11] = [
     "wasm_bindgen_futures",
 ];
 
-/// Rooms in which floating-point numbers would end up in a run.
+/// Modules in which floating-point numbers would end up in a run.
 const EXACT: [&str; 9] = ["executor", "raft", "sim", "scenario", "explain", "session", "practice", "cause", "outcome"];
 
-/// The only files that may name a protocol, with all below them: its own folder, the two lists of protocols, and what is written
-/// anew for each: its part of the record, its section of the catalogue, its settings in the form. Everybody else handles what
-/// those lists put together.
+/// The only modules that may name a protocol, including their children: its own folder, the two protocol enums, and
+/// the code that exists once per protocol, such as its part of the record, its section of the catalogue and its
+/// settings in the form. All other code uses the enums.
 const NAMES_PROTOCOLS: [&[&str]; 17] = [
     &["raft", "changes"],
     &["experiment", "design"],
@@ -77,7 +77,7 @@ const NAMES_PROTOCOLS: [&[&str]; 17] = [
     &["app", "panels", "new_cluster", "model", "settings"],
 ];
 
-/// Files that say where those are.
+/// The files that declare the protocols' modules.
 const DECLARES_PROTOCOLS: [&[&str]; 2] = [&["raft"], &["text", "catalogue"]];
 
 fn is_protocol(name: &str) -> bool {
@@ -135,10 +135,10 @@ struct Paths {
     children: BTreeSet<String>,
     /// The module path of the file, from the crate's root.
     here: Vec<String>,
-    /// (room or crate, whether re-exported).
+    /// Each module or crate that is used, and whether it is re-exported.
     found: BTreeSet<(String, bool)>,
-    /// Everything that is looked at, by its whole path; re-exports only show the way.
-    looks_at: BTreeSet<Vec<String>>,
+    /// The full path of every imported item, except re-exports.
+    imported: BTreeSet<Vec<String>>,
     re_exports: BTreeSet<Vec<String>>,
     floats: usize,
 }
@@ -170,10 +170,10 @@ impl Paths {
                 at.push(segment.clone());
             }
         }
-        if let Some(room) = at.first() {
-            self.found.insert((room.clone(), is_public));
+        if let Some(module) = at.first() {
+            self.found.insert((module.clone(), is_public));
         }
-        if is_public { &mut self.re_exports } else { &mut self.looks_at }.insert(at);
+        if is_public { &mut self.re_exports } else { &mut self.imported }.insert(at);
     }
 
     fn path(&mut self, segments: &[String]) {
@@ -298,46 +298,46 @@ fn layer(path: &[&str]) -> Layer {
     }
 }
 
-/// What is wrong with a file.
-fn faults(room: &str, here: &[&str], source: &str) -> Vec<String> {
+/// The architecture violations of a file.
+fn faults(module: &str, here: &[&str], source: &str) -> Vec<String> {
     let file = syn::parse_file(source).expect("the file parses");
-    // The executor of a page: its clock and its timers are the browser's, and no run looks at them.
+    // The browser executor uses the browser's clock and timers, which no run depends on.
     let is_real_time = here == ["executor", "default", "browser"];
     let place = here;
     let here = here.iter().map(|part| (*part).to_owned()).collect();
     let paths = Paths::of(here, &file);
     let modules = allowed_imports();
-    let allowed = modules.get(room).map_or(&[][..], Vec::as_slice);
+    let allowed = modules.get(module).map_or(&[][..], Vec::as_slice);
     let mut faults = Vec::new();
-    for path in paths.looks_at.iter().filter(|path| path.first().is_some_and(|first| first == "app")) {
+    for path in paths.imported.iter().filter(|path| path.first().is_some_and(|first| first == "app")) {
         let imported: Vec<&str> = path.iter().map(String::as_str).collect();
         if layer(&imported) > layer(place) {
             faults.push(format!("imports {} from a higher layer", path.join("::")));
         }
     }
-    let is_web = layer(place) == Layer::Ui || matches!(room, "api" | "main" | "log_worker");
+    let is_web = layer(place) == Layer::Ui || matches!(module, "api" | "main" | "log_worker");
     for (name, is_public) in paths.found {
         // The released paths are defined in `compat`.
         let name = if matches!(name.as_str(), "page" | "view") { "compat".to_owned() } else { name };
-        let is_room = modules.contains_key(name.as_str());
-        if is_room && name != room && !allowed.contains(&name.as_str()) {
-            faults.push(format!("{room} may not look at {name}"));
+        let is_module = modules.contains_key(name.as_str());
+        if is_module && name != module && !allowed.contains(&name.as_str()) {
+            faults.push(format!("{module} may not import {name}"));
         }
-        if is_room && name != room && is_public && place != ["compat", "paths"] {
-            faults.push(format!("{room} re-exports {name}"));
+        if is_module && name != module && is_public && place != ["compat", "paths"] {
+            faults.push(format!("{module} re-exports {name}"));
         }
         if WEB.contains(&name.as_str()) && !is_web && !is_real_time {
-            faults.push(format!("{room} may not know of {name}"));
+            faults.push(format!("{module} may not use {name}"));
         }
     }
     let mut protocols = Protocols::default();
     protocols.visit_file(&file);
     let is_under = |known: &&[&str]| place.starts_with(known);
     if !NAMES_PROTOCOLS.iter().any(is_under) && !DECLARES_PROTOCOLS.contains(&place) {
-        faults.extend(protocols.0.iter().map(|name| format!("{room} names the protocol {name}")));
+        faults.extend(protocols.0.iter().map(|name| format!("{module} names the protocol {name}")));
     }
-    if paths.floats > 0 && EXACT.contains(&room) && !is_real_time {
-        faults.push(format!("{room} uses floating-point numbers"));
+    if paths.floats > 0 && EXACT.contains(&module) && !is_real_time {
+        faults.push(format!("{module} uses floating-point numbers"));
     }
     faults
 }
@@ -369,7 +369,7 @@ fn cycles(graph: &Graph) -> Vec<String> {
 }
 
 /// The import cycles between the files of a module.
-fn circles(files: &Files) -> Vec<String> {
+fn import_cycles(files: &Files) -> Vec<String> {
     let edges = |(here, source): (&Vec<String>, &String)| {
         // A path belongs to the file with its longest prefix.
         let file_of = |path: Vec<String>| {
@@ -377,7 +377,7 @@ fn circles(files: &Files) -> Vec<String> {
         };
         (
             here.clone(),
-            imports(here, source).looks_at.into_iter().filter_map(file_of).filter(|it| it[0] == here[0]).collect(),
+            imports(here, source).imported.into_iter().filter_map(file_of).filter(|it| it[0] == here[0]).collect(),
         )
     };
     cycles(&files.iter().map(edges).collect())
@@ -389,8 +389,8 @@ fn feature_faults(files: &Files) -> Vec<String> {
     let rank = |path: &[String]| GROUPS.iter().position(|group| *group == path[1]);
     for (here, source) in files.iter().filter(|(path, _)| !path.iter().any(|part| part == "tests")) {
         let Some(from) = feature(here) else { continue };
-        let Paths { looks_at, re_exports, .. } = imports(here, source);
-        for path in looks_at.union(&re_exports).filter(|path| path.first().is_some_and(|first| first == "app")) {
+        let Paths { imported, re_exports, .. } = imports(here, source);
+        for path in imported.union(&re_exports).filter(|path| path.first().is_some_and(|first| first == "app")) {
             match feature(path).filter(|to| rank(to) <= rank(from)) {
                 Some(to) => graph.entry(from.to_vec()).or_default().extend([to.to_vec()]),
                 None => faults.push(format!("{} imports {}", here.join("/"), path.join("::"))),
@@ -433,7 +433,7 @@ fn files() -> BTreeMap<Vec<String>, String> {
 }
 
 #[test]
-fn every_room_looks_only_where_it_may() {
+fn every_module_imports_only_the_modules_that_it_is_allowed_to() {
     let wrong = files().into_iter().flat_map(|(here, source)| {
         let parts: Vec<&str> = here.iter().map(String::as_str).collect();
         let name = here.join("/");
@@ -446,13 +446,13 @@ fn every_room_looks_only_where_it_may() {
 }
 
 #[test]
-fn no_files_of_a_room_look_at_each_other_in_a_circle() {
-    let found = circles(&files());
+fn the_files_of_a_module_have_no_import_cycle() {
+    let found = import_cycles(&files());
     assert!(found.is_empty(), "{found:#?}");
 }
 
 #[test]
-fn a_planted_circle_is_seen() {
+fn a_planted_cycle_is_found() {
     let file = |path: &str, source: &str| (path.split('/').map(str::to_owned).collect(), source.to_owned());
     let ring = [
         file("sim", "pub use one::One;"),
@@ -461,12 +461,12 @@ fn a_planted_circle_is_seen() {
         file("sim/three", "use crate::sim::one::One;"),
         file("sim/four", "use super::One; #[cfg(test)] mod tests { use super::*; }"),
     ];
-    assert_eq!(circles(&ring.into()), ["sim/one and sim/two", "sim/three and sim/one", "sim/two and sim/three"]);
+    assert_eq!(import_cycles(&ring.into()), ["sim/one and sim/two", "sim/three and sim/one", "sim/two and sim/three"]);
 }
 
 #[test]
-fn a_planted_violation_is_seen() {
-    let seen = |room: &str, here: &[&str], source: &str| !faults(room, here, source).is_empty();
+fn a_planted_violation_is_found() {
+    let seen = |module: &str, here: &[&str], source: &str| !faults(module, here, source).is_empty();
     assert!(seen("trace", &["trace", "read"], "use raftwerk_engine::sim::Sim;"));
     assert!(seen("executor", &["executor", "queue"], "use crate::raft::Log;"));
     assert!(seen("raft", &["raft", "log"], "use super::super::sim::Sim;"));
@@ -501,7 +501,7 @@ fn paths_inside_macros_are_checked() {
     assert!(!seen(r#"says!("crate::view", self.view, crate::raft::id(view))"#));
 
     let file = |name: &str, other: &str| (vec!["sim".into(), name.into()], format!("m!(super::{other}::f());"));
-    assert_eq!(circles(&[file("one", "two"), file("two", "one")].into()).len(), 2);
+    assert_eq!(import_cycles(&[file("one", "two"), file("two", "one")].into()).len(), 2);
 }
 
 #[test]
@@ -509,7 +509,7 @@ fn a_cycle_through_a_relative_import_is_found() {
     for parent in ["mod child; use child::Child;", "mod child; struct Parent(child::Child);"] {
         let files =
             [(vec!["app".into()], parent.into()), (vec!["app".into(), "child".into()], "use super::Parent;".into())];
-        assert_eq!(circles(&files.into()), ["app and app/child", "app/child and app"]);
+        assert_eq!(import_cycles(&files.into()), ["app and app/child", "app/child and app"]);
     }
 }
 

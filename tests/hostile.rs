@@ -1,5 +1,6 @@
-//! A million payloads from strangers: random, cut, and changed before the checksum is made anew. None makes a panic, or takes more
-//! than 64 MB or a second of the processor's time. Enough of them come far: one in ten to the validator, one in a hundred to a replay.
+//! Decodes a million untrusted payloads: random, truncated, or mutated and given a valid checksum. None may panic, or
+//! use more than 64 MB or a second of CPU time. At least one in ten must reach the validator, and one in a hundred a
+//! replay.
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(
     clippy::disallowed_types,
@@ -122,7 +123,7 @@ impl Lot {
 
 /// What the fuzzer does, done some thousand times.
 #[test]
-fn what_is_read_is_written_and_read_again_as_the_same() {
+fn any_decoded_payload_survives_a_round_trip() {
     let _alone = alone();
     let mut lot = Lot::new(8);
     for turn in 0..seeds::cases(6_000) {
@@ -143,7 +144,7 @@ fn what_is_read_is_written_and_read_again_as_the_same() {
 
 /// A run that says the most that a short link can: each may take a second at most, and 64 MB.
 #[test]
-fn little_that_asks_for_much_is_refused_or_done_in_time() {
+fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() {
     let _alone = alone();
     // Plans that all come due at once, and cannot be carried out.
     let mut record = Record::default();
@@ -213,7 +214,7 @@ fn open_payloads(mut lot: Lot, count: u64) -> Reached {
 }
 
 #[test]
-fn a_million_payloads_do_no_harm() {
+fn a_million_payloads_cause_no_panic_and_stay_within_the_limits() {
     let _alone = alone();
     let payloads = seeds::sample(seeds::seeds(PAYLOADS)).count() as u64;
     let lots = [8, 9].map(Lot::new);
@@ -240,7 +241,7 @@ fn a_million_payloads_do_no_harm() {
 
 /// Little that says it is much.
 #[test]
-fn what_unpacks_to_more_than_a_run_may_be_is_refused_with_the_limit() {
+fn a_payload_that_decompresses_beyond_the_size_limit_is_rejected() {
     let _alone = alone();
     let mut packed = compress_to_vec(&vec![0; 200_000_000], 9);
     assert!(packed.len() < 300_000);
@@ -253,7 +254,7 @@ fn what_unpacks_to_more_than_a_run_may_be_is_refused_with_the_limit() {
 }
 
 #[test]
-fn json_of_any_kind_is_an_error_or_a_scenario() {
+fn mutated_or_deeply_nested_json_causes_no_panic() {
     let _alone = alone();
     let good = include_str!("../scenarios/figure-7.json");
     let mut lot = Lot::new(8);

@@ -1,8 +1,7 @@
-//! In a browser: the same links give the same digests as natively, the page's executor keeps the contract of all
-//! executors, and three clients run on browser timers.
+//! Browser tests: links give the same digests as natively, the browser executor satisfies the executor contract, and
+//! three clients run on browser timers.
 //!
-//! The expected digests are written by the native half of this test (`cargo xtask fix`), so both halves hold the code
-//! to one file.
+//! `cargo xtask fix` writes the expected digests natively, so both targets are compared with the same file.
 
 #![allow(
     clippy::disallowed_types,
@@ -18,11 +17,11 @@ mod contract;
 #[path = "common/live.rs"]
 mod live;
 #[cfg(target_arch = "wasm32")]
-#[path = "common/patience.rs"]
-mod patience;
-#[cfg(target_arch = "wasm32")]
 #[path = "app/practice/golden.rs"]
 mod practice;
+#[cfg(target_arch = "wasm32")]
+#[path = "common/sleep.rs"]
+mod sleep;
 
 const GOLDEN: &str = include_str!("golden/links.txt");
 
@@ -48,7 +47,7 @@ fn digests(fragment: &str) -> String {
 mod browser {
     use super::contract::{self, DefaultRig, Job, Rig, Seen};
     use super::live;
-    use super::patience::Timers;
+    use super::sleep::Timers;
     use raftwerk::executor::{EventExecutor, Outcome};
     use raftwerk::raft::{Family, Form};
     use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -61,12 +60,12 @@ mod browser {
     }
 
     #[wasm_bindgen_test]
-    async fn the_pages_default_keeps_the_contract() {
+    async fn the_browser_executor_satisfies_the_contract() {
         contract::check::<DefaultRig<Timers>>().await;
     }
 
     #[wasm_bindgen_test]
-    async fn a_delay_is_never_cut_short() {
+    async fn a_scheduled_task_never_runs_early() {
         let seen = Seen::default();
         let mut rig = DefaultRig::<Timers>::new(1, &seen);
         for delay_us in [1, 999, 1_000, 25_300, 100_000] {
@@ -78,14 +77,14 @@ mod browser {
     }
 
     #[wasm_bindgen_test]
-    async fn three_clients_elect_and_hand_over_as_separate_events() {
+    async fn three_clients_elect_and_replace_a_leader_with_separate_events() {
         for family in Family::ALL {
             live::check::<Timers>(family, Form::SeparateEvents).await;
         }
     }
 
     #[wasm_bindgen_test]
-    async fn three_clients_elect_and_hand_over_with_one_poll_event() {
+    async fn three_clients_elect_and_replace_a_leader_with_one_poll_event() {
         for family in Family::ALL {
             live::check::<Timers>(family, Form::OnePoll).await;
         }
@@ -94,6 +93,6 @@ mod browser {
 
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
-fn links_give_the_digests_on_file() {
+fn links_give_the_golden_digests() {
     assert!(check_all() >= 75);
 }

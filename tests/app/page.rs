@@ -1,4 +1,4 @@
-//! The page without a browser: which run is on it, what is kept between visits, and what an act does.
+//! The page without a browser: the open run, the state that persists between visits, and the effects of actions.
 
 use crate::outside::Storage;
 use raftwerk::lesson::{self, Guess, Lesson, LessonStart, Stage, Words};
@@ -46,14 +46,14 @@ fn moment(page: &Page) -> String {
 }
 
 #[test]
-fn the_next_visit_finds_the_run_of_the_last_one() {
+fn a_new_visit_restores_the_previous_run() {
     let mut outside = Storage::default();
     let here = moment(&elected(&mut outside));
     assert_eq!(moment(&Page::new("", &mut outside)), here);
 }
 
 #[test]
-fn a_browser_that_keeps_nothing_is_mentioned_once() {
+fn a_storage_failure_is_reported_once() {
     let mut outside = Storage { is_full: true, ..Storage::default() };
     let mut page = Page::new("", &mut outside);
     page.update(Msg::Act(Act::Crash(ReplicaId(1))), 0, &mut outside);
@@ -65,7 +65,7 @@ fn a_browser_that_keeps_nothing_is_mentioned_once() {
 }
 
 #[test]
-fn nothing_of_a_link_stays_when_another_one_is_opened() {
+fn opening_another_link_resets_playback_the_notice_and_the_panel() {
     let mut outside = Storage::default();
     let other = link::encode(&Record { seed: 9, ..Record::newcomer() });
     let mut page = Page::new(&other, &mut outside);
@@ -79,7 +79,7 @@ fn nothing_of_a_link_stays_when_another_one_is_opened() {
 }
 
 #[test]
-fn a_link_is_a_guest_until_something_is_done_in_it_and_ones_own_run_is_never_lost() {
+fn a_linked_run_is_saved_only_after_an_action_and_the_users_own_run_is_kept() {
     let mut outside = Storage::default();
     let own = moment(&elected(&mut outside));
     let guest = link::encode(&Record { seed: 9, replicas: 3, ..Record::newcomer() });
@@ -94,7 +94,7 @@ fn a_link_is_a_guest_until_something_is_done_in_it_and_ones_own_run_is_never_los
 }
 
 #[test]
-fn a_bad_link_shows_nothing_but_what_is_wrong_and_a_bad_file_changes_nothing() {
+fn an_invalid_link_shows_only_its_error_and_an_invalid_file_changes_nothing() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let own = moment(&page);
@@ -108,7 +108,7 @@ fn a_bad_link_shows_nothing_but_what_is_wrong_and_a_bad_file_changes_nothing() {
 }
 
 #[test]
-fn time_stands_while_a_menu_is_open_and_goes_on_after_an_act() {
+fn playback_pauses_while_a_menu_is_open_and_resumes_after_an_action() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let leader = leader(&page).expect("just elected");
@@ -123,7 +123,7 @@ fn time_stands_while_a_menu_is_open_and_goes_on_after_an_act() {
 }
 
 #[test]
-fn an_act_in_the_past_keeps_the_other_future_and_undo_goes_back() {
+fn an_action_in_the_past_keeps_the_old_branch_and_switching_returns_to_it() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let own = moment(&page);
@@ -137,7 +137,7 @@ fn an_act_in_the_past_keeps_the_other_future_and_undo_goes_back() {
 }
 
 #[test]
-fn cutting_off_and_joining_ends_where_it_began() {
+fn reconnecting_each_isolated_node_heals_the_partition() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let cut = Act::CutOff { nodes: [1, 2].map(ReplicaId).into_iter().collect(), with_client: true };
@@ -155,7 +155,7 @@ fn cutting_off_and_joining_ends_where_it_began() {
 }
 
 #[test]
-fn a_run_too_large_for_a_link_is_not_kept_and_harms_nothing() {
+fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
     let mut outside = Storage::default();
     let before = moment(&elected(&mut outside));
     // Text that cannot be packed: each letter depends on all before it.
@@ -177,7 +177,7 @@ fn a_run_too_large_for_a_link_is_not_kept_and_harms_nothing() {
 }
 
 #[test]
-fn a_hunt_finds_what_breaks_without_a_rule_and_says_what_each_act_is_for() {
+fn a_hunt_finds_the_violation_of_a_disabled_rule_and_explains_each_action() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(Msg::Look(LookMsg::Show(Panel::Hunt)), 0, &mut outside);
@@ -204,7 +204,7 @@ fn a_hunt_finds_what_breaks_without_a_rule_and_says_what_each_act_is_for() {
 }
 
 #[test]
-fn a_hunt_ends_when_nobody_sees_it_any_more() {
+fn a_hunt_ends_when_it_is_stopped_or_its_panel_or_tab_is_hidden() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     let ends = [Msg::Hunt(HuntMsg::Stop), Msg::Look(LookMsg::Show(Panel::Hunt)), Msg::Hidden(true)];
@@ -220,7 +220,7 @@ fn a_hunt_ends_when_nobody_sees_it_any_more() {
 }
 
 #[test]
-fn behind_the_log_of_a_real_cluster_nothing_is_done_to_the_run() {
+fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let own = moment(&page);
@@ -249,7 +249,7 @@ fn begin(name: &str) -> Msg {
 
 /// Time that simply went on would leave the lesson behind, and its answer would change under the reader's eyes.
 #[test]
-fn play_goes_on_with_a_lesson() {
+fn play_continues_a_lesson_to_its_next_chapter() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(begin("two-leaders"), 0, &mut outside);
@@ -284,7 +284,7 @@ fn play_after_a_pause_leads_to_the_same_chapter() {
 }
 
 #[test]
-fn whoever_plays_freely_has_a_run_without_the_crashes_of_the_lesson() {
+fn leaving_a_lesson_discards_its_remaining_scripted_actions() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(begin("who-leads"), 0, &mut outside);
@@ -294,7 +294,7 @@ fn whoever_plays_freely_has_a_run_without_the_crashes_of_the_lesson() {
 }
 
 #[test]
-fn a_notice_stays_until_something_else_is_done() {
+fn a_notice_stays_until_the_next_user_input() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
@@ -310,7 +310,7 @@ fn a_notice_stays_until_something_else_is_done() {
 
 /// What the old leader had written alone is lost when the network is whole again. Who wonders where it went is told.
 #[test]
-fn after_a_cut_is_mended_the_old_leader_says_what_it_throws_away() {
+fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_discards() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let old = leader(&page).expect("a leader");
@@ -335,7 +335,7 @@ fn after_a_cut_is_mended_the_old_leader_says_what_it_throws_away() {
 
 /// Whoever only presses the one button sees each answer where the lesson's run gives it, also beyond a broken promise.
 #[test]
-fn a_lesson_that_plays_shows_the_answers_of_its_runs() {
+fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
     let (mut outside, mut answers) = (Storage::default(), 0);
     for (lesson, _) in lessons().iter().filter(|(lesson, _)| !lesson.chapters.is_empty()) {
         let name = &lesson.name;
@@ -359,7 +359,7 @@ fn a_lesson_that_plays_shows_the_answers_of_its_runs() {
 
 /// What a class gets of a lesson belongs to the lesson's run: in a cluster of one's own it would be a link to something else.
 #[test]
-fn a_cluster_of_ones_own_has_nothing_to_share_of_a_lesson() {
+fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(begin("two-leaders"), 0, &mut outside);
@@ -373,7 +373,7 @@ fn a_cluster_of_ones_own_has_nothing_to_share_of_a_lesson() {
 
 /// Whoever does not see the fuses and the water hears of them, under the names that the nodes have.
 #[test]
-fn what_the_stage_shows_of_a_node_is_said_too() {
+fn a_nodes_hint_states_its_election_timeout_and_its_side_of_a_partition() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     let names = ["Ada", "Bo", "Cy"].map(str::to_owned).into();

@@ -1,4 +1,4 @@
-//! Shared code neither asks which source is on the stage, nor compares translated text.
+//! Shared code neither checks which source is displayed, nor compares translated text.
 
 use proc_macro2::{TokenStream, TokenTree};
 use std::collections::BTreeSet;
@@ -85,7 +85,7 @@ fn files(folder: &str) -> Vec<(String, String)> {
 }
 
 #[test]
-fn only_the_listed_files_ask_which_source_is_shown() {
+fn only_the_listed_files_check_which_source_is_shown() {
     let files = files("");
     let asked = files.iter().map(|(path, code)| (path.as_str(), questions(path, code)));
     let found: BTreeSet<_> = asked.filter(|(_, names)| !names.is_empty()).collect();
@@ -96,7 +96,7 @@ fn only_the_listed_files_ask_which_source_is_shown() {
 }
 
 #[test]
-fn a_planted_question_is_found() {
+fn a_planted_check_of_the_source_is_found() {
     let shared = "stage/toolbar/ui/bar.rs";
     assert_eq!(questions(shared, "html! { if run\n.story().is_none() { <p /> } }"), ["story"]);
     assert_eq!(questions(shared, "page.traced.is_some() || run.viewer().is_some()"), ["viewer", "traced"]);

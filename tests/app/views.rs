@@ -1,4 +1,4 @@
-//! What is drawn, as plain data.
+//! The plain data that the page draws.
 
 use raftwerk::raft::{ReplicaId, Verdict};
 use raftwerk::scenario::{Record, Start, link};
@@ -40,7 +40,7 @@ fn session(replicas: u8, seed: u64) -> Session {
 }
 
 #[test]
-fn everybody_stands_apart_and_inside_whatever_their_number() {
+fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
     let grounds = [(936.0, 632.0, true), (390.0, 516.0, false), (320.0, 240.0, false), (480.0, 272.0, false)];
     for ((width, height, has_nav), count) in
         grounds.into_iter().flat_map(|ground| (1..=25).map(move |count| (ground, count)))
@@ -60,7 +60,7 @@ fn everybody_stands_apart_and_inside_whatever_their_number() {
 }
 
 #[test]
-fn a_cut_puts_the_groups_on_islands_and_mending_takes_them_back() {
+fn a_partition_draws_one_area_per_side_and_healing_removes_them() {
     let ground = Ground { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
     let mut session = session(5, 1);
     let whole = Floor::of(&scene(&session), &ground);
@@ -78,7 +78,7 @@ fn a_cut_puts_the_groups_on_islands_and_mending_takes_them_back() {
 }
 
 #[test]
-fn nothing_that_is_hidden_by_kind_is_drawn() {
+fn hidden_message_types_are_not_drawn() {
     let mut session = session(5, 3);
     let (mut votes, mut others) = (0, 0);
     for _ in 0..200 {
@@ -97,7 +97,7 @@ fn nothing_that_is_hidden_by_kind_is_drawn() {
 }
 
 #[test]
-fn the_thread_of_an_answer_leads_back_to_a_timeout_and_on_to_the_election() {
+fn the_thread_of_a_vote_response_leads_back_to_a_timeout_and_forward_to_the_election() {
     let mut session = session(5, 3);
     let mut answer = None;
     while session.leader().is_none() {
@@ -125,7 +125,7 @@ fn the_thread_of_an_answer_leads_back_to_a_timeout_and_on_to_the_election() {
 }
 
 #[test]
-fn the_event_list_knows_what_came_and_what_comes() {
+fn the_event_list_shows_past_and_upcoming_events_and_can_be_filtered() {
     let mut session = session(5, 3);
     while session.leader().is_none() {
         session.step();
@@ -148,7 +148,7 @@ fn the_event_list_knows_what_came_and_what_comes() {
 }
 
 #[test]
-fn what_the_last_step_changed_is_marked_whichever_way_one_came() {
+fn fields_changed_by_the_last_step_are_marked_after_stepping_forward_or_back() {
     let mut session = session(5, 3);
     while session.leader().is_none() {
         session.step_and_look();
@@ -167,7 +167,7 @@ fn what_the_last_step_changed_is_marked_whichever_way_one_came() {
 }
 
 #[test]
-fn what_a_run_has_cost_is_what_its_trace_says() {
+fn the_costs_of_a_run_agree_with_its_trace() {
     let mut session = Session::newcomer();
     assert!(session.elect(ReplicaId(1)));
     session.seek(session.position() + 200);
@@ -193,7 +193,7 @@ fn what_a_run_has_cost_is_what_its_trace_says() {
 
 /// A vote that the protocol forbids is not explained by its rules, and what it breaks is named.
 #[test]
-fn what_a_switched_off_rule_allows_and_breaks_is_said() {
+fn the_narration_explains_a_vote_under_a_disabled_rule_and_the_resulting_violation() {
     for runs in [include_str!("../../lessons/rules/raft.json"), include_str!("../../lessons/rules/kraft.json")] {
         let runs: BTreeMap<String, String> = serde_json::from_str(runs).expect("a run for each rule");
         for (rule, says) in

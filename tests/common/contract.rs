@@ -1,9 +1,9 @@
-//! One contract for all executors: what holds for the mock, the native one and the page's alike.
+//! The contract that the mock, native and browser executors all satisfy.
 //!
-//! A *rig* is an executor with somebody who does its jobs and a way to let it run until a task has ended. Each check
-//! is one sentence of the contract; none of them waits for time to pass but for a state to be reached.
+//! A *rig* is an executor with a worker that runs its jobs, and a way to run it until a task has ended. Each check
+//! covers one sentence of the contract, and waits for a state, never for a fixed time.
 
-use super::patience::Patience;
+use super::sleep::Sleep;
 use raftwerk::executor::{DefaultEventExecutor, EventExecutor, Outcome, OutcomeOf, Phase, Rejected, TaskId, Work};
 use std::collections::VecDeque;
 use std::marker::PhantomData;
@@ -121,17 +121,17 @@ pub trait Rig: Sized {
 /// The default executor, natively or the page's.
 pub struct DefaultRig<W> {
     executor: DefaultEventExecutor<Job>,
-    patience: PhantomData<W>,
+    sleep: PhantomData<W>,
 }
 
-impl<W: Patience> Rig for DefaultRig<W> {
+impl<W: Sleep> Rig for DefaultRig<W> {
     type X = DefaultEventExecutor<Job>;
 
     fn new(capacity: usize, seen: &Seen) -> Self {
         let executor = DefaultEventExecutor::new(capacity);
         let (mut inner, seen) = (executor.clone(), seen.clone());
         executor.serve(move |job| seen.work(&mut inner, job));
-        Self { executor, patience: PhantomData }
+        Self { executor, sleep: PhantomData }
     }
 
     fn x(&mut self) -> &mut Self::X {
@@ -140,7 +140,7 @@ impl<W: Patience> Rig for DefaultRig<W> {
 
     async fn until(&mut self, mut is_reached: impl FnMut(&mut Self::X) -> bool) {
         while !is_reached(&mut self.executor) {
-            W::a_little().await;
+            W::sleep_briefly().await;
         }
     }
 }

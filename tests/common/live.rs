@@ -1,9 +1,9 @@
-//! Three clients in real time: no simulation, no mock.
+//! Three Raft clients that run in real time, without the simulation or a mock.
 //!
-//! Each runs on a `DefaultEventExecutor` of its own, in-memory channels between them: sending is a submit on the
-//! other's executor. The same code runs natively, on three threads, and in a browser, on its event loop.
+//! Each has its own `DefaultEventExecutor`, and sends a message by submitting it to the receiver's executor. The same
+//! code runs natively on three threads, and in a browser on its event loop.
 
-use super::patience::Patience;
+use super::sleep::Sleep;
 use raftwerk::executor::{DefaultEventExecutor, EventExecutor, Outcome, Phase};
 use raftwerk::raft::classic::{self, ClassicSettings};
 use raftwerk::raft::kraft::KRaftSettings;
@@ -134,17 +134,17 @@ fn start(family: Family, form: Form) -> Vec<Member> {
     (0..MEMBERS).map(member).collect()
 }
 
-async fn until<W: Patience>(clock: &Executor, what: &str, mut is_so: impl FnMut() -> bool) {
+async fn until<W: Sleep>(clock: &Executor, what: &str, mut is_so: impl FnMut() -> bool) {
     let give_up_us = clock.now_us() + 30_000_000;
     while !is_so() {
         assert!(clock.now_us() < give_up_us, "not within 30 s: {what}");
-        W::a_little().await;
+        W::sleep_briefly().await;
     }
 }
 
 /// Three clients elect a leader and commit a thousand records; the leader shuts down gracefully; a successor takes over, in
 /// KRaft at once, in the paper's Raft after its election timeout.
-pub async fn check<W: Patience>(family: Family, form: Form) {
+pub async fn check<W: Sleep>(family: Family, form: Form) {
     let members = start(family, form);
     let clock = members[0].executor.clone();
     let follows = |member: &Member, leader: ReplicaId, epoch: u32| {
@@ -171,7 +171,7 @@ pub async fn check<W: Patience>(family: Family, form: Form) {
             until::<W>(&clock, "an append is taken or refused", || old.executor.outcome(id) != Outcome::Pending).await;
             match old.executor.outcome(id) {
                 Outcome::Value(_) => break,
-                Outcome::Error(TaskError::Refused(RequestError::Append(AppendError::Full))) => W::a_little().await,
+                Outcome::Error(TaskError::Refused(RequestError::Append(AppendError::Full))) => W::sleep_briefly().await,
                 other => panic!("{other:?}"),
             }
         }

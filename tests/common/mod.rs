@@ -1,4 +1,4 @@
-//! Runs that several tests use: with faults of every kind, made from a seed.
+//! Seeded runs with faults of every kind, which several tests share.
 
 use raftwerk::executor::NEVER;
 use raftwerk::hunt;

@@ -1,4 +1,4 @@
-//! Both futures are kept: acting in the past, undo and redo, plans, going on until something is so.
+//! Branches, undo and redo, scheduled actions, and running until a condition holds.
 
 use crate::common;
 use crate::seeds::cases;
@@ -18,7 +18,7 @@ fn open(seed: u64) -> Session {
 }
 
 #[test]
-fn fork_equals_replay_for_10_000_commands_at_random_places() {
+fn a_fork_equals_a_replay_for_10_000_commands_at_random_positions() {
     let mut done = 0;
     let mut kinds = std::collections::BTreeSet::new();
     let mut seed = 0;
@@ -81,7 +81,7 @@ fn fork_equals_replay_for_10_000_commands_at_random_places() {
 }
 
 #[test]
-fn acting_in_the_past_keeps_the_old_future_and_says_where_it_was_left() {
+fn an_action_in_the_past_keeps_the_old_branch_and_records_the_fork_point() {
     let mut session = open(3);
     while session.position() < 60 {
         assert!(session.step());
@@ -108,7 +108,7 @@ fn acting_in_the_past_keeps_the_old_future_and_says_where_it_was_left() {
 }
 
 #[test]
-fn what_is_done_can_be_undone_and_done_again() {
+fn actions_and_branch_removals_can_be_undone_and_redone() {
     let mut session = open(3);
     while session.position() < 40 {
         assert!(session.step());
@@ -140,7 +140,7 @@ fn what_is_done_can_be_undone_and_done_again() {
 }
 
 #[test]
-fn a_plan_comes_at_its_time_before_everything_else_and_is_in_the_link() {
+fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     let mut session = open(3);
     let at_us = 2_000_000;
     session.plan(Plan { at_us, command: crash(1) }).expect("it can be planned");
@@ -181,7 +181,7 @@ fn a_plan_comes_at_its_time_before_everything_else_and_is_in_the_link() {
 }
 
 #[test]
-fn a_run_goes_on_until_something_is_so() {
+fn a_search_stops_at_the_first_step_where_its_condition_holds() {
     let mut session = open(3);
     let leads = Condition::Role { node: 0, role: RoleKind::Leader };
     assert!(!session.holds(leads, 0));
@@ -224,7 +224,7 @@ fn a_run_goes_on_until_something_is_so() {
 }
 
 #[test]
-fn there_is_a_last_branch() {
+fn the_number_of_branches_is_limited() {
     let mut session = open(3);
     while session.position() < 5 {
         assert!(session.step());

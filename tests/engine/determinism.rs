@@ -1,4 +1,5 @@
-//! Same record, same run; back and forward, the same state; an intervention changes only what it causes.
+//! The same record gives the same run, stepping back and forward gives the same states, and an intervention changes
+//! only the events that depend on it.
 
 use crate::common;
 use crate::seeds::{cases, seeds};
@@ -91,7 +92,7 @@ proptest! {
     }
 
     #[test]
-    fn a_clone_has_the_same_future(seed in any::<u64>()) {
+    fn a_clone_continues_identically(seed in any::<u64>()) {
         let session = common::faulty_run(seed, 100);
         let (mut a, mut b) = (session.sim().clone(), session.sim().clone());
         for _ in 0..200 {
@@ -174,7 +175,7 @@ fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
 }
 
 #[test]
-fn every_message_takes_the_same_number_of_draws_whatever_is_set() {
+fn every_message_uses_the_same_number_of_random_draws_under_any_settings() {
     for seed in seeds(20) {
         let mut record = common::record(seed);
         record.links.loss_ppm = 500_000;
@@ -201,7 +202,7 @@ fn every_message_takes_the_same_number_of_draws_whatever_is_set() {
 }
 
 #[test]
-fn a_held_message_arrives_only_once_it_is_released_and_then_after_the_rest_of_its_flight() {
+fn a_held_message_arrives_only_after_its_release_and_its_remaining_latency() {
     let mut session = Session::open(Record { seed: 3, ..Record::default() }).expect("it opens");
     let (from, to, number, at_us) = loop {
         assert!(session.step());

@@ -1,4 +1,4 @@
-//! Elections over many seeds: a leader comes, and never two in one epoch.
+//! Elections over many seeds: a leader is always elected, and never two in one epoch.
 
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
@@ -45,7 +45,7 @@ fn a_thousand_seeds_of_each_size_elect_one_leader_within_30_s() {
 }
 
 #[test]
-fn the_newcomers_run_needs_few_steps_to_a_leader() {
+fn five_nodes_need_few_steps_to_elect_a_leader() {
     let mut counts: Vec<u64> = (0..1_000)
         .map(|seed| {
             let quicker =
@@ -61,7 +61,7 @@ fn the_newcomers_run_needs_few_steps_to_a_leader() {
 }
 
 #[test]
-fn a_healthy_cluster_stays_quiet() {
+fn a_healthy_cluster_keeps_its_leader() {
     for seed in seeds(50) {
         let mut sim = Sim::new(settings(5, seed));
         steps_to_leader(&mut sim, 30_000_000);

@@ -1,8 +1,8 @@
-//! The two forms of a client's work: one poll event and separate events.
+//! The two executor modes: one poll event, and separate events.
 //!
-//! They are two ways to run the same protocol on an executor, so they must do the same at the same times: each replica
-//! goes through the same (time, role, persisted record, commit), and each directed link carries the same messages at
-//! the same times. The *protocol* digest rolls over exactly that, in the order of events.
+//! Both run the same protocol, so they must behave identically. Each replica passes through the same sequence of time,
+//! role, persisted record and commit position, and each directed link carries the same messages at the same times. The
+//! *protocol* digest covers exactly those values, in the order of the events.
 
 use crate::common;
 use crate::seeds::seeds;
@@ -71,7 +71,7 @@ fn replay(record: Record) -> (Session, Story) {
 }
 
 #[test]
-fn both_forms_do_the_same_over_2000_seeds_with_faults() {
+fn both_modes_behave_identically_over_2000_seeds_with_faults() {
     for seed in seeds(2_000) {
         let separate = common::faulty_run(seed, 300).record();
         let one_poll = Record { client: ONE_POLL, ..separate.clone() };
@@ -91,7 +91,7 @@ fn both_forms_do_the_same_over_2000_seeds_with_faults() {
 }
 
 #[test]
-fn the_protocol_digest_sees_what_the_stories_tell() {
+fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
     // The stories agree where the digests do, and a lost message makes both differ.
     for seed in seeds(20) {
         let separate = common::faulty_run(seed, 300).record();
@@ -149,7 +149,7 @@ const SEPARATE: [u64; 3] = [532, 358, 150];
 const ONE_POLL_TASKS: [u64; 3] = [358, 258, 50];
 
 #[test]
-fn a_look_at_the_state_precedes_a_message_of_the_same_instant() {
+fn a_poll_precedes_a_message_of_the_same_instant() {
     for client in [ClientSettings::default(), ONE_POLL] {
         let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
         let mut seen = 0;
@@ -178,7 +178,7 @@ fn a_look_at_the_state_precedes_a_message_of_the_same_instant() {
 }
 
 #[test]
-fn an_older_look_at_the_state_may_do_before_a_message() {
+fn reusing_a_recent_poll_before_a_message_runs_fewer_tasks() {
     let aged = ClientSettings { poll_state_max_age_ms: 10_000, ..ClientSettings::default() };
     let (fresh, aged) = (count(ClientSettings::default(), 2_000), count(aged, 2_000));
     assert!(aged.1 < fresh.1, "fewer tasks run: {aged:?} {fresh:?}");
@@ -186,7 +186,7 @@ fn an_older_look_at_the_state_may_do_before_a_message() {
 }
 
 #[test]
-fn no_form_works_without_a_reason() {
+fn neither_mode_busy_polls_in_an_idle_cluster() {
     // Nothing is due between two events of an idle cluster, and no instant has more than a handful of tasks.
     for client in [ClientSettings::default(), ONE_POLL] {
         let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
@@ -211,7 +211,7 @@ fn no_form_works_without_a_reason() {
 }
 
 #[test]
-fn a_lost_look_at_the_state_does_not_stop_the_next_one() {
+fn a_cancelled_poll_does_not_prevent_the_next_one() {
     for client in [ClientSettings::default(), ONE_POLL] {
         let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
         let (mut chances, mut lost) = (0, 0);

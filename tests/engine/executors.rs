@@ -1,18 +1,18 @@
-//! The executors: the contract on the mock and on the native one, the rows of upstream's unit tests, and each line of
-//! the table of differences in `docs/reference/executors.md`. The page's executor runs the contract in `tests/web.rs`.
+//! Tests the mock and native executors against the contract, the scenarios of upstream's unit tests, and the table of
+//! differences in `docs/reference/executors.md`. `tests/web.rs` runs the contract on the browser executor.
 
 #[path = "../common/contract.rs"]
 mod contract;
-use crate::patience;
 use crate::seeds::cases;
+use crate::sleep;
 
 use contract::{DefaultRig, HOUR_US, Job, Rig, Seen};
-use patience::{Blocks, ready};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::executor::{
     DefaultEventExecutor, EventExecutor, MockEventExecutor, MockTime, Outcome, Phase, Rejected, TaskId, Work, advance,
 };
+use sleep::{Blocks, ready};
 use std::sync::mpsc;
 use std::time::Duration;
 
@@ -44,16 +44,16 @@ impl Rig for MockRig {
 }
 
 #[test]
-fn the_mock_keeps_the_contract() {
+fn the_mock_executor_satisfies_the_contract() {
     ready(contract::check::<MockRig>());
 }
 
 #[test]
-fn the_native_default_keeps_the_contract() {
+fn the_native_executor_satisfies_the_contract() {
     ready(contract::check::<DefaultRig<Blocks>>());
 }
 
-/// Rows of `MockEventExecutorTest`, under their names.
+/// The scenarios of `MockEventExecutorTest`.
 mod mock_event_executor_test {
     use super::*;
 
@@ -91,8 +91,9 @@ mod mock_event_executor_test {
         }
     }
 
+    /// Upstream's `testSubmitRunnable`.
     #[test]
-    fn test_submit_runnable() {
+    fn a_submitted_task_runs() {
         let mut given = fresh();
         let id = given.executor.submit(Job::Run("flag")).expect("it is open");
         assert!(given.seen.names().is_empty());
@@ -102,48 +103,54 @@ mod mock_event_executor_test {
         assert_eq!(given.executor.outcome(id), Outcome::Value(0));
     }
 
+    /// Upstream's `testSubmitRunnableException`.
     #[test]
-    fn test_submit_runnable_exception() {
+    fn a_submitted_task_reports_its_error() {
         let mut given = fresh();
         let id = given.executor.submit(Job::Fail("RuntimeException")).expect("it is open");
         assert!(given.poll());
         assert_eq!(given.executor.outcome(id), Outcome::Error("RuntimeException"));
     }
 
+    /// Upstream's `testSubmitCallable`.
     #[test]
-    fn test_submit_callable() {
+    fn a_submitted_task_returns_its_value() {
         let mut given = fresh();
         let id = given.executor.submit(Job::Value(42)).expect("it is open");
         assert!(given.poll());
         assert_eq!(given.executor.outcome(id), Outcome::Value(42));
     }
 
+    /// Upstream's `testScheduleRunnable`.
     #[test]
-    fn test_schedule_runnable() {
+    fn a_scheduled_task_runs_after_its_delay() {
         let mut given = fresh();
         let id = given.executor.schedule(Job::Run("flag"), MS_100).expect("it is open");
         given.poll_around_100_ms(id);
         assert_eq!(given.seen.names(), ["flag"]);
     }
 
+    /// Upstream's `testScheduleCallable`.
     #[test]
-    fn test_schedule_callable() {
+    fn a_scheduled_task_returns_its_value() {
         let mut given = fresh();
         let id = given.executor.schedule(Job::Value(42), MS_100).expect("it is open");
         given.poll_around_100_ms(id);
         assert_eq!(given.executor.outcome(id), Outcome::Value(42));
     }
 
+    /// Upstream's `testScheduleCallableException`.
     #[test]
-    fn test_schedule_callable_exception() {
+    fn a_scheduled_task_reports_its_error() {
         let mut given = fresh();
         let id = given.executor.schedule(Job::Fail("RuntimeException"), MS_100).expect("it is open");
         given.poll_around_100_ms(id);
         assert_eq!(given.executor.outcome(id), Outcome::Error("RuntimeException"));
     }
 
+    /// Upstream's `testCancelSubmit`.
     #[test]
-    fn test_cancel_submit() {
+    fn a_submitted_task_can_be_cancelled() {
         let mut given = fresh();
         let id = given.executor.submit(Job::Run("flag")).expect("it is open");
         assert!(given.executor.cancel(id));
@@ -153,8 +160,9 @@ mod mock_event_executor_test {
         assert!(!given.poll());
     }
 
+    /// Upstream's `testCancelSchedule`.
     #[test]
-    fn test_cancel_schedule() {
+    fn a_scheduled_task_can_be_cancelled() {
         let mut given = fresh();
         let id = given.executor.schedule(Job::Run("flag"), MS_100).expect("it is open");
         given.sleep(99_000);
@@ -166,8 +174,9 @@ mod mock_event_executor_test {
         assert_eq!(given.executor.outcome(id), Outcome::Cancelled);
     }
 
+    /// Upstream's `testShutdown`.
     #[test]
-    fn test_shutdown() {
+    fn a_shutdown_discards_tasks_that_are_not_yet_due() {
         let mut given = fresh();
         let a = given.executor.schedule(Job::Run("A"), MS_100).expect("it is open");
         let b = given.executor.schedule(Job::Run("B"), 2 * MS_100).expect("it is open");
@@ -187,14 +196,15 @@ mod mock_event_executor_test {
         assert!(!given.poll());
     }
 
+    /// Upstream's `testNoOpPoll`.
     #[test]
-    fn test_no_op_poll() {
+    fn polling_an_empty_executor_does_nothing() {
         let mut given = fresh();
         assert!(!given.poll());
     }
 }
 
-/// Rows of `DefaultEventExecutorTest`, under their names. Each ends by a shutdown that finishes.
+/// The scenarios of `DefaultEventExecutorTest`. Each ends with a completed shutdown.
 mod default_event_executor_test {
     use super::*;
 
@@ -241,8 +251,9 @@ mod default_event_executor_test {
         }
     }
 
+    /// Upstream's `testSubmitRunnable`.
     #[test]
-    fn test_submit_runnable() {
+    fn a_submitted_task_runs() {
         let mut given = given(1);
         let id = given.executor.submit(Job::Run("flag")).expect("room");
         assert_eq!(given.executor.wait(id), Outcome::Value(0));
@@ -250,16 +261,18 @@ mod default_event_executor_test {
         given.ends();
     }
 
+    /// Upstream's `testSubmitRunnableException`.
     #[test]
-    fn test_submit_runnable_exception() {
+    fn a_submitted_task_reports_its_error() {
         let mut given = given(1);
         let id = given.executor.submit(Job::Fail("RuntimeException")).expect("room");
         assert_eq!(given.executor.wait(id), Outcome::Error("RuntimeException"));
         given.ends();
     }
 
+    /// Upstream's `testSubmitCallable`.
     #[test]
-    fn test_submit_callable() {
+    fn a_submitted_task_returns_its_value() {
         let mut given = given(1);
         let id = given.executor.submit(Job::Value(42)).expect("room");
         assert_eq!(given.executor.wait(id), Outcome::Value(42));
@@ -275,18 +288,21 @@ mod default_event_executor_test {
         given.ends();
     }
 
+    /// Upstream's `testScheduleRunnable`.
     #[test]
-    fn test_schedule_runnable() {
+    fn a_scheduled_task_runs_after_its_delay() {
         after_a_second(Job::Run("flag"), &Outcome::Value(0));
     }
 
+    /// Upstream's `testScheduleCallable`.
     #[test]
-    fn test_schedule_callable() {
+    fn a_scheduled_task_returns_its_value() {
         after_a_second(Job::Value(42), &Outcome::Value(42));
     }
 
+    /// Upstream's `testScheduleCallableException`.
     #[test]
-    fn test_schedule_callable_exception() {
+    fn a_scheduled_task_reports_its_error() {
         after_a_second(Job::Fail("RuntimeException"), &Outcome::Error("RuntimeException"));
     }
 
@@ -306,13 +322,15 @@ mod default_event_executor_test {
         given.ends();
     }
 
+    /// Upstream's `testCancelSubmit`.
     #[test]
-    fn test_cancel_submit() {
+    fn a_submitted_task_can_be_cancelled() {
         cancel_behind_a_blocker(None);
     }
 
+    /// Upstream's `testCancelSchedule`.
     #[test]
-    fn test_cancel_schedule() {
+    fn a_scheduled_task_can_be_cancelled() {
         cancel_behind_a_blocker(Some(100_000));
     }
 
@@ -334,23 +352,26 @@ mod default_event_executor_test {
         given.ends();
     }
 
+    /// Upstream's `testCapacitySubmit`.
     #[test]
-    fn test_capacity_submit() {
+    fn a_submitted_task_counts_against_the_capacity() {
         let mut given = given(1);
         let blocker = given.executor.submit(Job::Run("blocker"));
         capacity_behind(blocker, given, None);
     }
 
+    /// Upstream's `testCapacitySchedule`.
     #[test]
-    fn test_capacity_schedule() {
+    fn a_scheduled_task_counts_against_the_capacity() {
         let mut given = given(1);
         // Upstream's delay is one nanosecond; ours count microseconds.
         let blocker = given.executor.schedule(Job::Run("blocker"), 1);
         capacity_behind(blocker, given, Some(1_000));
     }
 
+    /// Upstream's `testShutdown`.
     #[test]
-    fn test_shutdown() {
+    fn a_shutdown_discards_tasks_that_are_not_yet_due() {
         let mut given = given(1);
         let late = given.executor.schedule(Job::Run("late"), 1_000 * SECOND_US).expect("room");
         given.executor.shutdown();
@@ -385,7 +406,7 @@ mod differences {
     }
 
     #[test]
-    fn mock_time_stands_still_and_real_time_passes() {
+    fn only_the_native_executors_clock_advances_by_itself() {
         let mut mock = MockEventExecutor::<Job>::default();
         mock.schedule(Job::Value(1), 1).expect("it is open");
         for _ in 0..1_000 {
@@ -417,7 +438,7 @@ mod differences {
     }
 
     #[test]
-    fn the_native_executor_outlives_a_panic_and_the_mock_passes_it_on() {
+    fn the_native_executor_survives_a_panic_and_the_mock_propagates_it() {
         let mut native = DefaultEventExecutor::<Job>::new(9);
         let (mut inner, seen) = (native.clone(), Seen::default());
         native.serve(move |job| seen.work(&mut inner, job));
@@ -434,7 +455,7 @@ mod differences {
     }
 
     #[test]
-    fn nothing_runs_before_somebody_serves() {
+    fn no_task_runs_before_serve_is_called() {
         let mut native = DefaultEventExecutor::<Job>::new(9);
         let id = native.submit(Job::Value(42)).expect("room");
         assert_eq!(native.outcome(id), Outcome::Pending);
@@ -502,7 +523,7 @@ mod differences {
     }
 
     #[test]
-    fn one_clock_moves_several_mocks() {
+    fn one_clock_drives_several_mocks() {
         let mut time = MockTime::at(0);
         let mut all = [MockEventExecutor::<Job>::default(), MockEventExecutor::default()];
         all[0].schedule(Job::Run("late"), 50).expect("it is open");
@@ -702,7 +723,7 @@ proptest! {
 }
 
 #[test]
-fn a_task_an_hour_away_waits_without_a_thread_being_awake() {
+fn a_task_due_in_an_hour_stays_pending_and_can_be_cancelled() {
     let mut native = DefaultEventExecutor::<Job>::new(1);
     native.serve(|_| Ok(0));
     let id = native.schedule(Job::Value(1), HOUR_US).expect("room");

@@ -110,7 +110,7 @@ fn trials_that_reach_the_limit_are_counted_and_give_no_percentile() {
 }
 
 #[test]
-fn limits_and_unsupported_settings_are_refused_by_name() {
+fn exceeded_limits_and_unsupported_settings_are_rejected_by_name() {
     for (design, path) in [
         (json!({"trials": 10_001}), "trials"),
         (json!({"trials": 0}), "trials"),
@@ -139,7 +139,7 @@ fn a_change_survives_files_and_links_and_marks_the_run() {
 }
 
 #[test]
-fn unsupported_combinations_of_changes_are_refused() {
+fn unsupported_combinations_of_changes_are_rejected() {
     for (settings, says) in [
         (
             json!({"variants": ["volatile_term", "volatile_vote"]}),

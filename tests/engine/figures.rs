@@ -1,4 +1,4 @@
-//! Figures 7 and 8 of the paper as scenarios: made here, kept in `scenarios/`, and stepped through.
+//! Builds Figures 7 and 8 of the paper as the files in `scenarios/`, and steps through them.
 
 use raftwerk::explain::{Because, Question, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
@@ -121,7 +121,7 @@ fn step_through(session: &mut Session, names: &[&str], is_so: impl Fn(&Session) 
 const SEVEN: [&str; 7] = ["L", "a", "b", "c", "d", "e", "f"];
 
 #[test]
-fn figure_7_one_leader_and_six_different_logs() {
+fn figure_7_the_leader_repairs_six_different_logs() {
     let logs: [&[u32]; 7] = [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
         &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -223,7 +223,7 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
 }
 
 #[test]
-fn figure_8_e_an_entry_of_its_own_term_commits_both() {
+fn figure_8_e_an_entry_of_the_current_term_commits_the_earlier_one() {
     let mut session = figure_8("Figure 8 (e): a current-term entry commits earlier entries");
     append(&mut session, 0, 4);
     until(&mut session, "both are committed at once", |session| commit(session, 0) > 0);

@@ -1,4 +1,4 @@
-//! States that Raft has reached get a history that leads to them.
+//! For a state that Raft has reached, the search finds a history that leads to it.
 
 use crate::common::new_run;
 use crate::properties::random::Random;
@@ -121,7 +121,7 @@ fn typed(logs: &[&str]) -> Table {
 }
 
 #[test]
-fn and_the_figures_of_the_paper_have_histories() {
+fn the_figures_of_the_paper_have_histories() {
     let figure_7 = [
         "1 1 1 4 4 5 5 6 6 6",
         "1 1 1 4 4 5 5 6 6",
@@ -146,7 +146,7 @@ fn and_the_figures_of_the_paper_have_histories() {
 }
 
 #[test]
-fn other_states_get_a_reason_or_a_limit() {
+fn a_state_without_a_history_reports_a_reason_or_the_search_limit() {
     let answer = |logs: &[&str]| find(&typed(logs), &mut |_| ());
     assert!(
         matches!(answer(&["1 2", "2 2", "1"]), Answer::Unreachable(it) if matches!(it.problem, Problem::PrefixDiffers { .. }))

@@ -1,6 +1,7 @@
-//! Random runs of both protocols, with every fault at once and voters that change: no promised property is ever broken.
+//! Random runs of both protocols, with every fault at once and with membership changes, violate no safety property.
 //!
-//! Ten million events; `RAFTWERK_EVENTS` sets another number. A failure prints a link that shows it.
+//! The full tier runs ten million events, and `RAFTWERK_EVENTS` sets another number. A failure prints a link that
+//! reproduces it.
 
 use crate::seeds::{cases, sample};
 use raftwerk::hunt::{All, Bounds, Found, Run, Shown, any_record, any_record_without, shrink, small};
@@ -17,7 +18,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 const RUN: u64 = 20_000;
 
 #[test]
-fn ten_million_events_with_every_fault_break_no_promise() {
+fn ten_million_events_with_every_fault_violate_no_safety_property() {
     let wanted = std::env::var("RAFTWERK_EVENTS")
         .map_or(10_000 * u64::from(cases(1_000)), |events| events.parse().expect("a number"));
     let (seeds, checked) = (AtomicU64::new(0), AtomicU64::new(0));
@@ -40,7 +41,7 @@ fn ten_million_events_with_every_fault_break_no_promise() {
 }
 
 #[test]
-fn a_run_that_breaks_a_promise_becomes_small() {
+fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
     for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
         let mut record = any_record(seed);
         record.protocol.switch(rule, false);
@@ -57,7 +58,7 @@ fn a_run_that_breaks_a_promise_becomes_small() {
 }
 
 #[test]
-fn the_runs_do_what_they_are_for() {
+fn the_random_runs_cover_the_intended_protocol_events() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     // This test only counts what the runs reach, so it uses the same seeds in both tiers.
     for seed in 0..100 {
@@ -110,7 +111,7 @@ fn the_runs_do_what_they_are_for() {
 }
 
 #[test]
-fn all_orders_of_what_can_happen_break_nothing_until_a_rule_is_off() {
+fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
     let bounds = Bounds { epochs: 2, writes: 1, restarts: 1 };
     for family in Family::ALL {
         let mut all = All::new(small(family, None).expect("a cluster"), bounds);

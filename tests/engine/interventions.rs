@@ -1,4 +1,4 @@
-//! What people do to a run by hand: each command, one claim at a time.
+//! The effect of each manual action on a run.
 
 use crate::seeds::seeds;
 use raftwerk::executor::NEVER;
@@ -53,7 +53,7 @@ fn flights(session: &Session) -> Vec<(u64, FlightName)> {
 }
 
 #[test]
-fn a_paused_node_does_nothing_and_what_comes_waits_at_its_door() {
+fn a_paused_node_does_nothing_and_its_messages_are_queued() {
     let (mut session, leader) = led(2, 3);
     let paused = other_than(&session, leader);
     act(&mut session, Command::Pause { replica: paused });
@@ -96,7 +96,7 @@ fn a_paused_node_does_nothing_and_what_comes_waits_at_its_door() {
 }
 
 #[test]
-fn a_fast_clock_makes_a_node_impatient_and_survives_a_restart() {
+fn a_fast_clock_shortens_timeouts_and_survives_a_restart() {
     let (mut session, leader) = led(2, 3);
     let fast = other_than(&session, leader);
     let fetch_us = |session: &Session| {
@@ -116,7 +116,7 @@ fn a_fast_clock_makes_a_node_impatient_and_survives_a_restart() {
 }
 
 #[test]
-fn groups_do_not_hear_each_other_and_cuts_stay() {
+fn a_partition_blocks_messages_between_sides_and_leaves_blocked_links_blocked() {
     let (mut session, leader) = led(4, 6);
     let mut groups = Groups::default();
     for id in session.sim().ids().collect::<Vec<_>>() {
@@ -143,7 +143,7 @@ fn groups_do_not_hear_each_other_and_cuts_stay() {
 }
 
 #[test]
-fn a_message_is_delayed_and_two_are_swapped() {
+fn messages_can_be_delayed_and_swapped() {
     let (mut session, _) = led(5, 5);
     while flights(&session).len() < 2 {
         assert!(session.step());
@@ -204,7 +204,7 @@ fn aligned_timeouts_split_the_vote_and_spread_ones_do_not() {
 }
 
 #[test]
-fn a_timer_is_pushed_back_under_its_name() {
+fn a_postponed_timer_keeps_its_event_name() {
     let mut session = Session::open(Record { seed: 9, ..Record::default() }).expect("it opens");
     let timer = session.sim().pending().into_iter().find(|event| matches!(event.name, EventName::Timer { .. }));
     let first = timer.expect("they wait for an election timeout");
@@ -227,7 +227,7 @@ fn set(value: u64) -> Command {
 }
 
 #[test]
-fn a_client_follows_redirects_and_is_told_what_is_committed() {
+fn a_client_follows_redirects_and_is_acknowledged_after_the_commit() {
     let (mut session, leader) = led(2, 5);
     join(&mut session, ClientOptions::default());
     act(&mut session, set(7));
@@ -244,7 +244,7 @@ fn a_client_follows_redirects_and_is_told_what_is_committed() {
 }
 
 #[test]
-fn a_request_nobody_can_take_is_refused_and_one_without_an_answer_is_unknown() {
+fn a_request_is_rejected_without_a_leader_and_has_an_unknown_outcome_without_a_response() {
     let mut session = Session::open(Record { seed: 2, links: LINKS, ..Record::default() }).expect("it opens");
     join(&mut session, ClientOptions { timeout_ms: 200, backoff_ms: 50, attempts: 3, ..ClientOptions::default() });
     act(&mut session, set(1));
@@ -261,7 +261,7 @@ fn a_request_nobody_can_take_is_refused_and_one_without_an_answer_is_unknown() {
 }
 
 #[test]
-fn what_a_cut_off_leader_took_is_overwritten_and_the_client_never_knew() {
+fn a_write_to_an_isolated_leader_is_overwritten_and_its_outcome_stays_unknown_to_the_client() {
     let (mut session, leader) = led(2, 5);
     join(&mut session, ClientOptions { timeout_ms: 500, backoff_ms: 50, attempts: 1, ..ClientOptions::default() });
     act(&mut session, set(1));
@@ -289,7 +289,7 @@ fn what_a_cut_off_leader_took_is_overwritten_and_the_client_never_knew() {
 }
 
 #[test]
-fn a_steady_rate_that_is_too_much_is_said_and_not_suffered() {
+fn an_excessive_request_rate_skips_and_counts_requests_and_keeps_the_queue_bounded() {
     let (mut session, _) = led(2, 3);
     join(&mut session, ClientOptions::default());
     act(&mut session, Command::SetRate { client: 0, every_us: 1_000 });
@@ -309,7 +309,7 @@ fn a_steady_rate_that_is_too_much_is_said_and_not_suffered() {
 }
 
 #[test]
-fn with_hardly_any_latency_time_goes_on_and_none_and_timers_of_zero_are_refused() {
+fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_rejected() {
     for seed in seeds(30) {
         let links = LinkConditions { latency_min_us: 0, latency_max_us: 100, ..LINKS };
         let mut session = Session::open(Record { seed, links, ..Record::default() }).expect("it opens");

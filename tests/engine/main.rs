@@ -9,10 +9,10 @@
 
 #[path = "../common/mod.rs"]
 mod common;
-#[path = "../common/patience.rs"]
-mod patience;
 #[path = "../common/seeds.rs"]
 mod seeds;
+#[path = "../common/sleep.rs"]
+mod sleep;
 #[path = "../common/slow_disks.rs"]
 mod slow_disks;
 #[path = "../common/unsynced.rs"]

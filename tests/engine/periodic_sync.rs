@@ -61,7 +61,7 @@ fn entries(log: &Log) -> Vec<Option<u32>> {
 /// Until its first crash, a run is the same with and without periodic syncs. So the run without them shows what each
 /// disk held at the time of the last sync.
 #[test]
-fn a_crash_leaves_what_a_crash_at_the_time_of_the_last_sync_would_have_left() {
+fn a_crash_leaves_the_disk_as_it_was_at_the_last_sync() {
     let mut losses = 0;
     for seed in seeds(400) {
         let mut random = Stream::of_link(seed, ReplicaId(22), ReplicaId(23));

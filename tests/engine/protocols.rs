@@ -1,4 +1,4 @@
-//! The same scenario under both protocols: the same faults at the same times, and each protocol as if it were alone.
+//! A scenario that is converted to the other protocol has the same faults at the same times.
 
 use crate::common;
 use crate::seeds::{is_quick, seeds};
@@ -43,7 +43,7 @@ fn both_protocols_have_the_same_faults_at_the_same_times() {
 }
 
 #[test]
-fn there_and_back_keeps_seed_links_and_timeouts() {
+fn converting_to_kraft_and_back_keeps_the_seed_links_and_timeouts() {
     let newcomer = Record::newcomer();
     let kraft = newcomer.under(Family::KRaft);
     assert_eq!((kraft.seed, kraft.links, kraft.replicas), (newcomer.seed, newcomer.links, newcomer.replicas));

@@ -1,4 +1,4 @@
-//! Questions about a moment: why a record is not committed, why something was refused.
+//! Questions about a moment of a run, such as why a record is not committed or why a vote was rejected.
 
 use raftwerk::explain::{Because, Question, ask};
 use raftwerk::raft::classic::ClassicSettings;
@@ -27,7 +27,7 @@ fn three() -> Session {
 }
 
 #[test]
-fn why_a_record_is_not_committed() {
+fn the_reason_that_a_record_is_not_committed_follows_its_replication() {
     let mut session = three();
     assert_eq!(why(&session, 0), Because::NoLeader { holders: ids(&[0, 1, 2]) });
     assert_eq!(why(&session, 7), Because::NoSuchEntry);
@@ -46,7 +46,7 @@ fn why_a_record_is_not_committed() {
 }
 
 #[test]
-fn a_record_that_only_a_former_leader_has_will_go() {
+fn a_record_that_only_a_former_leader_has_is_reported_as_missing_from_the_leaders_log() {
     let mut session = three();
     while session.sim().status(ReplicaId(0)).and_then(|it| it.committed).is_none() {
         assert!(session.step());
@@ -68,7 +68,7 @@ fn a_record_that_only_a_former_leader_has_will_go() {
 }
 
 #[test]
-fn why_a_vote_was_refused() {
+fn a_rejected_vote_is_explained_by_the_voters_note() {
     // Two campaign at once.
     let record = from_json(include_str!("../../scenarios/kraft.json")).expect("a good scenario");
     let mut session = Session::open(record).expect("it opens");
@@ -113,7 +113,7 @@ fn candidates_that_have_all_voted_cannot_win_their_term() {
 }
 
 #[test]
-fn answers_look_at_the_time_that_is_shown() {
+fn answers_use_the_time_of_the_playhead() {
     let mut settings = ClassicSettings::default();
     settings.rules.pre_vote = true;
     // Whether the lease of whoever would refuse is over before the next event comes depends on the seed.
@@ -136,7 +136,7 @@ fn answers_look_at_the_time_that_is_shown() {
 }
 
 #[test]
-fn what_was_committed_before_all_restarted_is_safe() {
+fn a_record_committed_before_all_nodes_restarted_is_still_reported_as_committed() {
     let mut session = three();
     while session.sim().ids().any(|id| session.sim().status(id).and_then(|it| it.committed) < Some(3)) {
         assert!(session.step());

@@ -104,7 +104,7 @@ fn no_safe_change_fails_on_a_script_with_restarts_snapshots_or_a_joining_node() 
 }
 
 #[test]
-fn the_scripts_expose_the_changes_that_a_random_search_takes_for_safe() {
+fn the_scripts_expose_the_unsafe_changes_that_a_random_search_misses() {
     for name in ["commit_if_on_all", "use_stale_responses", "change_after_own_entry"] {
         let exposes = |schedule: &Schedule| {
             let mut protocol = schedule.standard();

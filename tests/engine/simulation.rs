@@ -1,8 +1,9 @@
-//! The simulation scenarios of Kafka's `RaftEventSimulationTest`, on links that also lose, double and reorder messages and
-//! fail in one direction, which Kafka's do not.
+//! The scenarios of Kafka's `RaftEventSimulationTest`. Unlike Kafka's, the links here also lose, duplicate and reorder
+//! messages, and fail in one direction.
 //!
-//! Each scenario has two phases: faults, with all safety properties checked after every event; then none, and progress
-//! within a stated time. A failure prints the seed, the position and a link that shows it.
+//! Each scenario has two phases. The first injects faults and checks all safety properties after every event. The
+//! second has no faults, and requires progress within a stated time. A failure prints the seed, the position and a link
+//! that reproduces it.
 
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::{KRaftSettings, Note};
@@ -521,7 +522,7 @@ const SCENARIOS: [Scenario; 10] = [
 ];
 
 #[test]
-fn all_scenarios_over_200_seeds() {
+fn every_scenario_stays_safe_and_makes_progress_over_200_seeds() {
     let work: Vec<(Scenario, u64)> =
         seeds(200).flat_map(|seed| SCENARIOS.into_iter().map(move |scenario| (scenario, seed))).collect();
     let next = Mutex::new(0);

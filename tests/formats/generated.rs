@@ -1,10 +1,10 @@
-//! Files that are made from code are what the code makes. `cargo xtask fix` writes them anew.
+//! The generated files are up to date. `cargo xtask fix` regenerates them.
 
 use raftwerk_course::files::check;
 use std::path::Path;
 
 #[test]
-fn the_links_on_file_are_their_scenarios() {
+fn the_stored_links_encode_their_scenarios() {
     for name in ["newcomer", "kraft", "figure-7", "figure-8d"] {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scenarios/{name}.json"));
         let text = std::fs::read_to_string(path).expect("the file is there");
@@ -16,7 +16,7 @@ fn the_links_on_file_are_their_scenarios() {
 
 /// Bundled scenarios and links replay with matching digests.
 #[test]
-fn every_scenario_and_link_on_file_opens_without_a_warning() {
+fn every_stored_scenario_and_link_opens_without_a_warning() {
     use raftwerk::scenario::{from_json, link};
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &Path| std::fs::read_to_string(path).expect("the file is there");
@@ -44,7 +44,7 @@ fn every_scenario_and_link_on_file_opens_without_a_warning() {
 
 /// A cluster of 25 with a leader, and a client that appends twenty records a second for half a minute.
 #[test]
-fn the_busy_link_is_what_the_page_is_measured_with() {
+fn the_benchmark_link_is_up_to_date() {
     use raftwerk::scenario::Record;
     use raftwerk::session::Session;
     use raftwerk::sim::Command;

@@ -1,4 +1,4 @@
-//! Every file in `scenarios/` is a good scenario, written the way this code writes it, and runs.
+//! Every file in `scenarios/` is valid, has the formatting of `to_json`, and runs.
 
 use raftwerk::raft::RoleKind;
 use raftwerk::scenario::{from_json, to_json};
@@ -58,7 +58,7 @@ fn bad_input_names_its_field() {
 }
 
 #[test]
-fn starts_that_contradict_themselves_name_their_field() {
+fn inconsistent_initial_states_name_their_field() {
     use raftwerk::raft::ProtocolSettings;
     use raftwerk::raft::ReplicaId;
     use raftwerk::raft::kraft::KRaftSettings;
@@ -121,7 +121,7 @@ fn starts_that_contradict_themselves_name_their_field() {
 }
 
 #[test]
-fn seeds_of_64_bits_are_told_apart() {
+fn seeds_that_differ_beyond_53_bits_give_different_runs() {
     let run = |seed| {
         let mut session = Session::open(raftwerk::scenario::Record { seed, ..Default::default() }).expect("it opens");
         for _ in 0..50 {

@@ -1,18 +1,18 @@
-//! A differential test against the crate `raft`, which is TiKV's port of etcd's Raft.
+//! A differential test against the crate `raft` (raft-rs), which is TiKV's port of etcd's Raft.
 //!
-//! The same random schedules of campaigns, deliveries, losses, crashes and writes go through it and through the servers here.
-//! Roles, terms, votes and logs agree after each event, and so does what is committed after each exchange between a leader and
-//! others.
+//! Both implementations run the same random schedules of elections, deliveries, lost messages, crashes and writes.
+//! Roles, terms, votes and logs must agree after each event, and commit indices after each exchange between a leader
+//! and its followers.
 //!
-//! Both send other messages to replicate: there a heartbeat carries no place in the log, and its answer makes the leader send
-//! what is missing. So votes travel one by one, and an exchange goes on until nothing more is to be said. Where the two do not
-//! mean the same, the schedule goes around it:
+//! They replicate with different messages. In raft-rs, a heartbeat carries no log position, and its response makes the
+//! leader send the missing entries. Votes are therefore delivered one by one, while an exchange continues until no
+//! message is left. The schedule avoids these remaining differences:
 //!
-//! | here, as in the paper | there |
+//! | This engine, as in the paper | raft-rs |
 //! | --- | --- |
-//! | a message of an older term is refused, and the answer tells the sender the later term | it is dropped, and the sender learns nothing |
-//! | a follower that has not voted in its term may vote although it knows the leader | it refuses |
-//! | commitIndex is forgotten by a crash | it is on disk |
+//! | A message from an earlier term is rejected with the current term. | It is dropped without a response. |
+//! | A follower that knows its term's leader but has not voted may still vote. | It rejects the request. |
+//! | commitIndex is lost in a crash. | It is persisted. |
 
 use super::lab::{Lab, settings};
 use crate::seeds::seeds;
@@ -231,7 +231,7 @@ impl Both {
 }
 
 #[test]
-fn another_implementation_comes_to_the_same() {
+fn the_engine_agrees_with_raft_rs_on_random_schedules() {
     let (mut leaders, mut commits) = (0, 0);
     for seed in seeds(1_000) {
         let random = Stream::of_link(seed, ReplicaId(5), ReplicaId(6));

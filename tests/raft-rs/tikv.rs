@@ -1,4 +1,5 @@
-//! Real servers that nobody here wrote: the crate `raft`, TiKV's. They lose messages, restart and write, and print what they do.
+//! Checks traces of independent implementations: TiKV's crate `raft`, with lost messages, restarts and writes, and a
+//! stored trace of openraft.
 
 use crate::seeds::seeds;
 use raft::eraftpb::{Message, MessageType};
@@ -151,7 +152,7 @@ impl Cluster {
 }
 
 #[test]
-fn the_servers_of_tikv_are_accused_of_nothing() {
+fn traces_of_raft_rs_have_no_findings() {
     for seed in seeds(60) {
         let mut cluster = Cluster::new(seed);
         (0..1_000).for_each(|_| cluster.step());
@@ -164,7 +165,7 @@ fn the_servers_of_tikv_are_accused_of_nothing() {
 }
 
 #[test]
-fn a_trace_of_theirs_that_was_kept_is_still_read_to_its_end() {
+fn the_stored_raft_rs_trace_is_read_completely_and_has_no_findings() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../trace/tikv.ndjson");
     if crate::generated_files::is_updating() {
         let mut cluster = Cluster::new(1);
@@ -180,7 +181,7 @@ fn a_trace_of_theirs_that_was_kept_is_still_read_to_its_end() {
 /// `tests/openraft` has made this trace, with seed 28. One of its servers drops an answer that comes too late, and with it the later
 /// term that it names.
 #[test]
-fn the_servers_of_openraft_are_accused_of_nothing() {
+fn the_stored_openraft_trace_has_no_findings() {
     let text = include_str!("../trace/openraft.ndjson");
     let trace = read(text, "").expect("a trace");
     assert_eq!((trace.names.len(), trace.events.len()), (3, text.lines().count()));

@@ -137,7 +137,7 @@ fn is_true(sentence: &str, first: &Session, session: &Session) -> bool {
 }
 
 #[test]
-fn what_the_goal_lacks_is_true_throughout_random_attempts() {
+fn the_unmet_goal_is_described_correctly_throughout_random_attempts() {
     let mut state = 1_usize;
     let mut below = |count: usize| {
         state = state * 75 % 65_537;

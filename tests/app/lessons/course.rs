@@ -59,7 +59,7 @@ fn the_course_uses_no_term_before_it_introduces_it() {
 }
 
 #[test]
-fn every_lesson_asks_why_and_neither_length_nor_place_reveals_the_answer() {
+fn every_lesson_asks_why_and_neither_length_nor_position_reveals_the_answer() {
     let [english, chinese] = [("en", "Why"), ("zh", "为什么")].map(|(code, why)| {
         let (mut places, mut longest) = (Vec::new(), 0);
         for Unit { lesson, follow_ups, .. } in course(code) {

@@ -41,7 +41,7 @@ fn a_wrong_term_does_not_count_against_the_log_comparison() {
 }
 
 #[test]
-fn each_field_of_an_append_answer_has_its_rule() {
+fn each_field_of_an_append_entries_answer_has_its_rule() {
     for (case, rules) in [
         (Case::StaleLeader, ["leader-term", "higher-term", "leader-term", "leader-term"]),
         (Case::MissingEntry, ["consistency", "higher-term", "consistency", "consistency"]),
@@ -115,7 +115,7 @@ fn a_missed_term_brings_up_higher_terms_until_they_are_answered_correctly() {
 }
 
 #[test]
-fn progress_stored_by_version_1_1_opens_whole() {
+fn progress_stored_by_version_1_1_opens_without_loss() {
     for (kind, rules) in [
         (Kind::Vote, "current-term one-vote up-to-date higher-term"),
         (Kind::Append, "leader-term consistency conflict append follower-commit"),

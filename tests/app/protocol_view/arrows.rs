@@ -33,7 +33,7 @@ fn covers(arrow: &Arrow, at: Point) -> bool {
 }
 
 #[test]
-fn a_label_stands_at_the_drawn_part_of_its_arrow_and_stays_there() {
+fn a_label_stays_on_the_drawn_part_of_its_arrow() {
     let (mut floors, mut previous, mut labels) = (BTreeMap::new(), Arrows::default(), 0);
     let mut flickers = 0;
     random_schedules(|session, context| {

@@ -1,4 +1,4 @@
-//! Runs that are scheduled by hand.
+//! Manually scheduled runs.
 
 use crate::seeds::sample;
 use raftwerk::page::protocol::{Bulk, Scope};

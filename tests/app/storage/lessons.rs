@@ -1,4 +1,4 @@
-//! The reader's place in a lesson or a log.
+//! The reader's position in a lesson or a log.
 
 use crate::storage::tab::{Origin, Tab};
 use raftwerk::lesson::{Guess, LessonStart, Stage};

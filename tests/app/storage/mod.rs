@@ -1,4 +1,4 @@
-//! What survives reloads, other tabs, failing storage and upgrades; and input and exports that must lose nothing.
+//! Stored data survives reloads, other tabs, failing storage and upgrades. Imports and exports lose nothing.
 
 mod documents;
 mod edit_sequences;

@@ -46,7 +46,7 @@ fn can_start(tab: &Tab) -> bool {
 }
 
 #[test]
-fn only_a_confirmation_releases_an_inferred_table() {
+fn an_inferred_table_can_be_used_only_after_confirmation() {
     let detours: [fn(&mut Tab); 8] = [
         |tab| {
             *tab = Tab::new(&tab.browser.origin);
@@ -107,7 +107,7 @@ fn a_violation_is_reported_only_for_a_confirmed_table() {
 }
 
 #[test]
-fn text_without_logs_holds_the_earlier_table_until_it_is_deleted() {
+fn text_without_logs_blocks_the_earlier_table_until_the_text_is_deleted() {
     let mut tab = editor();
     tab.write_logs("Figure 7");
     assert!(!can_start(&tab));

@@ -26,7 +26,7 @@ fn upgraded_tab() -> Tab {
 }
 
 #[test]
-fn drafts_open_whole_and_are_edited_in_place() {
+fn drafts_open_without_loss_and_are_edited_in_place() {
     let mut tab = upgraded_tab();
     assert!(tab.page.author.is_active);
     tab.reload();
@@ -48,7 +48,7 @@ fn drafts_open_whole_and_are_edited_in_place() {
 }
 
 #[test]
-fn the_table_opens_whole_at_any_moment() {
+fn the_table_opens_without_loss_at_any_moment() {
     let mut tab = upgraded_tab();
     tab.step(5);
     tab.reload();
@@ -65,7 +65,7 @@ fn the_table_opens_whole_at_any_moment() {
 }
 
 #[test]
-fn progress_opens_whole() {
+fn progress_opens_without_loss() {
     let mut tab = upgraded_tab();
     assert_eq!(finished(&tab.browser), ["who-leads"]);
     assert_eq!(Progress::default().totals(Kind::Vote, &tab.browser), (2, 3));

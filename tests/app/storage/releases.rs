@@ -162,7 +162,7 @@ fn the_deleted_walkthrough_can_be_restored() {
 }
 
 #[test]
-fn progress_and_preferences_open_whole() {
+fn progress_and_preferences_open_without_loss() {
     for version in VERSIONS {
         let mut tab = upgraded_tab(version);
         assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_close), (Wish::Yes, false));
@@ -177,7 +177,7 @@ fn progress_and_preferences_open_whole() {
 }
 
 #[test]
-fn the_links_to_the_table_and_the_walkthrough_open_whole() {
+fn the_links_to_the_table_and_the_walkthrough_open_without_loss() {
     for version in VERSIONS {
         assert_table_is_whole(&Tab::at(&Origin::default(), &fragment(version, "table")));
         let mut reader = Tab::at(&Origin::default(), &fragment(version, "walkthrough"));

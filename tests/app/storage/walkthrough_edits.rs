@@ -126,7 +126,7 @@ fn typing_is_undone_by_bursts() {
 }
 
 #[test]
-fn the_keys_undo_whichever_was_edited_last() {
+fn the_undo_shortcut_applies_to_the_run_or_draft_that_was_edited_last() {
     let mut tab = draft(&["note"]);
     let is_running = |tab: &Tab| tab.session().sim().replica(ReplicaId(1)).is_some();
     tab.toggle(1);
@@ -159,7 +159,7 @@ fn leaving_an_unsaved_draft_asks_first() {
 }
 
 #[test]
-fn a_draft_survives_a_reload_when_the_tab_has_no_room_for_its_history() {
+fn a_draft_survives_a_reload_when_its_history_exceeds_the_tabs_storage() {
     for max in [1_000, 100] {
         let mut tab = draft(&[&"long ".repeat(300)]);
         tab.browser.tab_item_max = Some(max);
@@ -226,7 +226,7 @@ fn a_dropped_walkthrough_returns_to_its_step() {
 }
 
 #[test]
-fn share_starts_with_what_is_on_screen() {
+fn share_defaults_to_the_displayed_content() {
     let shared = |tab: &mut Tab| {
         tab.show(Panel::Share);
         (tab.page.shared_walkthrough().map(|it| it.steps[0].note.clone()), tab.page.shared_table().cloned())

@@ -1,5 +1,5 @@
-//! Every changed variable, reset timer and sent message is mentioned by an action under *Rules applied*, and what an
-//! action states has happened.
+//! Every changed variable, reset timer and sent message is mentioned by an action under *Rules applied*, and every
+//! listed action has happened.
 
 use super::facts::{id, log, status, those, voter_sets};
 use super::report::Report;

@@ -1,4 +1,4 @@
-//! What the page says about disks and slow work is true, judged by the run's actions and by crashing copies of it.
+//! Checks the page's statements about disks and slow work against the run's actions, and by crashing copies of the run.
 
 use super::facts::{Nodes, Template, id, log, named_nodes, numbers, those};
 use super::report::Report;

@@ -1,4 +1,5 @@
-//! Each "can" of *Who can win* and *Safe entries* can be played, and no continuation refutes a "cannot", "safe" or "never".
+//! Each "can" of *Who can win* and *Safe entries* can be played, and no continuation refutes a "cannot", "safe" or
+//! "never".
 
 use super::facts::{
     delivers, has_role, holders, id, is_running, is_same, leaders, log, named_nodes, numbers, status, suffices, term,

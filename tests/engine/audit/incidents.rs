@@ -1,4 +1,4 @@
-//! Runs as a student makes them: unusual settings, an old harmless fault, and then up to three faults at once.
+//! Runs like those of a student: unusual settings, an old harmless fault, and then up to three faults at once.
 
 use super::blame::number;
 use super::chains;

@@ -1,4 +1,4 @@
-//! Checks the inspector's card for a message against the raw state, and against what its delivery then does.
+//! Checks the inspector's card for a message against the raw state, and against the effect of delivering the message.
 
 use super::report::Report;
 use super::{cases, disks, runs};

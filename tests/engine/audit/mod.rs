@@ -3,7 +3,6 @@
 //! The checks read the English text and the nodes' raw state. They use none of the product's explanations, so a fault
 //! in those cannot hide itself. `RAFTWERK_SEEDS=0..10000` runs more seeds.
 
-mod accounts;
 mod blame;
 mod briefs;
 mod callouts;
@@ -23,6 +22,7 @@ mod losses;
 mod moments;
 mod outcomes;
 mod previews;
+mod regressions;
 mod replicas;
 mod report;
 mod reported;

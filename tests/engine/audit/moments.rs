@@ -1,4 +1,4 @@
-//! Audits what is said about the future of random moments.
+//! Audits the predictions that are made at random moments of a run.
 
 use super::report::Report;
 use super::{commits, disks, outcomes, previews, runs, wording};

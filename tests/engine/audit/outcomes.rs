@@ -1,4 +1,4 @@
-//! Each outcome's run shows what its code and its text say, the counts are those of the random runs, and no continuation
+//! Each outcome's run agrees with its code and its text, the counts are those of the random runs, and no continuation
 //! elects a node that cannot win.
 
 use super::facts::{

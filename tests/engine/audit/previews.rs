@@ -1,4 +1,4 @@
-//! A preview says what its event then does, and begins with the most important effect.
+//! A preview describes the effects of its event, and begins with the most important one.
 
 use super::facts::{Template, has_role, id, log, needed, nodes, status, term, voter_sets};
 use super::report::Report;

@@ -70,7 +70,7 @@ fn pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
 }
 
 #[test]
-fn loyalty_to_a_crashed_leader_ends() {
+fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
     let run = open_link(cases::CRASHED_KRAFT_LEADER);
     let rows = lines(elections(&run));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 3"), "{rows:#?}");
@@ -88,7 +88,7 @@ fn an_unaware_voter_and_a_stale_leader_are_named() {
 }
 
 #[test]
-fn promises_depend_on_their_assumptions() {
+fn safety_guarantees_are_stated_only_while_their_assumptions_hold() {
     let rows = lines(entries(&cases::commit_without_own_term()));
     assert!(rows[1].contains("no guarantee") && !rows[1].contains("never"), "{rows:#?}");
     assert_eq!(lines(entries(&cases::all_copies_wiped())), ["Entry 1: committed · No copy remains of entry 1."]);

@@ -46,7 +46,7 @@ fn a_changed_rule_is_omitted_where_the_standard_rules_give_the_same_answer() {
 }
 
 #[test]
-fn a_fault_that_had_nothing_left_to_break_is_no_cause() {
+fn a_fault_with_no_additional_effect_is_not_a_cause() {
     check(8038, &["the crashes of nodes 1, 2, 4"], &["partition"]);
     check(9141, &["would suffice to end node 2’s leadership of term 1"], &["partition"]);
     check(9101, &["the partition would suffice"], &["crash"]);
@@ -59,7 +59,7 @@ fn a_stall_shows_the_faults_that_the_replays_cannot_decide_on() {
 }
 
 #[test]
-fn failed_elections_show_what_hinders_them() {
+fn failed_elections_name_the_faults_that_prevent_a_win() {
     check(9410, &["50% of the messages", "Node 2 crashes"], &[]);
     check(9358, &["a message takes up to 4"], &[]);
     check(9583, &["Node 2 is still syncing"], &["in flight"]);
@@ -97,7 +97,7 @@ fn a_decreased_term_or_high_watermark_names_its_node() {
 }
 
 #[test]
-fn a_setting_that_was_not_at_work_is_no_cause_beside_a_sufficient_fault() {
+fn an_inactive_setting_is_not_a_cause_beside_a_sufficient_fault() {
     check(9320, &["The partition would suffice"], &["apply"]);
     check(9332, &["the partition would suffice"], &["stall"]);
 }
@@ -151,13 +151,13 @@ fn a_verdict_says_where_the_replay_ends_an_older_cause() {
 }
 
 #[test]
-fn an_unchanged_setting_belongs_to_where_it_began() {
+fn an_unchanged_setting_is_attributed_to_the_event_that_set_it() {
     check(12004, &["From the start, 5%", "From now on, a message takes"], &["From now on, 5%", "loss at event"]);
     check(12010, &["From the start, a message takes up to 4"], &["From now on, a message takes"]);
 }
 
 #[test]
-fn a_cause_that_has_been_healed_does_not_seem_to_last() {
+fn a_chain_mentions_that_a_partition_has_healed() {
     check(12004, &["The network is partitioned", "The network is healed"], &[]);
 }
 

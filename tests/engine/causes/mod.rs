@@ -1,4 +1,4 @@
-//! Chains of causes name the fault that decides, and explain every counterexample.
+//! Chains of causes name the decisive fault, and explain every counterexample.
 
 mod misleading;
 mod reported;
@@ -130,7 +130,7 @@ fn named(session: &Session, chain: &Value) -> Vec<u64> {
 }
 
 #[test]
-fn the_decisive_fault_is_named_and_five_harmless_ones_never() {
+fn the_decisive_fault_is_named_and_five_harmless_ones_are_not() {
     let (wanted, mut runs, mut misses) = (seeds(500).count(), 0, Vec::new());
     for seed in seeds(500).start.. {
         let (family, topic, decisive, others, end_ms) = story(seed);

@@ -107,7 +107,7 @@ fn a_lost_write_is_told_apart_from_its_retry() {
 }
 
 #[test]
-fn a_fault_that_only_shifted_the_timing_is_no_cause() {
+fn a_fault_that_only_shifted_the_timing_is_not_a_cause() {
     check(&open(OLD_DISK_STALL), Some(Topic::Leader), &["crash"], &[]);
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..20).map(move |seed| (family, seed))) {
         let mut session = Session::from_run(new_run(family, 5, seed)).unwrap();
@@ -130,7 +130,7 @@ fn the_headline_and_the_chain_blame_slow_links_and_not_a_harmless_disk() {
 }
 
 #[test]
-fn the_question_beside_a_waiting_write_is_why_it_waits() {
+fn the_default_question_for_a_pending_write_is_why_it_is_not_committed() {
     check(
         &open(WAITING_WRITE),
         None,
@@ -158,7 +158,7 @@ fn a_step_down_ends_with_the_rule_about_higher_terms() {
 }
 
 #[test]
-fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_no_cause() {
+fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() {
     let cuts = (1..4).map(|from| (6_000, Command::SetCut { from: ReplicaId(from), to: LEADER, is_cut: true }));
     let mut session = play(Family::PAPER, 1, &[cuts.collect()], 6_500);
     let durations = Durations::new(0, 0, 0, SyncMode::Background);
@@ -191,7 +191,7 @@ fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
 }
 
 #[test]
-fn a_fault_is_followed_by_its_end() {
+fn a_chain_mentions_the_end_of_a_fault() {
     check(&open(RESTARTED_VOTER), None, &["crash"; 2], &["Node 2 restarts"]);
     check(&open(REPLACED_PARTITION), None, &["partition"], &["into (node 1) and (nodes 2, 3)"]);
     let links = |at_ms, is_cut| {

@@ -11,7 +11,7 @@ fn no_start_entry() -> ClassicSettings {
 }
 
 #[test]
-fn who_gets_the_vote() {
+fn a_vote_requires_an_up_to_date_log_and_no_other_vote_in_the_term() {
     let rows: [(&[u32], LogPosition, bool); 9] = [
         (&[1], (1, 1), true),
         (&[1], (1, 2), true),
@@ -209,7 +209,7 @@ fn figure_8() -> Lab {
 }
 
 #[test]
-fn figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
+fn figure_8_an_entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     let mut lab = figure_8();
     // (c): on three of five, and not committed. S1 itself has forgotten what it knew: commitIndex is volatile.
     assert_eq!((lab.commit(1), lab.commit(2), lab.commit(3)), (0, 1, 1));
@@ -251,7 +251,7 @@ fn figure_8_a_majority_copy_of_an_old_term_is_not_committed() {
 }
 
 #[test]
-fn the_receiver_of_append_entries() {
+fn append_entries_checks_consistency_truncates_conflicts_and_advances_the_commit_index() {
     let follower = || Lab::of(settings(), vec![disk(2, None, &[1, 2]), Disk::default()]);
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
     let rows: [(LogPosition, u64, &[u32], bool, u64, u64); 7] = [
@@ -293,8 +293,8 @@ fn refuses(term: u32, prev: u64, hint: LogPosition) -> ClassicMessage {
 }
 
 #[test]
-fn reordered_answers_never_move_match_or_commit_backwards() {
-    // a: a heartbeat is delayed.
+fn reordered_messages_never_decrease_the_match_index_or_the_commit_index() {
+    // A heartbeat is delayed.
     let mut lab = Lab::empty(no_start_entry(), 3);
     lab.campaign(1);
     lab.deliver_among(&[1, 3]);
@@ -313,7 +313,7 @@ fn reordered_answers_never_move_match_or_commit_backwards() {
     lab.bring(2, 1, answer);
     assert_eq!((lab.progress(1, 2).1, lab.commit(1)), (1, 1));
 
-    // b: rejections for what is known to match.
+    // Late rejections arrive for entries that are known to match.
     let mut lab = Lab::empty(no_start_entry(), 3);
     lab.campaign(1);
     lab.deliver_all();
@@ -333,7 +333,7 @@ fn reordered_answers_never_move_match_or_commit_backwards() {
     lab.deliver_all();
     assert_eq!((lab.progress(1, 2), lab.terms(2)), ((5, 4), vec![1; 4]));
 
-    // c: a new leader knows of less.
+    // A new leader has a lower commit index.
     let mut lab = Lab::empty(settings(), 3);
     lab.campaign(1);
     lab.deliver_all();
@@ -350,8 +350,8 @@ fn reordered_answers_never_move_match_or_commit_backwards() {
     lab.bring(2, 1, append(2, (1, 2), &[], 1));
     assert_eq!(lab.commit(1), 2);
 
-    // d: two appends, entries 1 and 2, then 3, arrive in the other order; the leader is trying out again when the refusal
-    // comes.
+    // Two requests, with entries 1 and 2 and with entry 3, arrive in reverse order. The leader is probing again when
+    // the rejection arrives.
     let mut lab = Lab::empty(no_start_entry(), 2);
     lab.campaign(1);
     lab.deliver_all();
@@ -395,7 +395,7 @@ fn reordered_answers_never_move_match_or_commit_backwards() {
 }
 
 #[test]
-fn backtracking_the_exact_number_of_refusals() {
+fn each_backtracking_strategy_needs_the_expected_number_of_rejections() {
     let threes = || [&[1, 2, 2][..], &[3; 8]].concat();
     #[expect(clippy::type_complexity, reason = "the columns of the case's table")]
     let rows: [(Vec<u32>, Vec<u32>, [usize; 3], Option<u64>); 8] = [
@@ -437,7 +437,7 @@ fn backtracking_the_exact_number_of_refusals() {
 }
 
 #[test]
-fn duelling_candidates_and_pre_candidates() {
+fn a_candidate_with_a_stale_log_deposes_the_leader_only_without_pre_vote() {
     for has_pre_vote in [false, true] {
         // The pre-vote half needs no lease: by then nobody has heard from the leader within the shortest timeout.
         let rules = Rules { pre_vote: has_pre_vote, no_op: true, ..Rules::default() };
@@ -483,7 +483,7 @@ fn duelling_candidates_and_pre_candidates() {
 }
 
 #[test]
-fn check_quorum_tick_by_tick() {
+fn check_quorum_protects_an_active_leader_and_makes_an_isolated_one_step_down() {
     // An election timeout of three ticks.
     const TICK_MS: u32 = 100;
     let rules = Rules { check_quorum: true, no_op: true, ..Rules::default() };
@@ -512,7 +512,7 @@ fn check_quorum_tick_by_tick() {
         lab.look(shown);
     };
     let mut lab = led();
-    // (1)
+    // Nodes with an active leader ignore a vote request.
     lab.campaign(2);
     lab.deliver_among(&[1, 2, 3]);
     let ignored =
@@ -520,17 +520,17 @@ fn check_quorum_tick_by_tick() {
     assert_eq!(lab.notes.iter().filter(|line| ignored(line)).count(), 2, "n1 and n3 ignore it");
     assert!(lab.leads(1, 1));
     assert_eq!([1, 2, 3].map(|shown| lab.at(shown).term()), [1, 2, 1]);
-    // (2): whom it heard in this window still counts. What n3 answers is not read, and n2 and n3 do not tick.
+    // Responses from earlier in this period still count. No new ones are delivered, and nodes 2 and 3 are not polled.
     for _ in 0..3 {
         tick(&mut lab, 1);
     }
     assert!(lab.leads(1, 1));
-    // (3)
+    // A whole period passes without a response.
     for _ in 0..3 {
         tick(&mut lab, 1);
     }
     assert_eq!((lab.role(1), lab.at(1).term()), (RoleKind::Follower, 1), "it steps down at its own term");
-    // (4): its heartbeats arrive, and n2 answers with term 2.
+    // Its heartbeats arrive, and node 2 responds with term 2.
     while lab.flights().iter().any(|flight| flight.to == 2) {
         lab.deliver(1, 2);
     }
@@ -538,7 +538,7 @@ fn check_quorum_tick_by_tick() {
     assert_eq!(lab.at(1).term(), 2);
     lab.lose(|_| true);
 
-    // (5) in a run whose clock has not moved for n3.
+    // In a new run, no time has passed, so node 3 still ignores vote requests.
     let mut lab = led();
     lab.campaign(2);
     lab.lose(|_| true);
@@ -573,7 +573,7 @@ fn check_quorum_tick_by_tick() {
 }
 
 #[test]
-fn a_pre_vote_moves_no_term_and_promises_nothing() {
+fn granting_a_pre_vote_changes_neither_the_term_nor_the_vote() {
     let rules = Rules { pre_vote: true, ..Rules::default() };
     let mut lab =
         Lab::of(ClassicSettings { rules, ..settings() }, vec![disk(2, None, &[1]), Disk::default(), Disk::default()]);
@@ -599,7 +599,7 @@ fn a_pre_vote_moves_no_term_and_promises_nothing() {
 }
 
 #[test]
-fn an_answer_that_matches_more_than_before_moves_match_and_no_other_does() {
+fn the_match_index_never_decreases_or_exceeds_the_leaders_log() {
     let mut lab = Lab::empty(settings(), 3);
     lab.campaign(1);
     lab.deliver_all();
@@ -613,7 +613,7 @@ fn an_answer_that_matches_more_than_before_moves_match_and_no_other_does() {
 }
 
 #[test]
-fn a_lease_does_not_speak_against_its_own_holder() {
+fn a_follower_with_an_active_leader_grants_a_pre_vote_only_to_that_leader() {
     let rules = Rules { pre_vote: true, ..Rules::default() };
     let mut lab = Lab::empty(ClassicSettings { rules, ..settings() }, 3);
     lab.campaign(1);
@@ -628,7 +628,7 @@ fn a_lease_does_not_speak_against_its_own_holder() {
 }
 
 #[test]
-fn a_refusal_belongs_to_the_request_it_answers() {
+fn a_rejection_of_an_earlier_vote_request_does_not_count_in_the_current_election() {
     let refused = ClassicMessage::Vote { term: 3, asked: 2, granted: false, pre_vote: false };
     let disks = vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), disk(1, None, &[])];
     let mut lab = Lab::of(settings(), disks);
@@ -645,7 +645,7 @@ fn a_refusal_belongs_to_the_request_it_answers() {
 }
 
 #[test]
-fn an_answer_of_an_earlier_term_says_nothing_about_this_one() {
+fn an_append_entries_response_from_an_earlier_term_is_ignored() {
     let disks = vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), Disk::default()];
     let mut lab = Lab::of(no_start_entry(), disks);
     lab.campaign(1);

@@ -1,7 +1,7 @@
-//! Snapshots, members, leadership transfer, reads and sessions, as scripted scenarios.
+//! Snapshots, membership changes, leadership transfer, reads and client sessions, as scripted scenarios.
 //!
-//! Unless a row says otherwise there are three servers with empty disks, and after `T1 *` server 1 leads term 1, all logs are
-//! [1], it knows commit 1, and the others learn that with the next message.
+//! Unless a test says otherwise, there are three nodes with empty disks. After `T1 *`, node 1 leads term 1, every log
+//! is `[1]`, and the leader's commit index is 1. The followers learn that from the next message.
 
 use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{ReplicaSet, RoleKind};
@@ -27,7 +27,7 @@ fn sessions(most: u8) -> [Play; 2] {
 }
 
 #[test]
-fn raft_s01_a_snapshot_stands_for_what_was_applied() {
+fn a_snapshot_replaces_the_applied_entries() {
     every_form(three(), |it| {
         it.play("T1 * P1x2 * H1 * snap2");
         assert_eq!((it.snapshot(2), it.x(2), it.log(2), it.at(2).last()), (Some((1, 3)), Some(2), vec![], (1, 3)));
@@ -36,7 +36,7 @@ fn raft_s01_a_snapshot_stands_for_what_was_applied() {
 }
 
 #[test]
-fn raft_s02_snapshots_are_taken_every_so_many_entries() {
+fn snapshots_are_taken_at_the_configured_interval() {
     every_form(both(3, |raft| raft.snapshot_every = 4), |it| {
         it.play("T1 * P1x4 * H1 *");
         (1..=3).for_each(|id| assert_eq!((it.snapshot(id), it.log(id)), (Some((1, 4)), vec![1])));
@@ -46,7 +46,7 @@ fn raft_s02_snapshots_are_taken_every_so_many_entries() {
 }
 
 #[test]
-fn raft_s03_what_is_not_committed_stays() {
+fn a_snapshot_leaves_uncommitted_entries_in_the_log() {
     every_form(three(), |it| {
         it.play("T1 * P1x2 1>2 1>2 snap2");
         assert_eq!((it.commit(2), it.snapshot(2), it.log(2)), (1, Some((1, 1)), vec![1, 1]));
@@ -54,7 +54,7 @@ fn raft_s03_what_is_not_committed_stays() {
 }
 
 #[test]
-fn raft_s04_some_entries_before_the_snapshot_can_be_kept() {
+fn the_configured_number_of_entries_is_kept_after_a_snapshot() {
     every_form(both(3, |raft| raft.snapshot_keep = 2), |it| {
         it.play("T1 * P1x4 * snap1");
         assert_eq!((it.snapshot(1), it.log(1), it.base(1)), (Some((1, 5)), vec![1, 1], (1, 3)));
@@ -62,7 +62,7 @@ fn raft_s04_some_entries_before_the_snapshot_can_be_kept() {
 }
 
 #[test]
-fn raft_s05_the_entry_before_the_new_ones_may_be_the_base() {
+fn append_entries_can_start_directly_after_the_leaders_snapshot() {
     every_form(three(), |it| {
         it.play("T1 * P1x2 * H1 * snap1 P1 *");
         assert_eq!((it.commit(1), it.log(2).len(), it.log(3).len()), (4, 4, 4));
@@ -71,7 +71,7 @@ fn raft_s05_the_entry_before_the_new_ones_may_be_the_base() {
 }
 
 #[test]
-fn raft_s06_logs_without_entries_are_compared_by_their_bases() {
+fn fully_compacted_logs_are_compared_by_the_last_entry_of_their_snapshots() {
     every_form(three(), |it| {
         it.play("T1 * P1 * H1 * snap2 snap3 K1 T3 3>2 2>3");
         assert!(it.leads(3, 2));
@@ -80,7 +80,7 @@ fn raft_s06_logs_without_entries_are_compared_by_their_bases() {
 }
 
 #[test]
-fn raft_s07_a_follower_without_anything_gets_the_snapshot_in_chunks() {
+fn an_empty_follower_receives_the_snapshot_in_chunks() {
     every_form(chunks(3), |it| {
         it.play("T1 *12 P1x2 *12 H1 *12 snap1 H1 *");
         assert_eq!((it.chunks(3), it.snapshot(3), it.x(3), it.commit(3)), (vec![0, 1, 2], Some((1, 3)), Some(2), 3));
@@ -88,7 +88,7 @@ fn raft_s07_a_follower_without_anything_gets_the_snapshot_in_chunks() {
 }
 
 #[test]
-fn raft_s08_a_follower_that_ends_at_the_base_needs_no_snapshot() {
+fn a_follower_whose_log_ends_at_the_leaders_snapshot_needs_no_snapshot() {
     every_form(three(), |it| {
         it.play("T1 * P1 * H1 * snap1 cut3 P1 * heal H1 *");
         assert_eq!((it.chunks(3), it.log(3)), (vec![], vec![1; 3]));
@@ -96,7 +96,7 @@ fn raft_s08_a_follower_that_ends_at_the_base_needs_no_snapshot() {
 }
 
 #[test]
-fn raft_s09_a_lost_chunk_goes_again_with_each_heartbeat() {
+fn a_lost_snapshot_chunk_is_resent_with_each_heartbeat() {
     every_form(chunks(3), |it| {
         it.play("T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3 3>1 1>3x H1 H1 *");
         assert_eq!((it.chunks(3), it.snapshot(3)), (vec![0, 1, 1, 1, 2], Some((1, 2))));
@@ -104,7 +104,7 @@ fn raft_s09_a_lost_chunk_goes_again_with_each_heartbeat() {
 }
 
 #[test]
-fn raft_s10_a_new_leader_sends_its_own_snapshot_from_the_start() {
+fn a_new_leader_sends_its_own_snapshot_from_the_first_chunk() {
     every_form(chunks(3), |it| {
         it.play("T1 *12 P1 *12 H1 *12 snap1 snap2 H1 1>3 3>1 1>3 3>1 x K1 T2 *");
         assert!(it.leads(2, 2));
@@ -113,7 +113,7 @@ fn raft_s10_a_new_leader_sends_its_own_snapshot_from_the_start() {
 }
 
 #[test]
-fn raft_s11_a_restart_forgets_the_chunks_that_were_stored() {
+fn a_restart_discards_a_partially_received_snapshot() {
     every_form(chunks(3), |it| {
         it.play("T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3 3>1 K3 U3 *");
         assert_eq!((it.chunks(3), it.snapshot(3)), (vec![0, 1, 0, 1, 2], Some((1, 2))));
@@ -121,7 +121,7 @@ fn raft_s11_a_restart_forgets_the_chunks_that_were_stored() {
 }
 
 #[test]
-fn raft_s12_a_snapshot_takes_the_place_of_entries_that_nobody_else_has() {
+fn an_installed_snapshot_replaces_conflicting_entries() {
     every_form(three(), |it| {
         it.play("T3 * P3x4 x K3 T1 *12 P1x2 *12 H1 *12 snap1 U3 H1 *");
         assert_eq!((it.snapshot(3), it.x(3), it.log(3)), (Some((2, 4)), Some(6), vec![]));
@@ -129,7 +129,7 @@ fn raft_s12_a_snapshot_takes_the_place_of_entries_that_nobody_else_has() {
 }
 
 #[test]
-fn raft_s13_a_snapshot_that_brings_nothing_new_changes_nothing() {
+fn a_snapshot_of_entries_that_the_follower_already_has_is_not_installed() {
     every_form(three(), |it| {
         it.play("T1 * P1x2 1>3=a 1>3=b *12 H1 *12 snap1 H1 1>3 3>1 1>3=c ~a ~b ~c");
         for _ in 0..2 {
@@ -142,7 +142,7 @@ fn raft_s13_a_snapshot_that_brings_nothing_new_changes_nothing() {
 }
 
 #[test]
-fn raft_s14_a_server_starts_from_its_snapshot() {
+fn a_node_restarts_from_its_snapshot() {
     every_form(three(), |it| {
         it.play("T1 * P1x2 * H1 * snap2 P1 * K2 U2");
         assert_eq!((it.commit(2), it.x(2), it.log(2)), (3, Some(2), vec![1]));
@@ -152,7 +152,7 @@ fn raft_s14_a_server_starts_from_its_snapshot() {
 }
 
 #[test]
-fn raft_s15_what_is_below_the_base_agrees() {
+fn a_late_append_entries_that_the_snapshot_covers_changes_nothing() {
     every_form(three(), |it| {
         it.play("T1 * P1 1>2=a ~a * P1 * H1 * snap2 ~a");
         assert_eq!((it.base(2), it.log(2), it.commit(2)), ((1, 3), vec![], 3));
@@ -162,7 +162,7 @@ fn raft_s15_what_is_below_the_base_agrees() {
 }
 
 #[test]
-fn raft_s16_a_leader_ends_the_snapshot_it_began_and_then_sends_the_newer_one() {
+fn a_leader_finishes_sending_a_snapshot_before_it_sends_a_newer_one() {
     every_form(chunks(2), |it| {
         it.play("T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3 3>1 P1 1>2 1>2 2>1 2>1 snap1 *");
         assert_eq!((it.base(1), it.chunks(3), it.snapshot(3)), ((1, 3), vec![0, 1, 0, 1], Some((1, 3))));
@@ -170,7 +170,7 @@ fn raft_s16_a_leader_ends_the_snapshot_it_began_and_then_sends_the_newer_one() {
 }
 
 #[test]
-fn raft_m01_a_new_voter_gets_the_log_first() {
+fn a_new_voter_catches_up_before_it_is_added() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * P1 * add4@1 *");
         assert_eq!(it.said(), ["OK(3)"]);
@@ -179,7 +179,7 @@ fn raft_m01_a_new_voter_gets_the_log_first() {
 }
 
 #[test]
-fn raft_m02_a_configuration_counts_before_it_is_committed() {
+fn a_configuration_takes_effect_before_it_is_committed() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * add4@1 *14");
         assert_eq!((it.members(1).0, it.voters(1), it.commit(1)), (2, vec![1, 2, 3, 4], 1));
@@ -189,7 +189,7 @@ fn raft_m02_a_configuration_counts_before_it_is_committed() {
 }
 
 #[test]
-fn raft_m03_a_leader_changes_nothing_before_an_entry_of_its_term_is_committed() {
+fn a_leader_rejects_membership_changes_until_an_entry_of_its_term_is_committed() {
     every_form(three(), |it| {
         it.play("T1 * K1 T2 2>3 3>2 x rm1@2");
         assert_eq!(it.said(), ["NOT_READY"]);
@@ -199,7 +199,7 @@ fn raft_m03_a_leader_changes_nothing_before_an_entry_of_its_term_is_committed() 
 }
 
 #[test]
-fn raft_m04_one_change_at_a_time() {
+fn a_membership_change_is_rejected_while_another_is_uncommitted() {
     every_form(three(), |it| {
         it.play("T1 * rm3@1 x rm2@1");
         assert_eq!(it.said(), ["BUSY"]);
@@ -207,7 +207,7 @@ fn raft_m04_one_change_at_a_time() {
 }
 
 #[test]
-fn raft_m05_a_change_must_change_one_voter() {
+fn a_single_node_change_must_add_or_remove_exactly_one_voter() {
     every_form(of_which(3, 5), |it| {
         it.play("T1 * add2@1 rm4@1 add45@1");
         assert_eq!(it.said(), ["INVALID"; 3]);
@@ -215,7 +215,7 @@ fn raft_m05_a_change_must_change_one_voter() {
 }
 
 #[test]
-fn raft_m06_a_follower_goes_by_a_configuration_that_is_not_committed() {
+fn a_follower_uses_an_uncommitted_configuration() {
     every_form(three(), |it| {
         it.play("T1 * rm3@1 1>2 x K1 T2");
         assert_eq!(it.voters(2), [1, 2]);
@@ -224,7 +224,7 @@ fn raft_m06_a_follower_goes_by_a_configuration_that_is_not_committed() {
 }
 
 #[test]
-fn raft_m07_a_configuration_goes_with_its_entry() {
+fn a_configuration_is_reverted_when_its_entry_is_truncated() {
     every_form(three(), |it| {
         it.play("T1 * rm3@1 x K1 U1");
         assert_eq!(it.voters(1), [1, 2]);
@@ -234,7 +234,7 @@ fn raft_m07_a_configuration_goes_with_its_entry() {
 }
 
 #[test]
-fn raft_m08_the_latest_configuration_judges_older_entries_too() {
+fn the_latest_configuration_also_decides_whether_earlier_entries_are_committed() {
     every_form(of_which(4, 4), |it| {
         it.play("T1 * P1 1>2 2>1 x");
         assert_eq!(it.commit(1), 1);
@@ -244,7 +244,7 @@ fn raft_m08_the_latest_configuration_judges_older_entries_too() {
 }
 
 #[test]
-fn raft_m09_a_new_voter_that_does_not_answer_is_given_up() {
+fn adding_an_unresponsive_voter_times_out() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * K4 add4@1 +1000");
         assert_eq!((it.said(), it.log(1)), (vec!["TIMEOUT".to_owned()], vec![1]));
@@ -252,7 +252,7 @@ fn raft_m09_a_new_voter_that_does_not_answer_is_given_up() {
 }
 
 #[test]
-fn raft_m10_a_round_that_was_too_long_is_followed_by_another() {
+fn a_slow_catch_up_round_is_followed_by_another() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * learn4@1 * P1x2 1>4=a 1>4=b x add4@1 +600 ~a 4>1");
         assert_eq!(it.log(1).len(), 4);
@@ -262,7 +262,7 @@ fn raft_m10_a_round_that_was_too_long_is_followed_by_another() {
 }
 
 #[test]
-fn raft_m11_a_learner_does_not_count_and_does_not_stand() {
+fn a_learner_neither_counts_towards_a_majority_nor_starts_an_election() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * learn4@1 * P1 1>4 4>1 T4");
         assert_eq!((it.commit(1), it.role(4)), (2, (RoleKind::Follower, 1)));
@@ -270,7 +270,7 @@ fn raft_m11_a_learner_does_not_count_and_does_not_stand() {
 }
 
 #[test]
-fn raft_m12_a_voter_can_become_a_learner() {
+fn a_voter_can_become_a_learner() {
     every_form(three(), |it| {
         it.play("T1 * learn3@1 * P1 1>3 3>1");
         assert_eq!(it.commit(1), 2);
@@ -280,7 +280,7 @@ fn raft_m12_a_voter_can_become_a_learner() {
 }
 
 #[test]
-fn raft_m13_a_removed_server_is_not_told() {
+fn a_removed_node_is_not_notified_of_its_removal() {
     every_form(three(), |it| {
         it.play("T1 * rm3@1 1>2 2>1 x H1");
         assert_eq!((it.commit(1), it.said(), it.voters(3)), (2, vec!["OK(2)".to_owned()], vec![1, 2, 3]));
@@ -289,7 +289,7 @@ fn raft_m13_a_removed_server_is_not_told() {
 }
 
 #[test]
-fn raft_m14_a_leader_can_remove_itself() {
+fn a_leader_can_remove_itself() {
     every_form(of_which(4, 4), |it| {
         it.play("T1 * rm1@1 1>2 2>1");
         assert_eq!((it.commit(1), it.role(1)), (1, (RoleKind::Leader, 1)));
@@ -299,7 +299,7 @@ fn raft_m14_a_leader_can_remove_itself() {
 }
 
 #[test]
-fn raft_m15_whoever_knows_of_no_committed_removal_may_stand() {
+fn a_node_can_start_an_election_until_it_knows_that_its_removal_is_committed() {
     every_form(of_which(2, 2), |it| {
         it.play("T1 * rm1@1 x K1 U1 T2 *");
         assert_eq!(it.leaders(), []);
@@ -311,7 +311,7 @@ fn raft_m15_whoever_knows_of_no_committed_removal_may_stand() {
 }
 
 #[test]
-fn raft_m16_several_voters_change_through_a_joint_configuration() {
+fn a_change_of_several_voters_uses_joint_consensus() {
     every_form(of_which(3, 5), |it| {
         it.play("T1 * set145@1 *145");
         assert_eq!(it.members(1), (2, [vec![1, 4, 5], vec![1, 2, 3], vec![]]));
@@ -323,7 +323,7 @@ fn raft_m16_several_voters_change_through_a_joint_configuration() {
 }
 
 #[test]
-fn raft_m17_a_candidate_needs_a_majority_of_both() {
+fn a_candidate_in_joint_consensus_needs_a_majority_of_both_configurations() {
     every_form(of_which(3, 5), |it| {
         it.play("T1 * set145@1 *145 K1 T4 4>5 5>4");
         assert_eq!(it.role(4), (RoleKind::Candidate, 2));
@@ -333,7 +333,7 @@ fn raft_m17_a_candidate_needs_a_majority_of_both() {
 }
 
 #[test]
-fn raft_m18_a_later_leader_ends_the_change() {
+fn a_new_leader_completes_an_interrupted_joint_consensus() {
     every_form(of_which(3, 5), |it| {
         it.play("T1 * set145@1 *145 K1 T4 *2345");
         assert!(it.leads(4, 2));
@@ -342,7 +342,7 @@ fn raft_m18_a_later_leader_ends_the_change() {
 }
 
 #[test]
-fn raft_m19_a_leader_that_is_not_in_the_new_set_steps_down() {
+fn a_leader_outside_the_new_configuration_steps_down() {
     every_form(of_which(3, 5), |it| {
         it.play("T1 * set245@1 *");
         assert_eq!((it.said(), it.role(1)), (vec!["OK(3)".to_owned()], (RoleKind::Follower, 1)));
@@ -350,7 +350,7 @@ fn raft_m19_a_leader_that_is_not_in_the_new_set_steps_down() {
 }
 
 #[test]
-fn raft_m20_a_cluster_begins_with_one_server() {
+fn a_cluster_can_grow_from_one_node() {
     every_form(of_which(1, 3), |it| {
         it.play("T1");
         assert!(it.leads(1, 1) && it.commit(1) == 1 && !it.flies(1, 2) && !it.flies(1, 3));
@@ -361,7 +361,7 @@ fn raft_m20_a_cluster_begins_with_one_server() {
 }
 
 #[test]
-fn raft_m21_a_server_answers_whoever_asks() {
+fn a_node_votes_for_a_candidate_outside_its_configuration() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * add4@1 *14 K1 T4 *234");
         assert!(it.leads(4, 2));
@@ -369,7 +369,7 @@ fn raft_m21_a_server_answers_whoever_asks() {
 }
 
 #[test]
-fn raft_m22_a_new_voter_may_begin_with_a_snapshot() {
+fn a_new_voter_can_catch_up_from_a_snapshot() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * P1 * H1 * snap1 add4@1 *");
         assert_eq!((it.snapshot(4), it.members(4).0, it.voters(4)), (Some((1, 2)), 3, vec![1, 2, 3, 4]));
@@ -379,7 +379,7 @@ fn raft_m22_a_new_voter_may_begin_with_a_snapshot() {
 }
 
 #[test]
-fn raft_m23_a_server_with_a_new_disk_can_be_removed_and_added() {
+fn a_removed_node_can_rejoin_with_an_empty_disk() {
     every_form(three(), |it| {
         it.play("T1 * P1 * rm3@1 * W3 add3@1 *");
         assert_eq!((it.voters(3), it.log(3)), (vec![1, 2, 3], vec![1; 4]));
@@ -387,7 +387,7 @@ fn raft_m23_a_server_with_a_new_disk_can_be_removed_and_added() {
 }
 
 #[test]
-fn raft_t01_the_target_asks_no_pre_vote_and_is_granted() {
+fn a_transfer_target_wins_despite_pre_vote_and_check_quorum() {
     every_form(both(5, |raft| (raft.rules.pre_vote, raft.rules.check_quorum) = (true, true)), |it| {
         it.play("T1 * H1 * to4@1 *");
         assert!(it.leads(4, 2));
@@ -395,7 +395,7 @@ fn raft_t01_the_target_asks_no_pre_vote_and_is_granted() {
 }
 
 #[test]
-fn raft_t02_the_target_gets_the_log_first() {
+fn a_transfer_target_catches_up_before_its_election() {
     every_form(three(), |it| {
         it.play("T1 * cut3 P1 * heal to3@1 *");
         assert!(it.leads(3, 2));
@@ -404,7 +404,7 @@ fn raft_t02_the_target_gets_the_log_first() {
 }
 
 #[test]
-fn raft_t03_a_leader_that_hands_over_takes_no_writes_and_serves_reads() {
+fn a_leader_rejects_writes_and_serves_reads_during_a_transfer() {
     every_form(three(), |it| {
         it.play("T1 * P1 * cut3 to3@1 P1 R1 *12");
         assert_eq!((it.said(), it.log(1).len()), (vec!["TRANSFERRING(3)".to_owned(), "1".to_owned()], 2));
@@ -412,7 +412,7 @@ fn raft_t03_a_leader_that_hands_over_takes_no_writes_and_serves_reads() {
 }
 
 #[test]
-fn raft_t04_a_transfer_is_given_up() {
+fn a_transfer_to_an_unreachable_node_times_out() {
     every_form(three(), |it| {
         it.play("T1 * cut3 to3@1 x +999 P1");
         assert_eq!(it.said(), ["TRANSFERRING(3)"]);
@@ -422,7 +422,7 @@ fn raft_t04_a_transfer_is_given_up() {
 }
 
 #[test]
-fn raft_t05_a_late_timeout_now_costs_an_election() {
+fn a_late_timeout_now_deposes_the_leader() {
     every_form(three(), |it| {
         it.play("T1 * to2@1 1>2=a x +1000 x P1 *13 ~a *");
         assert_eq!((it.leaders(), it.role(2).1, it.role(1).1), (vec![], 2, 2));
@@ -430,7 +430,7 @@ fn raft_t05_a_late_timeout_now_costs_an_election() {
 }
 
 #[test]
-fn raft_t06_an_older_timeout_now_is_ignored() {
+fn a_timeout_now_from_an_earlier_term_is_ignored() {
     every_form(three(), |it| {
         it.play("T1 * to2@1 1>2=a x K1 T3 *23 ~a");
         assert_eq!((it.leaders(), it.role(2)), (vec![(3, 2)], (RoleKind::Follower, 2)));
@@ -438,7 +438,7 @@ fn raft_t06_an_older_timeout_now_is_ignored() {
 }
 
 #[test]
-fn raft_t07_a_learner_is_no_target() {
+fn a_transfer_to_a_learner_is_rejected() {
     every_form(of_which(3, 4), |it| {
         it.play("T1 * learn4@1 *");
         assert_eq!(it.said(), ["OK(2)"]);
@@ -448,7 +448,7 @@ fn raft_t07_a_learner_is_no_target() {
 }
 
 #[test]
-fn raft_t08_without_a_name_the_best_placed_leads() {
+fn a_transfer_without_a_target_selects_the_most_up_to_date_follower() {
     every_form(three(), |it| {
         it.play("T1 * cut2 P1 * heal to@1 *");
         assert!(it.leads(3, 2));
@@ -456,7 +456,7 @@ fn raft_t08_without_a_name_the_best_placed_leads() {
 }
 
 #[test]
-fn raft_t09_a_follower_passes_the_request_on() {
+fn a_follower_forwards_a_transfer_request_to_the_leader() {
     every_form(three(), |it| {
         it.play("T1 * to3@2 *");
         assert!(it.leads(3, 2));
@@ -464,7 +464,7 @@ fn raft_t09_a_follower_passes_the_request_on() {
 }
 
 #[test]
-fn raft_t10_removing_the_target_ends_the_transfer() {
+fn removing_the_target_aborts_the_transfer() {
     every_form(three(), |it| {
         it.play("T1 * cut3 to3@1 rm3@1 *12");
         assert_eq!((it.said(), it.leads(1, 1)), (vec!["OK(2)".to_owned()], true));
@@ -472,7 +472,7 @@ fn raft_t10_removing_the_target_ends_the_transfer() {
 }
 
 #[test]
-fn raft_r01_a_read_waits_for_a_majority() {
+fn a_read_waits_for_heartbeat_responses_from_a_majority() {
     every_form(three(), |it| {
         it.play("T1 * P1 * R1");
         assert!(it.said().is_empty() && it.flies(1, 2) && it.flies(1, 3));
@@ -482,7 +482,7 @@ fn raft_r01_a_read_waits_for_a_majority() {
 }
 
 #[test]
-fn raft_r02_the_answer_to_an_earlier_heartbeat_proves_nothing() {
+fn a_response_to_an_earlier_heartbeat_does_not_confirm_a_read() {
     every_form(three(), |it| {
         it.play("T1 * P1 * H1 1>2 R1 2>1");
         assert_eq!(it.said(), [""; 0]);
@@ -492,7 +492,7 @@ fn raft_r02_the_answer_to_an_earlier_heartbeat_proves_nothing() {
 }
 
 #[test]
-fn raft_r03_a_new_leader_does_not_know_what_is_committed() {
+fn a_new_leader_delays_reads_until_an_entry_of_its_term_is_committed() {
     every_form(three(), |it| {
         it.play("T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2");
         assert!(it.said().is_empty() && !it.flies(2, 3));
@@ -502,7 +502,7 @@ fn raft_r03_a_new_leader_does_not_know_what_is_committed() {
 }
 
 #[test]
-fn raft_r04_a_deposed_leader_does_not_answer() {
+fn a_deposed_leader_does_not_serve_a_read() {
     every_form(both(3, |raft| raft.rules.check_quorum = true), |it| {
         it.play("T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1");
         assert_eq!((it.said(), it.x(2)), (vec![], Some(2)));
@@ -512,7 +512,7 @@ fn raft_r04_a_deposed_leader_does_not_answer() {
 }
 
 #[test]
-fn raft_r05_a_refusal_counts_for_a_read() {
+fn a_failed_consistency_check_still_confirms_leadership_for_a_read() {
     every_form(three(), |it| {
         it.play("T1 * cut3 P1 * heal R1 1>3 3>1");
         assert_eq!(it.said(), ["1"]);
@@ -520,7 +520,7 @@ fn raft_r05_a_refusal_counts_for_a_read() {
 }
 
 #[test]
-fn raft_r06_with_a_lease_a_read_is_answered_at_once() {
+fn a_read_is_served_immediately_until_the_lease_expires() {
     every_form(leases(), |it| {
         it.play("T1 * P1 * H1 * +908 x R1");
         assert!(it.said() == ["1"] && !it.flies(1, 2));
@@ -530,7 +530,7 @@ fn raft_r06_with_a_lease_a_read_is_answered_at_once() {
 }
 
 #[test]
-fn raft_r07_a_lease_counts_from_when_the_heartbeat_was_sent() {
+fn a_lease_starts_when_the_heartbeat_is_sent() {
     every_form(leases(), |it| {
         it.play("T1 * P1 * +500 1>2=a x +300 x ~a 2>1 +608 x R1");
         assert_eq!(it.said(), ["1"]);
@@ -540,7 +540,7 @@ fn raft_r07_a_lease_counts_from_when_the_heartbeat_was_sent() {
 }
 
 #[test]
-fn raft_r08_whoever_has_told_another_to_stand_has_no_lease() {
+fn a_leader_gives_up_its_lease_when_it_sends_timeout_now() {
     every_form(leases(), |it| {
         it.play("T1 * P1 * H1 * to2@1 x R1");
         assert_eq!(it.said(), [""; 0]);
@@ -554,7 +554,7 @@ fn raft_r08_whoever_has_told_another_to_stand_has_no_lease() {
 }
 
 #[test]
-fn raft_r09_a_server_that_starts_may_have_promised_to_wait() {
+fn with_leases_a_restarted_node_ignores_vote_requests_for_an_election_timeout() {
     every_form(leases(), |it| {
         it.play("T1 * H1 * K2 U2 T3 3>2");
         assert!(!it.flies(2, 3));
@@ -566,7 +566,7 @@ fn raft_r09_a_server_that_starts_may_have_promised_to_wait() {
 }
 
 #[test]
-fn raft_r10_a_later_term_does_not_make_a_server_forget_whom_it_heard() {
+fn with_leases_a_higher_term_does_not_reset_the_last_contact_with_a_leader() {
     every_form(leases(), |it| {
         it.play("T2 2>3=a x T1 T1 * H1 * cut13 T3 x ~a 3>2 T3 3>2");
         assert!(it.leads(1, 2) && it.role(2).1 == 3 && !it.flies(2, 3));
@@ -574,7 +574,7 @@ fn raft_r10_a_later_term_does_not_make_a_server_forget_whom_it_heard() {
 }
 
 #[test]
-fn raft_r11_a_follower_asks_its_leader_and_answers_itself() {
+fn a_follower_serves_a_read_after_obtaining_the_read_index_from_the_leader() {
     every_form(three(), |it| {
         it.play("T1 * P1 * P1 1>2 2>1 x R3");
         assert!(it.said().is_empty() && it.flies(3, 1));
@@ -584,7 +584,7 @@ fn raft_r11_a_follower_asks_its_leader_and_answers_itself() {
 }
 
 #[test]
-fn raft_r12_a_follower_whose_term_rises_gives_up() {
+fn a_follower_fails_its_pending_read_when_its_term_increases() {
     every_form(three(), |it| {
         it.play("T1 * cut13 R3 T2 *23");
         assert_eq!(it.said(), ["NOT_LEADER"]);
@@ -592,7 +592,7 @@ fn raft_r12_a_follower_whose_term_rises_gives_up() {
 }
 
 #[test]
-fn raft_r13_a_follower_without_a_leader_says_so() {
+fn a_follower_without_a_leader_rejects_a_read() {
     every_form(three(), |it| {
         it.play("R3");
         assert_eq!(it.said(), ["NOT_LEADER"]);
@@ -600,7 +600,7 @@ fn raft_r13_a_follower_without_a_leader_says_so() {
 }
 
 #[test]
-fn raft_r14_a_read_can_go_through_the_log() {
+fn a_read_can_be_replicated_as_a_log_entry() {
     every_form(both(3, |raft| raft.reads = Reads::Log), |it| {
         it.play("T1 * P1 * R1 *");
         assert_eq!((it.said(), it.log(1).len()), (vec!["1".to_owned()], 3));
@@ -608,7 +608,7 @@ fn raft_r14_a_read_can_go_through_the_log() {
 }
 
 #[test]
-fn raft_r15_a_server_that_is_alone_answers_at_once() {
+fn a_single_node_cluster_serves_a_read_immediately() {
     every_form(of_which(1, 1), |it| {
         it.play("T1 P1 R1");
         assert_eq!(it.said(), ["1"]);
@@ -616,7 +616,7 @@ fn raft_r15_a_server_that_is_alone_answers_at_once() {
 }
 
 #[test]
-fn raft_c01_a_session_is_named_by_its_entry() {
+fn a_session_id_is_the_index_of_its_registration_entry() {
     every_form(three(), |it| {
         it.play("T1 * reg@1 *");
         assert_eq!(it.said(), ["2"]);
@@ -624,7 +624,7 @@ fn raft_c01_a_session_is_named_by_its_entry() {
 }
 
 #[test]
-fn raft_c02_a_command_that_is_sent_twice_runs_once() {
+fn a_duplicate_command_is_applied_once() {
     every_form(three(), |it| {
         it.play("T1 * reg@1 *");
         it.said();
@@ -634,7 +634,7 @@ fn raft_c02_a_command_that_is_sent_twice_runs_once() {
 }
 
 #[test]
-fn raft_c03_a_number_that_comes_too_late_does_not_run() {
+fn a_command_with_an_outdated_sequence_number_is_not_applied() {
     every_form(three(), |it| {
         it.play("T1 * reg@1 *");
         it.said();
@@ -644,7 +644,7 @@ fn raft_c03_a_number_that_comes_too_late_does_not_run() {
 }
 
 #[test]
-fn raft_c04_a_session_that_nobody_knows() {
+fn a_command_of_an_unknown_session_is_not_applied() {
     every_form(three(), |it| {
         it.play("T1 * 7#1@1 *");
         assert_eq!((it.said(), it.log(1).len(), it.x(1)), (vec!["SESSION_EXPIRED".to_owned()], 2, None));
@@ -657,7 +657,7 @@ fn open(it: &Play, shown: u8) -> Vec<u64> {
 }
 
 #[test]
-fn raft_c05_one_session_too_many_ends_the_oldest() {
+fn exceeding_the_session_limit_evicts_the_oldest_session() {
     every_form(sessions(2), |it| {
         it.play("T1 * reg@1 reg@1 reg@1 * H1 *");
         (1..=3).for_each(|id| assert_eq!(open(it, id), [3, 4]));
@@ -665,7 +665,7 @@ fn raft_c05_one_session_too_many_ends_the_oldest() {
 }
 
 #[test]
-fn raft_c06_a_session_that_was_used_lately_stays() {
+fn a_recently_used_session_is_not_evicted() {
     every_form(sessions(2), |it| {
         it.play("T1 * reg@1 reg@1 * 2#1@1 * reg@1 * H1 *");
         (1..=3).for_each(|id| assert_eq!(open(it, id), [2, 5]));
@@ -673,7 +673,7 @@ fn raft_c06_a_session_that_was_used_lately_stays() {
 }
 
 #[test]
-fn raft_c07_snapshots_hold_the_sessions() {
+fn a_snapshot_includes_the_client_sessions() {
     every_form(three(), |it| {
         it.play("T1 * reg@1 * 2#1@1 * H1 * snap3 K3 U3 T3 *");
         it.said();
@@ -684,7 +684,7 @@ fn raft_c07_snapshots_hold_the_sessions() {
 }
 
 #[test]
-fn raft_c08_a_command_that_was_taken_by_a_deposed_leader_can_be_sent_again() {
+fn a_command_accepted_by_a_deposed_leader_can_be_retried_and_is_applied_once() {
     every_form(three(), |it| {
         it.play("T1 * reg@1 * H1 * cut1");
         it.said();

@@ -1,7 +1,7 @@
-//! Servers as values, with a test in the place of the network and the clock.
+//! A harness for Raft replicas, in which the test controls the network and the clock.
 //!
-//! Servers have the paper's numbers, from 1. What they send waits in order until the test delivers or drops it; whenever
-//! one was touched it looks at its state until nothing more is to be done. Time stands still unless the test moves it.
+//! Nodes count from 1, as in the paper. Sent messages stay queued in order until the test delivers or drops them. After
+//! each input, a node is polled until it has no more work. Time advances only when the test advances it.
 
 use raftwerk_engine::executor::{MICROS_PER_MILLI, NEVER};
 use raftwerk_engine::raft::classic::{

@@ -1,14 +1,14 @@
-//! The paper's Raft, by its sections and by cases.
+//! Tests of Raft as the paper describes it.
 //!
-//! | file | holds |
+//! | File | Content |
 //! | --- | --- |
-//! | `paper` | the rules, in the order of the paper's sections |
-//! | `cases` | situations of other test suites, under their numbers |
-//! | `scripts` | elections, replication and repair as golden scripts: what was done, and what was said |
-//! | `random` | the five safety properties over random runs with every fault, and liveness after |
-//! | `extensions` | snapshots, members, transfer, reads and sessions |
-//! | `switches` | what breaks when a rule of Raft is switched off |
-//! | `lab` | servers as values, with a test in the place of network and clock |
+//! | `paper` | The rules, in the order of the paper's sections |
+//! | `cases` | Edge cases of elections and replication, taken from other test suites |
+//! | `scripts` | Golden transcripts of elections, replication and log repair |
+//! | `random` | The five safety properties in random runs with every fault, and liveness after the faults end |
+//! | `extensions` | Snapshots, membership changes, leadership transfer, reads and client sessions |
+//! | `switches` | The failure that each disabled rule causes |
+//! | `lab` | A harness in which the test controls the network and the clock |
 
 mod cases;
 mod extensions;

@@ -29,7 +29,7 @@ fn has(lab: &Lab, shown: u8, is_it: impl Fn(&Note) -> bool) -> bool {
 // §5.1
 
 #[test]
-fn section_5_1_a_later_term_makes_a_follower_whatever_carries_it() {
+fn section_5_1_any_message_with_a_higher_term_makes_its_receiver_a_follower() {
     let carriers = [
         request_vote(5, (0, 0)),
         ClassicMessage::Vote { term: 5, asked: 5, granted: false, pre_vote: false },
@@ -48,7 +48,7 @@ fn section_5_1_a_later_term_makes_a_follower_whatever_carries_it() {
 }
 
 #[test]
-fn section_5_1_a_message_of_an_older_term_is_refused_with_the_newer_one() {
+fn section_5_1_a_request_from_an_earlier_term_is_rejected_with_the_current_term() {
     let mut lab = Lab::of(plain(), vec![disk(4, None, &[]), Disk::default()]);
     lab.bring(2, 1, request_vote(3, (9, 9)));
     assert!(matches!(lab.take(1, 2), ClassicMessage::Vote { term: 4, granted: false, .. }));
@@ -70,7 +70,7 @@ fn section_5_1_a_message_of_an_older_term_is_refused_with_the_newer_one() {
 // §5.2
 
 #[test]
-fn section_5_2_servers_start_as_followers_and_campaign_when_their_timeout_runs_out() {
+fn section_5_2_nodes_start_as_followers_and_start_an_election_when_they_time_out() {
     let mut lab = Lab::empty(plain(), 5);
     assert!((1..=5).all(|shown| lab.role(shown) == RoleKind::Follower && lab.at(shown).term() == 0));
     assert_eq!(lab.left_ms(1), Some(1_000));
@@ -85,7 +85,7 @@ fn section_5_2_servers_start_as_followers_and_campaign_when_their_timeout_runs_o
 }
 
 #[test]
-fn section_5_2_a_majority_elects_and_the_leader_says_so_at_once() {
+fn section_5_2_a_majority_elects_a_leader_that_sends_heartbeats_immediately() {
     let mut lab = Lab::empty(plain(), 5);
     lab.campaign(1);
     for shown in 2..=5 {
@@ -104,7 +104,7 @@ fn section_5_2_a_majority_elects_and_the_leader_says_so_at_once() {
 }
 
 #[test]
-fn section_5_2_a_candidate_gives_up_to_a_leader_of_its_term_but_not_of_an_older_one() {
+fn section_5_2_a_candidate_steps_down_for_a_leader_of_its_term_but_not_of_an_earlier_one() {
     let mut lab = Lab::empty(plain(), 3);
     lab.campaign(1);
     lab.lose(|_| true);
@@ -116,7 +116,7 @@ fn section_5_2_a_candidate_gives_up_to_a_leader_of_its_term_but_not_of_an_older_
 }
 
 #[test]
-fn section_5_2_a_split_vote_ends_with_another_campaign() {
+fn section_5_2_a_split_vote_is_resolved_by_another_election() {
     let mut lab = Lab::empty(plain(), 4);
     lab.campaign(1);
     lab.campaign(2);
@@ -132,7 +132,7 @@ fn section_5_2_a_split_vote_ends_with_another_campaign() {
 }
 
 #[test]
-fn section_5_2_a_candidate_that_a_majority_refused_waits_or_steps_down_as_set() {
+fn section_5_2_a_candidate_rejected_by_a_majority_waits_or_steps_down_as_configured() {
     for (refused, role) in [(WhenRefused::Waits, RoleKind::Candidate), (WhenRefused::StepsDown, RoleKind::Follower)] {
         let mut lab = Lab::empty(ClassicSettings { refused, ..plain() }, 5);
         lab.campaign(1);
@@ -148,7 +148,7 @@ fn section_5_2_a_candidate_that_a_majority_refused_waits_or_steps_down_as_set() 
 }
 
 #[test]
-fn section_5_2_only_a_granted_vote_and_a_living_leader_start_the_timeout_anew() {
+fn section_5_2_only_a_granted_vote_or_the_current_leader_resets_the_election_timer() {
     let mut lab = Lab::of(plain(), vec![disk(1, None, &[1, 1]), Disk::default(), Disk::default()]);
     lab.pass(400);
     lab.bring(2, 1, request_vote(2, (0, 0)));
@@ -163,7 +163,7 @@ fn section_5_2_only_a_granted_vote_and_a_living_leader_start_the_timeout_anew() 
 }
 
 #[test]
-fn section_5_2_a_lone_server_elects_itself_and_commits_at_once() {
+fn section_5_2_a_single_node_elects_itself_and_commits_immediately() {
     let mut lab = Lab::empty(plain(), 1);
     lab.campaign(1);
     assert!(lab.leads(1, 1));
@@ -194,7 +194,7 @@ fn section_5_3_an_entry_is_sent_to_all_and_committed_once_a_majority_has_it() {
 }
 
 #[test]
-fn section_5_3_one_append_entries_carries_no_more_than_its_batch() {
+fn section_5_3_append_entries_respects_the_batch_size() {
     for (batch, sizes) in [(1, vec![1; 5]), (2, vec![2, 2, 1]), (16, vec![5])] {
         let mut lab = led(ClassicSettings { batch, ..plain() }, 2);
         lab.cut(1, 2, true);
@@ -218,7 +218,7 @@ fn section_5_3_one_append_entries_carries_no_more_than_its_batch() {
 }
 
 #[test]
-fn section_5_3_a_follower_that_was_away_is_brought_up_to_date() {
+fn section_5_3_a_restarted_follower_catches_up() {
     let mut lab = led(plain(), 3);
     lab.crash(3);
     for _ in 0..4 {
@@ -235,7 +235,7 @@ fn section_5_3_a_follower_that_was_away_is_brought_up_to_date() {
 }
 
 #[test]
-fn section_5_3_the_same_append_entries_twice_changes_nothing() {
+fn section_5_3_append_entries_is_idempotent() {
     let mut lab = Lab::empty(plain(), 2);
     for _ in 0..2 {
         lab.bring(2, 1, append(1, (0, 0), &[1, 1], 1));
@@ -247,7 +247,7 @@ fn section_5_3_the_same_append_entries_twice_changes_nothing() {
 }
 
 #[test]
-fn section_5_3_a_follower_that_contradicts_is_overwritten_and_a_leader_never() {
+fn section_5_3_conflicting_entries_are_overwritten_on_a_follower_and_never_on_the_leader() {
     let mut lab = Lab::of(plain(), vec![disk(3, None, &[1, 3]), disk(2, None, &[1, 2, 2]), disk(3, None, &[1, 3])]);
     lab.campaign(1);
     lab.deliver_all();
@@ -262,7 +262,7 @@ fn section_5_3_a_follower_that_contradicts_is_overwritten_and_a_leader_never() {
 // §5.4
 
 #[test]
-fn section_5_4_1_whoever_wins_has_every_committed_entry() {
+fn section_5_4_1_only_a_candidate_with_every_committed_entry_can_win() {
     // Entry 2 is committed on 1 and 2; server 3 lacks it and cannot win.
     let mut lab = Lab::of(plain(), vec![disk(1, None, &[1, 1]), disk(1, None, &[1, 1]), disk(1, None, &[1])]);
     lab.campaign(3);
@@ -274,7 +274,7 @@ fn section_5_4_1_whoever_wins_has_every_committed_entry() {
 }
 
 #[test]
-fn section_5_4_2_entries_of_older_terms_are_committed_only_with_one_of_its_own() {
+fn section_5_4_2_entries_of_earlier_terms_commit_only_with_an_entry_of_the_current_term() {
     let mut lab = Lab::of(plain(), vec![disk(2, None, &[1, 2]), disk(2, None, &[1, 2]), disk(2, None, &[1, 2])]);
     lab.campaign(1);
     lab.deliver_all();
@@ -319,7 +319,7 @@ fn a_no_op_lets_a_new_leader_commit_at_once() {
 }
 
 #[test]
-fn only_the_leader_takes_commands() {
+fn only_the_leader_accepts_commands() {
     let mut lab = led(settings(), 3);
     assert_eq!(lab.append(2), Err(RequestError::Append(AppendError::NotLeader { epoch: 1 })));
     let mut lab_two = led(settings(), 3);
@@ -343,7 +343,7 @@ fn until(session: &mut Session, is_so: impl Fn(&Session) -> bool) {
 }
 
 #[test]
-fn a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
+fn a_client_is_redirected_to_the_leader_and_acknowledged_once_its_command_is_committed() {
     let mut session = session(Record::newcomer());
     until(&mut session, |session| session.leader().is_some());
     let (leader, _) = session.leader().expect("just seen");
@@ -376,7 +376,7 @@ fn a_client_is_sent_to_the_leader_and_told_once_its_command_is_committed() {
 }
 
 #[test]
-fn a_server_that_is_shut_down_stops_at_once() {
+fn a_node_shuts_down_immediately_and_rejects_a_request_to_resign() {
     let mut session = session(Record::newcomer());
     session.act(Command::Shutdown { replica: ReplicaId(1), timeout_ms: 1_000 }).expect("it runs");
     assert_eq!(session.sim().ended(ReplicaId(1)), Some(ShutdownOutcome::Completed));
@@ -390,7 +390,7 @@ fn a_server_that_is_shut_down_stops_at_once() {
 
 /// The light of Election Safety: a server that forgot its vote lets two lead one term.
 #[test]
-fn a_lost_disk_shows_two_leaders_in_one_term() {
+fn a_lost_disk_can_cause_two_leaders_in_one_term() {
     let links = LinkConditions { latency_min_us: 50_000, latency_max_us: 50_000, ..LinkConditions::default() };
     let start = Start { epoch: 0, ..Start::default() };
     let record = Record {

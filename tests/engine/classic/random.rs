@@ -1,8 +1,8 @@
-//! Random runs with every fault at once: the five safety properties hold after each event, what a client was told to be
-//! committed is never lost, and once the faults stop the cluster goes on.
+//! Random runs with every fault at once. The five safety properties hold after each event, no acknowledged write is
+//! lost, and the cluster makes progress once the faults stop.
 //!
-//! Each seed has settings of its own: rules, backtracking, batches, the form of the clients' work. A failure prints the seed,
-//! the position and a link that shows it.
+//! Each seed selects its own rules, backtracking strategy, batch size and executor mode. A failure prints the seed, the
+//! position and a link that reproduces it.
 
 use crate::seeds::seeds;
 use raftwerk::raft::classic::{Backtracking, Cause, ClassicSettings, MessageKind, Note, Rules, WhenRefused};
@@ -348,7 +348,7 @@ fn run(seed: u64) -> Coverage {
 }
 
 #[test]
-fn the_five_properties_hold_over_500_seeds_and_all_goes_on_after() {
+fn the_five_safety_properties_hold_and_the_cluster_recovers_over_500_seeds() {
     let next = Mutex::new(seeds(500));
     let total = Mutex::new(Coverage::new());
     std::thread::scope(|scope| {

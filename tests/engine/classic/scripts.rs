@@ -1,17 +1,19 @@
-//! Golden scripts: what was done, and what was said of it.
+//! Golden transcripts of commands and their narration.
 //!
-//! A line that begins with `>` is done; the lines under it are what the page says of each step, and after `state` what
-//! the servers are. `cargo xtask fix` writes the answers anew; a reviewer reads what changed.
+//! A line that begins with `>` is a command. The lines below it are the page's narration of each step or, after
+//! `state`, the state of each node. `cargo xtask fix` regenerates those lines, so review its diff.
 //!
-//! | line | does |
+//! | Command | Effect |
 //! | --- | --- |
-//! | `cluster 1,1 \| 1 \| -, option ..` | so many servers with logs of these terms; options: `no-op`, `pre-vote`, `check-quorum`, `steps-down`, `term-hint`, `two-sided-hint`, `batch n` |
-//! | `campaign n`, `beat n` | its election timeout, or its next heartbeat, is due now |
-//! | `append n` | a client appends one command there |
-//! | `deliver a>b`, `deliver` | the first message from one to another; everything, and what comes of it |
-//! | `drop a>b` | the first message from one to another is lost |
-//! | `crash n`, `restart n`, `cut a>b`, `heal` | faults |
-//! | `state`, `why i` | shows the servers; why the entry at an index is not committed |
+//! | `cluster 1,1 \| 1 \| -, option ..` | Starts one node per log; each number is the term of an entry |
+//! | `campaign n`, `beat n` | Fires the election timer or the heartbeat timer of node `n` |
+//! | `append n` | Appends one client command at node `n` |
+//! | `deliver a>b`, `deliver` | Delivers the first message from `a` to `b`, or all messages until none is in flight |
+//! | `drop a>b` | Drops the first message from `a` to `b` |
+//! | `crash n`, `restart n`, `cut a>b`, `heal` | Injects or ends a fault |
+//! | `state`, `why i` | Prints the nodes' states, or why the entry at index `i` is not committed |
+//!
+//! The options are `no-op`, `pre-vote`, `check-quorum`, `steps-down`, `term-hint`, `two-sided-hint` and `batch n`.
 
 use raftwerk::explain::{Question, ask};
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, WhenRefused};
@@ -180,16 +182,16 @@ fn play(name: &str) {
 }
 
 #[test]
-fn elections() {
+fn elections_match_their_transcript() {
     play("elections.txt");
 }
 
 #[test]
-fn replication() {
+fn replication_matches_its_transcript() {
     play("replication.txt");
 }
 
 #[test]
-fn repair() {
+fn log_repair_matches_its_transcript() {
     play("repair.txt");
 }

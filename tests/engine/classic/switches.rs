@@ -1,5 +1,5 @@
-//! Why each rule of Raft is needed. The same events are played with the rule and without it, or with a fault and
-//! without it: with the rule nothing breaks.
+//! Shows why each rule of Raft is needed. Each test plays the same events with and without a rule or a fault. Only
+//! the run without the rule, or with the fault, goes wrong.
 
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
 use raftwerk::raft::{Form, ProtocolSettings, RoleKind};
@@ -44,46 +44,46 @@ macro_rules! switches {
 }
 
 switches! {
-    raft_f01_one_vote: OneVote;
-    raft_f02_vote_on_disk: VoteOnDisk;
-    raft_f03_entries_on_disk: EntriesOnDisk;
-    raft_f04_compare_logs: CompareLogs;
-    raft_f05_count_own_term: CountOwnTerm;
-    raft_f06_check_prev: CheckPrev;
-    raft_f07_cut_at_conflict: CutAtConflict;
-    raft_f08_refuse_old_term: RefuseOldTerm;
-    raft_f09_keep_known: KeepKnown;
-    raft_f10_sessions_in_snapshot: SessionsInSnapshot;
-    raft_f11_config_from_log: ConfigFromLog;
-    raft_f12_config_rolls_back: ConfigRollsBack;
-    raft_f13_one_change: OneChange;
-    raft_f14_change_after_own_entry: ChangeAfterOwnEntry;
-    raft_f15_joint: Joint;
-    raft_f16_both_majorities: BothMajorities;
-    raft_f17_removed_does_not_count: RemovedDoesNotCount;
-    raft_f18_round_for_reads: RoundForReads;
-    raft_f19_own_entry_for_reads: OwnEntryForReads;
-    raft_f20_lease_needs_votes: LeaseNeedsVotes;
-    raft_f21_lease_and_restart: LeaseAndRestart;
-    raft_f22_lease_and_terms: LeaseAndTerms;
-    raft_f23_lease_and_transfer: LeaseAndTransfer;
-    raft_f25_run_once: RunOnce;
+    safety_requires_one_vote_per_term: OneVote;
+    safety_requires_persisting_a_vote_before_sending_it: VoteOnDisk;
+    safety_requires_persisting_entries_before_acknowledging_them: EntriesOnDisk;
+    safety_requires_the_election_restriction: CompareLogs;
+    safety_requires_counting_replicas_only_for_entries_of_the_current_term: CountOwnTerm;
+    safety_requires_the_consistency_check: CheckPrev;
+    safety_requires_truncating_only_at_a_conflict: CutAtConflict;
+    safety_requires_rejecting_append_entries_from_an_earlier_term: RefuseOldTerm;
+    safety_requires_ignoring_a_snapshot_of_known_entries: KeepKnown;
+    safety_requires_client_sessions_in_snapshots: SessionsInSnapshot;
+    safety_requires_using_the_latest_configuration_in_the_log: ConfigFromLog;
+    safety_requires_reverting_a_truncated_configuration: ConfigRollsBack;
+    safety_requires_one_membership_change_at_a_time: OneChange;
+    safety_requires_a_commit_in_the_current_term_before_a_membership_change: ChangeAfterOwnEntry;
+    safety_requires_joint_consensus_to_change_several_voters: Joint;
+    safety_requires_both_majorities_in_joint_consensus: BothMajorities;
+    safety_requires_that_a_removed_leader_does_not_count_itself: RemovedDoesNotCount;
+    reads_require_a_round_of_heartbeats: RoundForReads;
+    reads_require_a_commit_in_the_current_term: OwnEntryForReads;
+    leases_require_ignoring_vote_requests_while_a_leader_is_active: LeaseNeedsVotes;
+    leases_require_a_restarted_node_to_assume_an_active_leader: LeaseAndRestart;
+    leases_require_remembering_leader_contact_across_terms: LeaseAndTerms;
+    leases_must_end_with_a_leadership_transfer: LeaseAndTransfer;
+    safety_requires_applying_a_duplicate_command_only_once: RunOnce;
 }
 
 #[test]
-fn raft_f24_pre_vote_lease() {
+fn rejecting_pre_votes_while_a_leader_is_active_keeps_that_leader() {
     let (rule, given, events) = &HINDERING[0];
     hinders(*rule, given, events, |it| it.leads(1, 1));
 }
 
 #[test]
-fn raft_f26_catch_up() {
+fn catching_up_a_new_voter_first_keeps_the_cluster_committing() {
     let (rule, given, events) = &HINDERING[1];
     hinders(*rule, given, events, |it| it.commit(1) == it.at(1).last_index());
 }
 
 #[test]
-fn raft_f27_transfer_when_caught_up() {
+fn a_transfer_succeeds_only_if_it_waits_for_the_target_to_catch_up() {
     let (rule, given, events) = &HINDERING[2];
     hinders(*rule, given, events, |it| it.leads(3, 2));
 }
@@ -100,31 +100,31 @@ fn needs(setting: fn(&mut ClassicSettings, bool), events: &str, is_well: impl Fn
 }
 
 #[test]
-fn raft_f28_pre_vote_keeps_a_leader_that_works() {
+fn pre_vote_stops_a_rejoining_node_from_deposing_the_leader() {
     let setting = |raft: &mut ClassicSettings, is_on| raft.rules.pre_vote = is_on;
     needs(setting, "T1 * cut3 T3 T3 T3 heal H1 *", |it| it.leads(1, 1));
 }
 
 #[test]
-fn raft_f29_check_quorum_keeps_a_removed_server_off() {
+fn check_quorum_stops_a_removed_node_from_deposing_the_leader() {
     let setting = |raft: &mut ClassicSettings, is_on| raft.rules.check_quorum = is_on;
     needs(setting, "T1 * rm3@1 *12 H1 *12 T3 *", |it| it.leads(1, 1));
 }
 
 #[test]
-fn raft_f30_check_quorum_ends_a_leader_without_a_majority() {
+fn check_quorum_makes_a_leader_without_a_majority_step_down() {
     let setting = |raft: &mut ClassicSettings, is_on| raft.rules.check_quorum = is_on;
     needs(setting, "T1 * cut1 P1 +1000 +1000", |it| it.role(1).0 == RoleKind::Follower);
 }
 
 #[test]
-fn raft_f31_a_no_op_commits_older_entries() {
+fn a_no_op_commits_entries_of_earlier_terms() {
     let setting = |raft: &mut ClassicSettings, is_on| raft.rules.no_op = is_on;
     needs(setting, "T1 * P1 * K1 T2 *23", |it| it.commit(2) == it.at(2).last_index());
 }
 
 #[test]
-fn raft_f32_equal_timeouts_elect_nobody() {
+fn simultaneous_timeouts_split_the_vote_repeatedly() {
     for form in FORMS {
         let mut it = Play::new(3, form, |_| ());
         it.play("T1 T2 T3 * T1 T2 T3 * T1 T2 T3 *");
@@ -133,7 +133,7 @@ fn raft_f32_equal_timeouts_elect_nobody() {
 }
 
 #[test]
-fn raft_f33_a_slow_clock_breaks_leases() {
+fn a_slow_clock_makes_lease_reads_stale() {
     for (slow, broken) in [("", vec![]), ("clock1x50 ", vec![Property::LinearizableReads])] {
         for form in FORMS {
             let it = play(&LEASES, form, None, &format!("{slow}T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1"));
@@ -143,7 +143,7 @@ fn raft_f33_a_slow_clock_breaks_leases() {
 }
 
 #[test]
-fn raft_f34_local_reads_may_be_old() {
+fn local_reads_can_be_stale() {
     for (reads, broken) in [(Reads::Index, vec![]), (Reads::Local, vec![Property::LinearizableReads])] {
         for form in FORMS {
             let mut it = Play::new(3, form, |raft| raft.reads = reads);
@@ -164,16 +164,16 @@ fn needs_its_disk(given: &Given, before: &str, server: u8, after: &str, property
 }
 
 #[test]
-fn raft_f35_a_vote_is_lost_with_its_disk() {
+fn losing_a_vote_with_its_disk_violates_election_safety() {
     needs_its_disk(&THREE, "T1 1>3", 3, "T2 2>3 *", Property::ElectionSafety);
 }
 
 #[test]
-fn raft_f36_an_acknowledged_entry_is_lost_with_its_disk() {
+fn losing_an_acknowledged_entry_with_its_disk_violates_leader_completeness() {
     needs_its_disk(&THREE, "T1 * P1 *12 K1", 2, "T3 *23", Property::LeaderCompleteness);
 }
 
 #[test]
-fn raft_f37_a_founder_without_its_disk_founds_again() {
+fn a_wiped_bootstrap_node_starts_a_second_cluster_and_violates_state_machine_safety() {
     needs_its_disk(&members(1, 3), "T1 add2@1 * add3@1 *", 1, "T1 P1", Property::StateMachineSafety);
 }

@@ -41,7 +41,7 @@ fn a_backup_lacks_the_later_entries_and_the_leader_repairs_the_node() {
 }
 
 #[test]
-fn a_damaged_entry_takes_the_later_entries_and_in_kraft_its_batch() {
+fn a_damaged_entry_truncates_the_later_entries_and_in_kraft_its_batch() {
     for (family, lost) in [(Family::Classic, 2), (Family::KRaft, 3)] {
         let mut session = elected(family, 0);
         commit(&mut session, 3);

@@ -1,4 +1,4 @@
-//! What waits for a sync, an apply, a snapshot or a stall, and for how long.
+//! The delays that a sync, an apply, a snapshot or a stall causes.
 
 use crate::seeds::seeds;
 use crate::slow_disks::{Faults, MODES, production, set_durations, settled, stall, syncing, write};

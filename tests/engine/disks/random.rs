@@ -1,4 +1,5 @@
-//! Random durations, stalls and crashes. Even seeds run KRaft, so `RAFTWERK_SEEDS=20000` is 10,000 runs of each protocol.
+//! Random durations, stalls and crashes. Even seeds run KRaft, so `RAFTWERK_SEEDS=20000` is 10,000 runs of each
+//! protocol.
 
 use crate::seeds::seeds;
 use crate::slow_disks::{Faults, MODES, set_durations, stall, syncing, write};

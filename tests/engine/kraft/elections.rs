@@ -31,7 +31,7 @@ fn is_pre_vote(body: &Body) -> bool {
 }
 
 #[test]
-fn an_only_voter_leads_at_once() {
+fn a_single_voter_becomes_leader_immediately() {
     for form in FORMS {
         let node = Given::voter(1, form).start();
         assert_eq!(at(&node), (RoleKind::Leader, 1));
@@ -40,7 +40,7 @@ fn an_only_voter_leads_at_once() {
 }
 
 #[test]
-fn an_only_voter_that_led_takes_a_new_epoch() {
+fn a_single_voter_that_was_leader_starts_a_new_epoch() {
     for form in FORMS {
         let mut node = Given::voter(1, form).stored(2, Some(0), None).start();
         node.run();
@@ -50,14 +50,14 @@ fn an_only_voter_that_led_takes_a_new_epoch() {
 }
 
 #[test]
-fn an_only_voter_that_followed_takes_a_new_epoch() {
+fn a_single_voter_that_was_a_follower_starts_a_new_epoch() {
     for form in FORMS {
         assert_eq!(at(&Given::voter(1, form).stored(2, Some(1), None).start()), (RoleKind::Leader, 3));
     }
 }
 
 #[test]
-fn an_only_voter_that_was_candidate_wins_the_same_epoch() {
+fn a_single_voter_that_was_a_candidate_wins_the_same_epoch() {
     for form in FORMS {
         assert_eq!(at(&Given::voter(1, form).stored(2, None, Some(0)).start()), (RoleKind::Leader, 2));
     }
@@ -70,7 +70,7 @@ fn former_leader(form: raftwerk::raft::Form) -> SingleNode {
 }
 
 #[test]
-fn a_former_leader_starts_resigned_and_votes_for_nobody_in_its_epoch() {
+fn a_former_leader_starts_resigned_and_rejects_votes_in_its_epoch() {
     for form in FORMS {
         let mut node = former_leader(form);
         assert_eq!(at(&node), (RoleKind::Resigned, 2));
@@ -93,7 +93,7 @@ fn a_former_leader_votes_in_the_next_epoch() {
 }
 
 #[test]
-fn a_former_candidate_is_candidate_again() {
+fn a_former_candidate_restarts_as_a_candidate() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(2, None, Some(0)).start();
         node.run();
@@ -106,7 +106,7 @@ fn a_former_candidate_is_candidate_again() {
 }
 
 #[test]
-fn a_former_leader_that_nobody_answers_goes_through_the_next_epoch() {
+fn a_former_leader_without_responses_times_out_into_the_next_epoch() {
     for form in FORMS {
         let mut node = former_leader(form);
         node.sleep_only(ET);
@@ -122,7 +122,7 @@ fn a_former_leader_that_nobody_answers_goes_through_the_next_epoch() {
 }
 
 #[test]
-fn a_former_leader_appends_nothing_and_says_so() {
+fn a_former_leader_rejects_appends_and_sends_end_quorum_epoch() {
     for form in FORMS {
         let mut node = former_leader(form);
         let refused = node.ask_now(UserRequest::Append { epoch: 2, key: 1, value: 1, count: 1 });
@@ -145,7 +145,7 @@ fn a_former_leader_appends_nothing_and_says_so() {
 }
 
 #[test]
-fn only_the_voter_that_did_not_answer_is_told_again() {
+fn end_quorum_epoch_is_resent_only_to_a_voter_that_did_not_respond() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(19, Some(0), None).start();
         node.run();
@@ -165,7 +165,7 @@ fn only_the_voter_that_did_not_answer_is_told_again() {
 }
 
 #[test]
-fn a_former_candidate_asks_again() {
+fn a_former_candidate_resends_its_vote_requests() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(2, None, Some(0)).start();
         node.run();
@@ -181,7 +181,7 @@ fn a_former_candidate_asks_again() {
 }
 
 #[test]
-fn from_an_empty_store_to_leader() {
+fn a_voter_with_an_empty_store_becomes_leader_through_pre_vote_and_vote() {
     for form in FORMS {
         let mut node = Given::voter(2, form).set(|settings| settings.bootstrap = Bootstrap::Voters).start();
         node.run();
@@ -237,7 +237,7 @@ fn a_follower_does_not_vote_in_its_leaders_epoch() {
 }
 
 #[test]
-fn one_vote_an_epoch() {
+fn a_node_votes_only_once_per_epoch() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(2, None, Some(2)).start();
         node.run();
@@ -247,7 +247,7 @@ fn one_vote_an_epoch() {
 }
 
 #[test]
-fn a_prospective_votes_in_the_next_epoch() {
+fn a_prospective_node_votes_in_the_next_epoch() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
         node.run();
@@ -285,7 +285,7 @@ fn a_request_of_an_old_epoch_is_fenced() {
 }
 
 #[test]
-fn an_observer_votes() {
+fn an_observer_grants_a_vote() {
     for form in FORMS {
         let mut node = Given::observer(2, form).stored(2, None, None).start();
         node.run();
@@ -304,7 +304,7 @@ fn a_leader_does_not_vote_in_its_epoch() {
 }
 
 #[test]
-fn a_request_that_contradicts_itself_moves_nothing() {
+fn an_invalid_vote_request_changes_neither_epoch_nor_leader() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(5, Some(1), None).start();
         node.run();
@@ -316,7 +316,7 @@ fn a_request_that_contradicts_itself_moves_nothing() {
 }
 
 #[test]
-fn a_vote_meant_for_another_is_refused_after_its_epoch_is_taken() {
+fn a_vote_request_with_the_wrong_voter_key_is_rejected_after_its_epoch_is_adopted() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 1);
         let other = Address::of(ReplicaId(10));
@@ -327,7 +327,7 @@ fn a_vote_meant_for_another_is_refused_after_its_epoch_is_taken() {
 }
 
 #[test]
-fn a_begin_quorum_epoch_meant_for_another_is_refused_after_following() {
+fn begin_quorum_epoch_with_the_wrong_voter_key_is_rejected_after_its_leader_is_adopted() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(4, None, None).start();
         node.run();
@@ -380,7 +380,7 @@ fn a_candidate_that_lost_waits_for_its_timeout() {
 }
 
 #[test]
-fn a_candidate_that_nobody_answers_asks_first_again() {
+fn a_candidate_without_responses_times_out_and_becomes_prospective() {
     for form in FORMS {
         let mut node = candidate(form, 100);
         node.sleep(10_100);
@@ -390,7 +390,7 @@ fn a_candidate_that_nobody_answers_asks_first_again() {
 }
 
 #[test]
-fn an_answer_after_its_time_is_ignored() {
+fn a_vote_response_after_the_request_timeout_is_ignored() {
     for form in FORMS {
         let mut node = candidate(form, 85);
         let first = node.take_sent();
@@ -419,7 +419,7 @@ fn a_candidate_that_finds_a_leader_ignores_the_votes() {
 }
 
 #[test]
-fn a_follower_that_hears_nothing_asks_with_its_own_log() {
+fn a_follower_whose_fetch_timeout_expires_sends_pre_votes_with_its_log_end() {
     for form in FORMS {
         let mut node = Given::voter(2, form).log(&[(3, 1)]).stored(5, Some(1), None).start();
         node.run();
@@ -452,7 +452,7 @@ fn an_observer_has_no_fetch_timeout() {
 }
 
 #[test]
-fn an_observer_never_asks_for_votes() {
+fn an_observer_never_requests_votes() {
     for form in FORMS {
         let mut node = Given::observer(2, form)
             .stored(5, None, None)
@@ -475,7 +475,7 @@ fn an_observer_never_asks_for_votes() {
 }
 
 #[test]
-fn a_fetch_answer_names_the_leader() {
+fn a_node_discovers_the_leader_from_a_fetch_response() {
     for form in FORMS {
         for error in [ErrorCode::None, ErrorCode::NotLeaderOrFollower] {
             let mut node = Given::voter(3, form)
@@ -492,7 +492,7 @@ fn a_fetch_answer_names_the_leader() {
 }
 
 #[test]
-fn a_fetch_before_an_epoch_is_reached_does_not_move_it() {
+fn a_fetch_with_a_higher_epoch_does_not_change_the_leaders_epoch() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 5);
         assert_eq!(answer(&node.request(1, fetch(6, 0, 0))), (ErrorCode::UnknownLeaderEpoch, 5, Some(0)));

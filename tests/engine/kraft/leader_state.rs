@@ -38,7 +38,7 @@ fn fetches(node: &mut SingleNode, from: u8, offset: u64) -> Option<u64> {
 }
 
 #[test]
-fn an_only_voter_commits_its_own_first_record() {
+fn a_single_voter_commits_its_own_first_record() {
     for form in FORMS {
         // Before its first poll: nothing of its epoch is in the log, and so nothing is committed.
         let given = Given::voter(1, form).log(&[(4, 15)]).stored(4, None, None);
@@ -52,7 +52,7 @@ fn an_only_voter_commits_its_own_first_record() {
 }
 
 #[test]
-fn two_voters() {
+fn the_high_watermark_of_two_voters_follows_the_follower_once_it_passes_the_epoch_start() {
     for form in FORMS {
         let mut node = leader(2, 10, form);
         assert_eq!(local(&mut node, 13), None);
@@ -63,7 +63,7 @@ fn two_voters() {
 }
 
 #[test]
-fn three_voters() {
+fn the_high_watermark_of_three_voters_follows_the_majority() {
     for form in FORMS {
         let mut node = leader(3, 10, form);
         assert_eq!(local(&mut node, 15), None);
@@ -77,18 +77,18 @@ fn three_voters() {
 }
 
 #[test]
-fn a_fetch_at_a_lower_offset_takes_nothing_back() {
+fn a_fetch_at_a_lower_offset_does_not_lower_the_high_watermark() {
     for form in FORMS {
         let mut node = leader(2, 0, form);
         local(&mut node, 10);
         assert_eq!(fetches(&mut node, 1, 10), Some(10));
-        // Every record here is a batch of nine; the row's 5 is its beginning.
+        // Offset 5 is inside a batch of nine records, so it counts as the start of that batch.
         assert_eq!(fetches(&mut node, 1, 5), Some(10));
     }
 }
 
 #[test]
-fn successors_by_how_far_they_are() {
+fn successors_are_ordered_by_their_fetch_offset() {
     for form in FORMS {
         let mut node = leader(3, 10, form);
         local(&mut node, 15);
@@ -106,7 +106,7 @@ fn successors_by_how_far_they_are() {
 }
 
 #[test]
-fn check_quorum_starts_again_when_a_majority_has_fetched() {
+fn the_check_quorum_timer_resets_when_a_majority_has_fetched() {
     for form in FORMS {
         let mut node = leader_of(Given::voter(5, form).beside_an_observer(), 0);
         node.sleep(1_500);
@@ -123,7 +123,7 @@ fn check_quorum_starts_again_when_a_majority_has_fetched() {
 }
 
 #[test]
-fn each_voter_counts_once() {
+fn check_quorum_counts_each_voter_once() {
     for form in FORMS {
         let mut node = leader(5, 0, form);
         node.sleep(1_500);
@@ -136,14 +136,14 @@ fn each_voter_counts_once() {
 }
 
 #[test]
-fn an_only_voter_has_no_check_quorum() {
+fn a_single_voter_has_no_check_quorum_timer() {
     for form in FORMS {
         assert_eq!(leader(1, 0, form).left_ms(TimerKind::CheckQuorum), None);
     }
 }
 
 #[test]
-fn begin_quorum_epoch_comes_at_once_and_then_by_its_period() {
+fn begin_quorum_epoch_is_resent_periodically() {
     for form in FORMS {
         let mut node = leader(2, 0, form);
         assert_eq!(node.left_ms(TimerKind::BeginQuorumEpoch), Some(1_000));
@@ -156,7 +156,7 @@ fn begin_quorum_epoch_comes_at_once_and_then_by_its_period() {
 }
 
 #[test]
-fn a_leader_votes_for_nobody() {
+fn a_leader_rejects_every_vote_and_pre_vote_in_its_epoch() {
     for form in FORMS {
         let mut node = leader(3, 0, form);
         for last in [(0, 0), (99, 4), (99, 5)] {

@@ -26,7 +26,7 @@ fn having_fetched(form: Form) -> SingleNode {
 }
 
 #[test]
-fn a_follower_that_has_not_fetched_grants() {
+fn a_follower_that_has_not_fetched_grants_a_pre_vote() {
     for form in FORMS {
         let mut node = follower_of_2(form);
         let before = node.replica().stored();
@@ -37,7 +37,7 @@ fn a_follower_that_has_not_fetched_grants() {
 }
 
 #[test]
-fn a_follower_that_has_fetched_refuses() {
+fn a_follower_that_has_fetched_rejects_a_pre_vote() {
     for form in FORMS {
         for asker in [1, 3] {
             let mut node = having_fetched(form);
@@ -47,7 +47,7 @@ fn a_follower_that_has_fetched_refuses() {
 }
 
 #[test]
-fn a_pre_vote_of_a_higher_epoch_moves_the_epoch() {
+fn a_node_adopts_the_higher_epoch_of_a_pre_vote() {
     for form in FORMS {
         let mut node = having_fetched(form);
         let body = node.request(1, pre_vote(3, (1, 3)));
@@ -69,7 +69,7 @@ fn a_candidate_grants_pre_votes() {
 }
 
 #[test]
-fn one_that_has_voted_grants_pre_votes_to_all() {
+fn a_node_that_has_voted_grants_pre_votes_to_any_node() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(2, None, Some(2)).start();
         node.run();
@@ -81,7 +81,7 @@ fn one_that_has_voted_grants_pre_votes_to_all() {
 }
 
 #[test]
-fn a_leader_refuses() {
+fn a_leader_rejects_a_pre_vote() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 1);
         let body = node.request(1, pre_vote(1, (9, 1)));
@@ -90,7 +90,7 @@ fn a_leader_refuses() {
 }
 
 #[test]
-fn a_resigned_leader_grants() {
+fn a_resigned_leader_grants_a_pre_vote() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(2, Some(0), None).start();
         node.run();
@@ -102,7 +102,7 @@ fn a_resigned_leader_grants() {
 }
 
 #[test]
-fn an_old_epoch_is_fenced_and_a_log_behind_is_refused() {
+fn a_pre_vote_is_fenced_for_an_old_epoch_and_rejected_for_a_stale_log() {
     for form in FORMS {
         let mut node = Given::voter(2, form).log(&[(2, 3)]).stored(2, None, None).start();
         node.run();
@@ -121,7 +121,7 @@ fn prospective(voters: u8, form: Form) -> SingleNode {
 }
 
 #[test]
-fn a_voter_without_pre_vote_lets_the_election_go_on_without() {
+fn a_prospective_node_becomes_a_candidate_if_a_voter_does_not_support_pre_vote() {
     for form in FORMS {
         let mut node = prospective(3, form);
         let asked = node.take_sent();
@@ -135,7 +135,7 @@ fn a_voter_without_pre_vote_lets_the_election_go_on_without() {
 }
 
 #[test]
-fn a_pre_vote_that_is_lost_without_a_leader() {
+fn a_node_that_loses_a_pre_vote_without_a_known_leader_becomes_unattached() {
     for form in FORMS {
         for is_refused in [false, true] {
             let mut node = prospective(2, form);
@@ -154,7 +154,7 @@ fn a_pre_vote_that_is_lost_without_a_leader() {
 }
 
 #[test]
-fn a_pre_vote_that_is_lost_with_a_leader() {
+fn a_node_that_loses_a_pre_vote_with_a_known_leader_becomes_a_follower() {
     for form in FORMS {
         let start = || {
             let mut node = Given::voter(3, form).stored(5, Some(1), None).start();
@@ -183,7 +183,7 @@ fn a_pre_vote_that_is_lost_with_a_leader() {
 }
 
 #[test]
-fn a_stored_leader_that_is_no_voter_cannot_be_followed() {
+fn a_stored_leader_outside_the_voter_set_is_not_followed() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(2, Some(3), None).start();
         node.run();
@@ -203,7 +203,7 @@ fn a_stored_leader_that_is_no_voter_cannot_be_followed() {
 }
 
 #[test]
-fn a_granted_pre_vote_that_names_a_leader_is_followed() {
+fn a_node_follows_the_leader_named_in_a_granted_pre_vote() {
     for form in FORMS {
         let mut node = prospective(2, form);
         let asked = node.take_sent();
@@ -213,7 +213,7 @@ fn a_granted_pre_vote_that_names_a_leader_is_followed() {
 }
 
 #[test]
-fn a_prospective_follows_a_leader_it_did_not_know() {
+fn a_prospective_node_follows_only_a_leader_that_it_did_not_know() {
     for form in FORMS {
         let mut node = prospective(2, form);
         node.request(1, begin_quorum(5, 1));
@@ -229,7 +229,7 @@ fn a_prospective_follows_a_leader_it_did_not_know() {
 }
 
 #[test]
-fn pre_votes_that_contradict_themselves() {
+fn an_invalid_pre_vote_request_is_rejected() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(5, Some(1), None).start();
         node.run();
@@ -263,7 +263,7 @@ fn is_parked(leader: &mut SingleNode, high_watermark: i64) -> Option<u32> {
 }
 
 #[test]
-fn a_fetch_that_can_learn_a_high_watermark_is_answered_at_once() {
+fn a_fetch_with_an_outdated_high_watermark_is_not_parked() {
     for form in FORMS {
         let mut leader = Given::voter(2, form).beside_an_observer().lead();
         leader.request(1, super::single_node::fetch(1, 1, 1));

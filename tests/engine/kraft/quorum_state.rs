@@ -1,4 +1,5 @@
-//! The persistent state and the role transitions, with an election timeout of 5,000 ms and a fetch timeout of 10,000 ms.
+//! The persistent state and the role transitions, with an election timeout of 5,000 ms and a fetch timeout of 10,000
+//! ms.
 //!
 //! No message can cause a forbidden transition, so `raft/kraft/transition_tests.rs` tries those directly.
 
@@ -44,7 +45,7 @@ fn started(given: Given) -> SingleNode {
 }
 
 #[test]
-fn unattached_from_the_store() {
+fn a_node_without_a_stored_leader_starts_unattached() {
     for form in FORMS {
         for voted in [None, Some(1)] {
             let node = started(given(3, form).part(2_500).stored(5, None, voted));
@@ -55,7 +56,7 @@ fn unattached_from_the_store() {
 }
 
 #[test]
-fn follower_from_the_store() {
+fn a_node_with_a_stored_leader_starts_as_a_follower() {
     for form in FORMS {
         for voted in [None, Some(2)] {
             let node = started(given(3, form).stored(5, Some(1), voted));
@@ -74,7 +75,7 @@ fn a_stored_leader_that_is_unknown_is_kept() {
 }
 
 #[test]
-fn candidate_from_the_store() {
+fn a_node_with_a_stored_vote_for_itself_starts_as_a_candidate() {
     for form in FORMS {
         let node = started(given(3, form).part(2_500).stored(5, None, Some(0)));
         assert_eq!(at(&node), (RoleKind::Candidate, 5));
@@ -85,7 +86,7 @@ fn candidate_from_the_store() {
 }
 
 #[test]
-fn resigned_from_the_store() {
+fn a_node_stored_as_leader_starts_resigned() {
     for form in FORMS {
         let node = started(given(3, form).part(2_500).stored(5, Some(0), None));
         assert_eq!(at(&node), (RoleKind::Resigned, 5));
@@ -96,7 +97,7 @@ fn resigned_from_the_store() {
 }
 
 #[test]
-fn the_log_may_be_ahead_of_the_store() {
+fn a_node_starts_in_the_epoch_of_its_log_if_the_stored_epoch_is_lower() {
     for form in FORMS {
         let node = started(given(3, form).log(&[(4, 1)]).stored(0, None, None));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 4), (None, None, 4)));
@@ -104,7 +105,7 @@ fn the_log_may_be_ahead_of_the_store() {
 }
 
 #[test]
-fn a_higher_epoch_gives_no_new_timer() {
+fn a_higher_epoch_does_not_reset_the_election_timer() {
     for form in FORMS {
         let mut node = started(given(3, form).part(2_500).stored(5, None, None));
         node.sleep(1_000);
@@ -120,7 +121,7 @@ fn a_higher_epoch_gives_no_new_timer() {
 }
 
 #[test]
-fn a_vote_gives_a_new_timer() {
+fn granting_a_vote_resets_the_election_timer() {
     for form in FORMS {
         let mut node = started(given(3, form).part(2_500).stored(5, None, None));
         node.sleep(1_000);
@@ -131,7 +132,7 @@ fn a_vote_gives_a_new_timer() {
 }
 
 #[test]
-fn from_unattached_to_candidate() {
+fn an_unattached_node_becomes_prospective_and_then_a_candidate() {
     for form in FORMS {
         let mut node = started(given(2, form).part(2_500));
         node.sleep(7_500);
@@ -146,7 +147,7 @@ fn from_unattached_to_candidate() {
 }
 
 #[test]
-fn a_vote_is_kept_through_the_epoch() {
+fn a_vote_survives_role_changes_within_its_epoch() {
     for form in FORMS {
         let mut node = started(given(3, form).stored(0, None, Some(1)));
         node.sleep(ET);
@@ -165,7 +166,7 @@ fn a_vote_is_kept_through_the_epoch() {
 }
 
 #[test]
-fn from_candidate() {
+fn a_candidate_can_become_unattached_a_follower_or_prospective() {
     for form in FORMS {
         let start = || started(given(3, form).part(3_000).stored(1, None, Some(0)));
         let mut node = start();
@@ -185,7 +186,7 @@ fn from_candidate() {
 }
 
 #[test]
-fn a_majority_makes_a_leader_without_a_high_watermark() {
+fn a_new_leader_starts_without_a_high_watermark() {
     for form in FORMS {
         let mut node = started(given(2, form).stored(1, None, Some(0)));
         assert_eq!(at(&node), (RoleKind::Candidate, 1));
@@ -196,7 +197,7 @@ fn a_majority_makes_a_leader_without_a_high_watermark() {
 }
 
 #[test]
-fn a_leader_takes_a_higher_epoch() {
+fn a_leader_adopts_a_higher_epoch() {
     for form in FORMS {
         let mut node = given(2, form).lead();
         node.request(1, pre_vote(5, (9, 1)));
@@ -208,7 +209,7 @@ fn a_leader_takes_a_higher_epoch() {
 }
 
 #[test]
-fn a_follower_and_another_leader_of_its_epoch() {
+fn a_second_leader_in_a_followers_epoch_is_a_fault() {
     for form in FORMS {
         let mut node = started(given(3, form).stored(8, Some(2), None));
         node.request(2, begin_quorum(8, 2));
@@ -222,7 +223,7 @@ fn a_follower_and_another_leader_of_its_epoch() {
 }
 
 #[test]
-fn the_high_watermark_is_carried_up_to_leadership() {
+fn the_high_watermark_survives_role_changes_until_the_node_becomes_leader() {
     for form in FORMS {
         let mut disk = Given::voter(2, form).log(&[(5, 10)]).taken_disk();
         disk.high_watermark = Some(10);
@@ -243,7 +244,7 @@ fn the_high_watermark_is_carried_up_to_leadership() {
 }
 
 #[test]
-fn nobody_follows_itself() {
+fn a_request_that_names_its_receiver_as_the_new_leader_is_a_fault() {
     for form in FORMS {
         let mut node = started(given(3, form).stored(5, None, None));
         node.request_later(1, begin_quorum(6, 0));
@@ -254,7 +255,7 @@ fn nobody_follows_itself() {
 }
 
 #[test]
-fn an_observer_that_loses_its_leader_waits_for_ever() {
+fn an_observer_that_loses_its_leader_has_no_election_timer() {
     for form in FORMS {
         let mut node = started(Given::observer(3, form).stored(5, Some(1), None));
         node.request(2, pre_vote(6, (0, 0)));
@@ -266,7 +267,7 @@ fn an_observer_that_loses_its_leader_waits_for_ever() {
 }
 
 #[test]
-fn from_resigned() {
+fn a_resigned_node_adopts_a_higher_epoch_and_fails_on_another_leader_of_its_epoch() {
     for form in FORMS {
         let start = || started(given(3, form).stored(5, Some(0), None));
         let mut node = start();

@@ -1,7 +1,7 @@
 //! Voter changes (KIP-853), and their effect on the leader's record of each replica.
 //!
-//! Unless a row says otherwise, the voters 0 and 1 stand in the log, and node 0 leads epoch 4 with three records: that it
-//! leads, kraft.version 1, and the voters.
+//! Unless a test says otherwise, the log lists the voters 0 and 1, and node 0 leads epoch 4 with three records: the
+//! leader change, kraft.version 1, and the voter set.
 
 use super::single_node::{FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted};
 use raftwerk::raft::kraft::{
@@ -138,7 +138,7 @@ fn follower(given: Given, epoch: u32) -> (SingleNode, KRaftMessage) {
 }
 
 #[test]
-fn the_snapshot_that_disks_are_formatted_with_is_not_fetched() {
+fn the_bootstrap_snapshot_is_not_fetched() {
     for form in FORMS {
         let (mut node, asked) = follower(bootstrapped(2, 0, form), 1);
         let outcome = FetchOutcome::Snapshot(EpochEnd::default());
@@ -162,7 +162,7 @@ fn voters_record(members: &[u8], changed: u8, directory: u16) -> Payload {
 }
 
 #[test]
-fn an_uncommitted_record_counts_at_once() {
+fn an_uncommitted_voter_set_takes_effect_immediately() {
     for form in FORMS {
         let (mut node, asked) = follower(bootstrapped(2, 1, form), 4);
         assert_eq!(voters(&node), set(&[0, 1]));
@@ -183,7 +183,7 @@ fn adding(form: Form, change: Change) -> (SingleNode, u32) {
 }
 
 #[test]
-fn a_voter_is_added_and_the_answer_waits_for_the_commit() {
+fn adding_a_voter_responds_after_the_commit() {
     for form in FORMS {
         let (mut node, correlation) = adding(form, add(2));
         assert_eq!(ended(&mut node, correlation), None);
@@ -193,7 +193,7 @@ fn a_voter_is_added_and_the_answer_waits_for_the_commit() {
 }
 
 #[test]
-fn an_answer_need_not_wait_for_the_commit() {
+fn adding_a_voter_responds_before_the_commit_if_requested() {
     for form in FORMS {
         let voter = ReplicaId(2);
         let change = Change::Add { voter, directory: FIRST, has_listener: true, acks_when_committed: false };
@@ -207,7 +207,7 @@ fn an_answer_need_not_wait_for_the_commit() {
 }
 
 #[test]
-fn when_no_change_can_begin() {
+fn a_change_is_rejected_before_the_first_commit_during_another_change_or_in_a_static_quorum() {
     for form in FORMS {
         let mut node = leader(2, 2, form);
         assert_eq!(asked(&mut node, add(2)), ErrorCode::RequestTimedOut, "nothing is committed");
@@ -225,7 +225,7 @@ fn when_no_change_can_begin() {
 }
 
 #[test]
-fn a_node_votes_once_whatever_its_disk() {
+fn adding_an_existing_voter_with_another_directory_is_rejected() {
     for form in FORMS {
         let mut node = committed(2, 0, form);
         let again = Change::Add { voter: ReplicaId(1), directory: 7, has_listener: true, acks_when_committed: true };
@@ -234,7 +234,7 @@ fn a_node_votes_once_whatever_its_disk() {
 }
 
 #[test]
-fn who_has_not_caught_up_is_not_added() {
+fn a_node_that_has_not_caught_up_is_not_added() {
     for form in FORMS {
         let mut node = committed(2, 1, form);
         let correlation = begun(&mut node, add(2));
@@ -245,7 +245,7 @@ fn who_has_not_caught_up_is_not_added() {
 }
 
 #[test]
-fn who_does_not_support_voters_in_the_log_is_not_added() {
+fn a_node_that_does_not_support_dynamic_quorums_is_not_added() {
     for form in FORMS {
         let mut node = committed(2, 1, form);
         fetches(&mut node, 2, 3);
@@ -256,7 +256,7 @@ fn who_does_not_support_voters_in_the_log_is_not_added() {
 }
 
 #[test]
-fn a_change_that_takes_too_long_stays_in_the_log() {
+fn a_change_that_times_out_stays_in_the_log() {
     for form in FORMS {
         let (mut node, correlation) = adding(form, add(2));
         node.sleep(5_000);
@@ -266,7 +266,7 @@ fn a_change_that_takes_too_long_stays_in_the_log() {
 }
 
 #[test]
-fn a_leader_that_resigns_ends_the_change_under_way() {
+fn a_leader_that_resigns_fails_the_pending_change() {
     for form in FORMS {
         let (mut node, adds) = adding(form, add(2));
         node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
@@ -279,7 +279,7 @@ fn a_leader_that_resigns_ends_the_change_under_way() {
 }
 
 #[test]
-fn requests_that_lack_something() {
+fn an_incomplete_or_misdirected_request_to_add_a_voter_is_rejected() {
     for form in FORMS {
         let mut node = committed(2, 1, form);
         let given = |directory, has_listener| {
@@ -297,7 +297,7 @@ fn requests_that_lack_something() {
 }
 
 #[test]
-fn a_voter_is_removed_at_once_and_answered_with_the_commit() {
+fn removing_a_voter_takes_effect_immediately_and_responds_after_the_commit() {
     for form in FORMS {
         let mut node = committed(3, 0, form);
         let correlation = begun(&mut node, remove(2));
@@ -338,7 +338,7 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
 }
 
 #[test]
-fn who_cannot_be_removed() {
+fn removing_the_last_voter_or_an_unknown_voter_is_rejected() {
     for form in FORMS {
         let mut only = leader(1, 0, form);
         assert_eq!(asked(&mut only, remove(0)), ErrorCode::VoterNotFound);
@@ -350,7 +350,7 @@ fn who_cannot_be_removed() {
 }
 
 #[test]
-fn an_update_is_answered_before_it_is_committed() {
+fn a_voter_update_responds_before_the_commit() {
     for form in FORMS {
         let mut node = committed(2, 0, form);
         assert_eq!(asked(&mut node, update(4, 1, 1)), ErrorCode::None);
@@ -361,7 +361,7 @@ fn an_update_is_answered_before_it_is_committed() {
 }
 
 #[test]
-fn an_update_is_for_the_leader_of_its_epoch() {
+fn a_voter_update_is_accepted_only_by_the_leader_of_its_epoch() {
     for form in FORMS {
         let mut node = committed(2, 0, form);
         assert_eq!(asked(&mut node, update(3, 1, 1)), ErrorCode::FencedLeaderEpoch);
@@ -389,7 +389,7 @@ fn follow(node: &mut SingleNode, ms: u64) -> Vec<(ReplicaId, KRaftMessage)> {
 }
 
 #[test]
-fn a_follower_that_has_moved_tells_its_leader() {
+fn a_follower_with_new_listeners_sends_its_leader_an_update() {
     for form in FORMS {
         let given = bootstrapped(3, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
         let (mut node, asked) = follower(given, 4);
@@ -425,7 +425,7 @@ fn a_follower_that_has_moved_tells_its_leader() {
 }
 
 #[test]
-fn a_follower_with_nothing_to_say_fetches_on_and_does_not_spin() {
+fn a_follower_with_unchanged_listeners_sends_no_update_and_does_not_spin() {
     for form in FORMS {
         let (mut node, asked) = follower(bootstrapped(3, 0, form), 4);
         node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
@@ -436,7 +436,7 @@ fn a_follower_with_nothing_to_say_fetches_on_and_does_not_spin() {
 }
 
 #[test]
-fn with_configured_voters_a_leader_is_told_once_an_epoch() {
+fn a_static_voter_sends_one_update_per_epoch() {
     for form in FORMS {
         for error in [ErrorCode::None, ErrorCode::UnsupportedVersion] {
             let given = Given::voter(3, form).set(|settings| settings.voters_from = VoterSource::Upgradable);
@@ -454,7 +454,7 @@ fn with_configured_voters_a_leader_is_told_once_an_epoch() {
 }
 
 #[test]
-fn a_new_leader_that_has_moved_writes_that() {
+fn a_new_leader_writes_its_changed_listeners_to_the_log() {
     for form in FORMS {
         let given = bootstrapped(2, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
         let mut node = given.stored(3, None, None).lead();
@@ -465,7 +465,7 @@ fn a_new_leader_that_has_moved_writes_that() {
 }
 
 #[test]
-fn an_observer_joins_by_itself_where_it_may() {
+fn an_observer_joins_automatically_only_if_the_settings_allow_it() {
     for form in FORMS {
         for (joins, flushes, source) in [
             (true, true, VoterSource::Log),
@@ -517,7 +517,7 @@ fn an_observer_joins_by_itself_where_it_may() {
 }
 
 #[test]
-fn an_update_counts_as_a_sign_of_life() {
+fn a_voter_update_resets_the_check_quorum_timer() {
     for form in FORMS {
         let mut node = committed(3, 0, form);
         node.sleep(37_500);
@@ -553,7 +553,7 @@ fn reaches(node: &mut SingleNode, from: u8, offset: u64) -> Option<u64> {
 }
 
 #[test]
-fn a_new_voter_counts_from_its_record_on() {
+fn a_new_voter_counts_towards_the_high_watermark_once_its_record_is_appended() {
     for form in FORMS {
         let mut node = measured(2, 1, 5, form);
         assert_eq!(reaches(&mut node, 1, 10), Some(10));
@@ -566,7 +566,7 @@ fn a_new_voter_counts_from_its_record_on() {
 }
 
 #[test]
-fn a_fourth_voter_makes_three_a_majority() {
+fn adding_a_fourth_voter_raises_the_majority_to_three() {
     for form in FORMS {
         let mut node = measured(3, 1, 5, form);
         assert_eq!(reaches(&mut node, 3, 15), None);
@@ -584,7 +584,7 @@ fn a_fourth_voter_makes_three_a_majority() {
 }
 
 #[test]
-fn what_is_committed_does_not_fall_when_a_voter_goes() {
+fn removing_a_voter_does_not_lower_the_high_watermark() {
     for form in FORMS {
         for gone in [1, 0] {
             let mut node = measured(3, 0, 10, form);
@@ -633,7 +633,7 @@ fn a_cluster_is_upgraded_once_every_voter_is_known_to_support_it() {
 }
 
 #[test]
-fn a_vote_is_for_a_node_with_its_disk() {
+fn a_vote_is_bound_to_the_candidates_directory_id() {
     for form in FORMS {
         let mut node = bootstrapped(3, 0, form).stored(4, None, None).start();
         node.run();

@@ -66,7 +66,7 @@ fn records_are_committed_when_a_majority_has_fetched_them() {
 }
 
 #[test]
-fn a_diverging_fetch_does_not_wait() {
+fn a_diverging_fetch_is_not_parked() {
     for form in FORMS {
         let mut leader = Given::voter(2, form).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
         let body = leader.request(1, parkable(6, 6, 2, -1, 500));
@@ -77,7 +77,7 @@ fn a_diverging_fetch_does_not_wait() {
 }
 
 #[test]
-fn fetches_that_cannot_be() {
+fn invalid_fetch_requests_are_rejected() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 5);
         for (body, error) in [
@@ -101,7 +101,7 @@ fn parked_at_a_leader(form: Form) -> (SingleNode, u32) {
 }
 
 #[test]
-fn a_parked_fetch_ends_with_nothing_when_its_wait_is_over() {
+fn a_parked_fetch_returns_no_records_when_it_expires() {
     for form in FORMS {
         let (mut leader, parked) = parked_at_a_leader(form);
         leader.sleep(499);
@@ -113,7 +113,7 @@ fn a_parked_fetch_ends_with_nothing_when_its_wait_is_over() {
 }
 
 #[test]
-fn a_parked_fetch_ends_with_what_is_appended() {
+fn a_parked_fetch_returns_newly_appended_records() {
     for form in FORMS {
         let (mut leader, parked) = parked_at_a_leader(form);
         append(&mut leader, 3);
@@ -122,7 +122,7 @@ fn a_parked_fetch_ends_with_what_is_appended() {
 }
 
 #[test]
-fn a_parked_fetch_fails_when_another_leads() {
+fn a_parked_fetch_fails_when_the_leader_changes() {
     for form in FORMS {
         let mut leader = SingleNode::leader(3, form, 5);
         let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
@@ -134,7 +134,7 @@ fn a_parked_fetch_fails_when_another_leads() {
 }
 
 #[test]
-fn an_answer_to_a_follower_that_gave_up_is_ignored() {
+fn a_fetch_response_after_the_fetch_timeout_is_ignored() {
     for form in FORMS {
         let mut node = follower_of_1(form, 5);
         node.sleep(FT - 1);
@@ -147,7 +147,7 @@ fn an_answer_to_a_follower_that_gave_up_is_ignored() {
 }
 
 #[test]
-fn an_answer_of_the_last_leader_is_ignored() {
+fn a_fetch_response_from_the_previous_leader_is_ignored() {
     for form in FORMS {
         let mut node = Given::voter(3, form).stored(5, Some(1), None).start();
         node.run();
@@ -160,7 +160,7 @@ fn an_answer_of_the_last_leader_is_ignored() {
 }
 
 #[test]
-fn a_follower_whose_leader_is_out_of_reach_asks_a_bootstrap_server() {
+fn a_follower_with_an_unreachable_leader_fetches_from_a_bootstrap_server() {
     for form in FORMS {
         for times_out in [false, true] {
             let mut node = Given::voter(3, form)
@@ -185,7 +185,7 @@ fn a_follower_whose_leader_is_out_of_reach_asks_a_bootstrap_server() {
 }
 
 #[test]
-fn one_fetch_at_a_time() {
+fn only_one_fetch_is_in_flight_at_a_time() {
     for form in FORMS {
         let mut node = Given::observer(2, form)
             .stored(5, Some(1), None)
@@ -204,7 +204,7 @@ fn one_fetch_at_a_time() {
 }
 
 #[test]
-fn a_voter_flushes_what_it_fetched_and_an_observer_that_stays_one_does_not() {
+fn a_voter_flushes_fetched_records_and_a_permanent_observer_does_not() {
     for form in FORMS {
         let observer = Given::observer(2, form).stored(5, Some(1), None).start();
         for (mut node, flushed) in [(follower_of_1(form, 5), 2), (observer, 0)] {
@@ -217,7 +217,7 @@ fn a_voter_flushes_what_it_fetched_and_an_observer_that_stays_one_does_not() {
 }
 
 #[test]
-fn the_high_watermark_comes_with_the_answers() {
+fn a_follower_learns_the_high_watermark_from_fetch_responses() {
     for form in FORMS {
         let mut node = follower_of_1(form, 5);
         let mut carried = Vec::new();
@@ -235,7 +235,7 @@ fn the_high_watermark_comes_with_the_answers() {
 }
 
 #[test]
-fn a_log_that_diverges_is_cut_and_fetched_anew() {
+fn a_diverging_follower_truncates_its_log_and_fetches_again() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(5, Some(1), None).batches(3, &[2, 1]).start();
         node.run();
@@ -250,7 +250,7 @@ fn a_log_that_diverges_is_cut_and_fetched_anew() {
 }
 
 #[test]
-fn an_only_voter_commits_as_it_writes() {
+fn a_single_voter_commits_records_as_it_writes_them() {
     for form in FORMS {
         let mut node = SingleNode::leader(1, form, 1);
         assert_eq!(high_watermark(&node), Some(1));
@@ -260,7 +260,7 @@ fn an_only_voter_commits_as_it_writes() {
 }
 
 #[test]
-fn a_new_leader_hears_it_leads_once_its_first_record_is_committed() {
+fn a_new_leader_notifies_its_listener_once_its_first_record_is_committed() {
     for form in FORMS {
         let given = Given::voter(2, form).log(&[(1, 3), (1, 3), (2, 3)]).stored(4, None, None);
         let mut node = given.lead();
@@ -276,7 +276,7 @@ fn a_new_leader_hears_it_leads_once_its_first_record_is_committed() {
 }
 
 #[test]
-fn the_claim_comes_after_the_commit_of_offset_0() {
+fn the_first_leader_notifies_its_listener_only_after_offset_0_is_committed() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 1);
         node.request(1, fetch(1, 0, 0));
@@ -288,7 +288,7 @@ fn the_claim_comes_after_the_commit_of_offset_0() {
 }
 
 #[test]
-fn a_former_leader_keeps_its_high_watermark_and_is_no_leader() {
+fn a_deposed_leader_keeps_its_high_watermark_and_notifies_its_listener() {
     for form in FORMS {
         let mut node = Given::voter(2, form).log(&[(6, 9)]).stored(6, None, None).lead();
         node.request(1, fetch(7, 10, 7));
@@ -301,7 +301,7 @@ fn a_former_leader_keeps_its_high_watermark_and_is_no_leader() {
 }
 
 #[test]
-fn a_resigned_node_tells_its_state_machine_nothing() {
+fn a_resigned_node_does_not_notify_its_listener() {
     for form in FORMS {
         let mut node = Given::voter(2, form).stored(7, Some(0), None).start();
         node.run();
@@ -314,7 +314,7 @@ fn a_resigned_node_tells_its_state_machine_nothing() {
 }
 
 #[test]
-fn appended_records_linger() {
+fn appended_records_are_written_after_the_linger_time() {
     for form in FORMS {
         let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
         append(&mut node, 1);
@@ -328,7 +328,7 @@ fn appended_records_linger() {
 }
 
 #[test]
-fn what_lingers_is_given_up_with_leadership() {
+fn lingering_records_are_discarded_when_leadership_is_lost() {
     for form in FORMS {
         let up_to_date = (vote(2, (1, 1)), RoleKind::Unattached, Some(ReplicaId(1)));
         let behind = (vote(2, (0, 0)), RoleKind::Unattached, None);
@@ -346,7 +346,7 @@ fn what_lingers_is_given_up_with_leadership() {
 }
 
 #[test]
-fn a_voter_that_fetched_is_not_told_again() {
+fn begin_quorum_epoch_is_not_resent_to_a_voter_that_has_fetched() {
     for form in FORMS {
         let mut node = Given::voter(2, form).start();
         node.run();
@@ -363,7 +363,7 @@ fn a_voter_that_fetched_is_not_told_again() {
 }
 
 #[test]
-fn a_follower_that_comes_back_with_less_is_reported_by_its_batch() {
+fn a_follower_that_fetches_a_lower_offset_is_described_by_the_start_of_that_batch() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 1);
         append(&mut node, 2);
@@ -408,7 +408,7 @@ fn only_a_leader_describes_the_quorum() {
 }
 
 #[test]
-fn requests_of_another_cluster_are_refused() {
+fn requests_from_another_cluster_are_rejected() {
     for form in FORMS {
         for (cluster, error) in [
             (ClusterId::Other, ErrorCode::InconsistentClusterId),
@@ -427,7 +427,7 @@ fn requests_of_another_cluster_are_refused() {
 }
 
 #[test]
-fn a_high_watermark_that_falls_is_a_fault() {
+fn a_decreasing_high_watermark_is_a_fault() {
     for form in FORMS {
         let mut node = follower_of_1(form, 5);
         let (_, fetch) = fetch_in_flight(&mut node);

@@ -16,7 +16,7 @@ const PRE_VOTE: fn(&Body) -> bool = |body| matches!(body, Body::VoteRequest { pr
 const FETCH: fn(&Body) -> bool = |body| matches!(body, Body::FetchRequest { .. });
 
 #[test]
-fn heartbeats_go_to_voters_that_do_not_fetch_twice_a_fetch_timeout() {
+fn voters_that_do_not_fetch_receive_two_heartbeats_per_fetch_timeout() {
     for form in FORMS {
         let mut leader = SingleNode::leader(3, form, 1);
         leader.sleep(25_000);
@@ -61,7 +61,7 @@ fn a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count() {
 }
 
 #[test]
-fn an_only_voter_needs_no_quorum_of_others() {
+fn a_single_voter_stays_leader_without_fetches() {
     for form in FORMS {
         let mut leader = SingleNode::leader(1, form, 1);
         leader.sleep(75_000);
@@ -70,7 +70,7 @@ fn an_only_voter_needs_no_quorum_of_others() {
 }
 
 #[test]
-fn resigning_from_an_epoch_that_is_over_is_ignored() {
+fn resigning_from_an_earlier_epoch_is_ignored() {
     for form in FORMS {
         let mut leader = SingleNode::leader(3, form, 2);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
@@ -97,7 +97,7 @@ fn only_the_leader_of_an_epoch_can_resign_from_it() {
 }
 
 #[test]
-fn a_resigned_leader_tells_once_and_moves_to_the_next_epoch() {
+fn a_resigned_leader_sends_end_quorum_epoch_once_and_moves_to_the_next_epoch() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 1);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
@@ -135,7 +135,7 @@ fn a_resigned_leader_follows_the_next_one() {
 }
 
 #[test]
-fn a_leader_that_shuts_down_fails_what_it_parked() {
+fn a_leader_that_shuts_down_fails_its_parked_fetches() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 1);
         let parked = leader.request_later(
@@ -156,7 +156,7 @@ fn a_leader_that_shuts_down_fails_what_it_parked() {
 }
 
 #[test]
-fn a_leader_shuts_down_once_another_leads() {
+fn a_leader_completes_its_shutdown_once_a_new_leader_is_elected() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 1);
         leader.ask(UserRequest::Shutdown { timeout_us: 5_000_000 });
@@ -182,7 +182,7 @@ fn a_leader_shuts_down_once_another_leads() {
 }
 
 #[test]
-fn a_shutdown_ends_when_its_time_is_over() {
+fn a_shutdown_ends_when_its_timeout_expires() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
@@ -194,7 +194,7 @@ fn a_shutdown_ends_when_its_time_is_over() {
 }
 
 #[test]
-fn a_follower_an_observer_and_an_only_voter_shut_down_at_once() {
+fn a_follower_an_observer_and_a_single_voter_shut_down_immediately() {
     for form in FORMS {
         let follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
         let observer = Given::observer(3, form).stored(2, None, None).start();
@@ -207,7 +207,7 @@ fn a_follower_an_observer_and_an_only_voter_shut_down_at_once() {
 }
 
 #[test]
-fn successors_are_named_by_how_far_they_have_come() {
+fn a_leader_that_shuts_down_orders_its_successors_by_their_fetch_offset() {
     for form in FORMS {
         // Two records of epoch 1, then the leader's own: end offset 3.
         let mut on_disk: Disk = disk(1, None, None);
@@ -244,7 +244,7 @@ fn the_first_successor_does_not_wait() {
 }
 
 #[test]
-fn the_second_successor_waits_its_turn() {
+fn the_second_successor_backs_off() {
     for form in FORMS {
         let mut follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
         follower.run();
@@ -276,7 +276,7 @@ fn a_node_without_a_leader_follows_the_resigning_one_first() {
 }
 
 #[test]
-fn a_candidate_fences_a_leader_of_the_past() {
+fn a_candidate_fences_the_leader_of_an_earlier_epoch() {
     for form in FORMS {
         let mut candidate = SingleNode::new(3, form, 85, disk(5, None, Some(0)));
         candidate.run();
@@ -290,7 +290,7 @@ fn a_candidate_fences_a_leader_of_the_past() {
 }
 
 #[test]
-fn a_leader_fences_a_leader_of_the_past() {
+fn a_leader_fences_the_leader_of_an_earlier_epoch() {
     for form in FORMS {
         let mut leader = SingleNode::leader(3, form, 7);
         let fenced = leader.request(1, end_quorum(5, 1, &[0]));
@@ -300,14 +300,15 @@ fn a_leader_fences_a_leader_of_the_past() {
     }
 }
 
-/// Rows of `KafkaRaftClientDriverTest`, and what they leave open.
+/// The scenarios of `KafkaRaftClientDriverTest`, and cases that it does not cover.
 mod raft_client_driver_test {
     use super::*;
     use raftwerk::executor::{EventExecutor, MockEventExecutor, Phase};
     use raftwerk::raft::Form;
 
+    /// Upstream's `testShutdown`.
     #[test]
-    fn test_shutdown() {
+    fn a_shutdown_stops_the_driver_and_finishes_its_executor() {
         for form in FORMS {
             let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
             assert!(node.poll(), "the driver asked for the first poll");
@@ -327,8 +328,9 @@ mod raft_client_driver_test {
         node.run();
     }
 
+    /// Upstream's `testUncaughtException`.
     #[test]
-    fn test_uncaught_exception() {
+    fn a_fatal_fault_stops_the_driver_and_is_reported_once() {
         for form in FORMS {
             let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
             node.run();
@@ -345,7 +347,7 @@ mod raft_client_driver_test {
     }
 
     #[test]
-    fn a_resubmission_that_is_rejected_stops_the_polling_and_is_no_fault() {
+    fn a_rejected_resubmission_stops_polling_without_a_fault() {
         for form in FORMS {
             let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
             node.shut_executor_down();
@@ -402,7 +404,7 @@ mod raft_client_driver_test {
     }
 
     #[test]
-    fn the_executor_stays_open_until_the_leader_has_told_the_others() {
+    fn the_executor_stays_open_until_the_leader_has_sent_end_quorum_epoch() {
         // Shut down right after the request, as in Kafka's proposal, it could not even resign and tell.
         for form in FORMS {
             let mut leader = SingleNode::leader(3, form, 1);

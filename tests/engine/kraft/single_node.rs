@@ -1,6 +1,7 @@
-//! One KRaft client on a mock executor, with the test in the place of all its peers.
+//! A harness for one KRaft client on a mock executor, in which the test plays all of its peers.
 //!
-//! The local node is 0, and its peers are 1, 2 and so on. Its messages are collected, and the test chooses the responses.
+//! The local node is 0, and its peers are 1, 2 and so on. Its messages are collected, and the test chooses the
+//! responses.
 
 use raftwerk::executor::{EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, NEVER, TaskId};
 use raftwerk::raft::kraft::{
@@ -15,7 +16,7 @@ use raftwerk::raft::{
 
 /// Election timeout of the tables, in milliseconds.
 pub const ET: u64 = 10_000;
-/// Both forms of a client's work; each row of the tables runs in both.
+/// The two executor modes. Each test runs in both.
 pub const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
 
 /// The settings of the tables.

@@ -46,7 +46,7 @@ fn leader_with_all_in_a_snapshot(form: Form) -> SingleNode {
 }
 
 #[test]
-fn a_fetch_from_before_the_log_is_told_of_the_snapshot() {
+fn a_fetch_below_the_log_start_returns_the_snapshot_id() {
     for form in FORMS {
         let mut node = leader_with_all_in_a_snapshot(form);
         let body = node.request(1, fetch(1, 2, 1));
@@ -55,7 +55,7 @@ fn a_fetch_from_before_the_log_is_told_of_the_snapshot() {
 }
 
 #[test]
-fn an_empty_follower_gets_the_snapshot_although_the_log_is_whole() {
+fn an_empty_follower_gets_the_snapshot_even_if_the_log_starts_at_0() {
     for form in FORMS {
         let mut node = leader(form, &[(1, 4)], id(4, 1), false);
         assert_eq!(node.replica().log().start(), id(0, 0));
@@ -74,7 +74,7 @@ fn a_log_that_differs_after_the_snapshot_diverges() {
 }
 
 #[test]
-fn what_fits_behind_the_snapshot_is_served_and_all_else_needs_it() {
+fn a_fetch_that_matches_the_snapshot_end_gets_records_and_a_mismatch_gets_the_snapshot() {
     for form in FORMS {
         let mut node = leader(form, &[(2, 6), (4, 3)], id(3, 2), true);
         let body = node.request(1, fetch(5, 3, 2));
@@ -85,7 +85,7 @@ fn what_fits_behind_the_snapshot_is_served_and_all_else_needs_it() {
 }
 
 #[test]
-fn errors_of_fetch_snapshot() {
+fn an_invalid_fetch_snapshot_request_returns_its_error_code() {
     for form in FORMS {
         let mut node = leader_with_all_in_a_snapshot(form);
         let size = 2;
@@ -124,7 +124,7 @@ fn downloading(form: Form) -> (SingleNode, KRaftMessage) {
 }
 
 #[test]
-fn a_snapshot_that_is_gone_is_dropped_and_fetched_anew() {
+fn a_follower_returns_to_fetching_when_its_snapshot_is_not_found() {
     for form in FORMS {
         let (mut node, asked) = downloading(form);
         node.sleep(2_000);
@@ -137,7 +137,7 @@ fn a_snapshot_that_is_gone_is_dropped_and_fetched_anew() {
 }
 
 #[test]
-fn a_snapshot_comes_in_pieces_and_the_log_goes_on_after_it() {
+fn a_snapshot_arrives_in_chunks_and_fetching_resumes_after_it() {
     for form in FORMS {
         let (mut node, mut asked) = downloading(form);
         let map: Vec<(u16, u64)> = (0..20).map(|key| (key, u64::from(key) + 100)).collect();
@@ -166,7 +166,7 @@ fn a_snapshot_comes_in_pieces_and_the_log_goes_on_after_it() {
 }
 
 #[test]
-fn a_leader_writes_snapshots_by_itself_and_keeps_the_log_since_the_one_before() {
+fn a_leader_takes_periodic_snapshots_and_keeps_the_log_since_the_previous_one() {
     for form in FORMS {
         let mut node = Given::voter(1, form).set(|settings| settings.snapshot_every = 10).lead();
         let mut starts = Vec::new();

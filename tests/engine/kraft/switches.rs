@@ -1,4 +1,4 @@
-//! Why each rule of KRaft is needed. The same events are played with the rule and without it; with it nothing breaks.
+//! Shows why each rule of KRaft is needed. The same events violate a safety property only if the rule is disabled.
 
 use raftwerk::raft::Form;
 use raftwerk_course::demos::kraft::{SCRIPTS, settings};
@@ -19,31 +19,31 @@ fn breaks(rule: &str) {
 }
 
 #[test]
-fn kraft_f01_one_vote() {
+fn safety_requires_one_vote_per_epoch() {
     breaks("one_vote");
 }
 
 #[test]
-fn kraft_f02_vote_on_disk() {
+fn safety_requires_persisting_a_vote_before_sending_it() {
     breaks("vote_on_disk");
 }
 
 #[test]
-fn kraft_f03_compare_logs() {
+fn safety_requires_comparing_logs_before_voting() {
     breaks("compare_logs");
 }
 
 #[test]
-fn kraft_f04_own_epoch() {
+fn safety_requires_a_record_of_the_current_epoch_before_the_high_watermark_advances() {
     breaks("own_epoch");
 }
 
 #[test]
-fn kraft_f05_only_voters() {
+fn safety_requires_counting_only_voters() {
     breaks("only_voters");
 }
 
 #[test]
-fn kraft_f06_one_change() {
+fn safety_requires_one_voter_change_at_a_time() {
     breaks("one_change");
 }

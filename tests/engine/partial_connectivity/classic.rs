@@ -46,7 +46,7 @@ fn append(session: &mut Session, shown: u8) {
 }
 
 #[test]
-fn two_tails_on_a_triangle() {
+fn a_triangle_with_two_leaf_nodes_keeps_its_leader_only_with_pre_vote() {
     for rules in [PLAIN, PRE_VOTE] {
         let mut session = led_by(3, settings(rules), LINKS, 5, 0);
         let term = at(&session, 3).epoch;
@@ -86,7 +86,7 @@ fn two_tails_on_a_triangle() {
 }
 
 #[test]
-fn a_chain_of_three() {
+fn a_chain_of_three_keeps_an_end_node_as_leader_only_with_pre_vote() {
     let mut session = led_by(3, settings(PLAIN), LINKS, 3, 0);
     let term = at(&session, 3).epoch;
     only(&mut session, &[(1, 2), (2, 3)]);
@@ -134,7 +134,7 @@ fn constrained(rules: Rules) -> Session {
 }
 
 #[test]
-fn a_constrained_election() {
+fn no_leader_is_elected_if_only_a_node_with_a_stale_log_reaches_a_majority() {
     for rules in [PLAIN, PRE_VOTE, Rules { check_quorum: true, ..PRE_VOTE }] {
         let mut session = constrained(rules);
         let term = at(&session, 3).epoch;
@@ -171,8 +171,8 @@ fn a_constrained_election() {
 }
 
 #[test]
-fn one_way_links() {
-    // Nodes 0, 1 and 2 of the case are 1, 2 and 3 here; an election timeout of 150 to 151 ms.
+fn a_follower_on_one_way_links_is_disruptive_only_if_it_cannot_receive() {
+    // The election timeout is 150 to 151 ms.
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 3_000, ..LINKS };
     let case =
         |rules| ClassicSettings { election_min_ms: 150, election_max_ms: 151, heartbeat_ms: 40, ..settings(rules) };
@@ -182,7 +182,7 @@ fn one_way_links() {
             cut(session, from, to, true);
         }
     };
-    // a: all that it sends is lost.
+    // Every message from node 2 is lost.
     let mut session = led_by(1, case(PLAIN), links, 3, 0);
     all(&mut session, true);
     let before = at(&session, 2);
@@ -196,7 +196,7 @@ fn one_way_links() {
     assert_eq!(after.end_offset, at(&session, 1).end_offset, "the command reaches its log");
     let known = session.sim().replica(ReplicaId(0)).and_then(raftwerk::raft::Replica::peers).expect("it leads");
     assert!(known[1].matched < Some(after.end_offset), "and the leader never sees its answer");
-    // b: all that is sent to it is lost.
+    // Every message to node 2 is lost.
     for (rules, rises) in [(PLAIN, true), (PRE_VOTE, false)] {
         let mut session = led_by(1, case(rules), links, 3, 0);
         let term = at(&session, 2).epoch;
@@ -217,7 +217,7 @@ fn one_way_links() {
 }
 
 #[test]
-fn the_cases_stand_in_scenarios() {
+fn the_topologies_match_their_scenario_files() {
     let mut session = led_by(3, settings(PLAIN), LINKS, 5, 0);
     only(&mut session, &[(1, 2), (1, 3), (2, 3), (4, 2), (5, 3)]);
     check_scenario("raft-tails-on-a-triangle.json", "A triangle with two leaf nodes (Raft)", &session);

@@ -50,7 +50,7 @@ fn led_by_3(rules: Rules, count: usize) -> Session {
 const NO_PRE_VOTE: Rules = Rules { pre_vote: false, check_quorum: false, fetched_refuses_pre_vote: false, ..Rules::ON };
 
 #[test]
-fn two_tails_on_a_triangle() {
+fn a_triangle_with_two_leaf_nodes_keeps_its_leader_only_with_pre_vote() {
     for rules in [NO_PRE_VOTE, Rules::default()] {
         let mut session = led_by_3(rules, 5);
         let epoch = at(&session, 3).epoch;
@@ -73,7 +73,7 @@ fn two_tails_on_a_triangle() {
 }
 
 #[test]
-fn a_chain_of_three() {
+fn a_chain_of_three_keeps_its_leader_only_if_followers_that_have_fetched_reject_pre_votes() {
     let still_bounces = Rules { fetched_refuses_pre_vote: false, ..Rules::default() };
     for (rules, is_stable) in [(NO_PRE_VOTE, false), (still_bounces, false), (Rules::default(), true)] {
         let mut session = led_by_3(rules, 3);
@@ -109,7 +109,7 @@ fn a_chain_of_three() {
 }
 
 #[test]
-fn a_constrained_election() {
+fn no_leader_is_elected_if_only_a_node_with_a_stale_log_reaches_a_majority() {
     // A, B, C, D, E are 1 to 5; C led epoch 1 and is cut off. Record 6 never reached A.
     for pre_vote in [true, false] {
         let rules = Rules { pre_vote, ..Rules::default() };
@@ -162,7 +162,7 @@ fn a_constrained_election() {
 }
 
 #[test]
-fn one_way_links() {
+fn a_follower_on_one_way_links_does_not_depose_the_leader_with_pre_vote() {
     // What a follower sends is lost: it neither fetches nor votes, and moves no epoch.
     let mut session = led_by_3(Rules::default(), 3);
     let epoch = at(&session, 3).epoch;
@@ -191,7 +191,7 @@ fn one_way_links() {
 }
 
 #[test]
-fn the_cases_stand_in_scenarios() {
+fn the_topologies_match_their_scenario_files() {
     let mut session = led_by_3(Rules::default(), 5);
     only(&mut session, &[(1, 2), (1, 3), (2, 3), (4, 2), (5, 3)]);
     check_scenario("tails-on-a-triangle.json", "A triangle with two leaf nodes", &session);

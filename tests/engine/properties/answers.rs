@@ -63,7 +63,7 @@ fn a_node_with_a_new_disk_is_an_observer() {
 }
 
 #[test]
-fn can_win_holds_as_soon_as_a_kraft_leader_is_cut_off_and_that_node_does_win() {
+fn a_node_can_win_as_soon_as_a_kraft_leader_is_isolated_and_does_win() {
     let mut run = kraft(2, 3, json!({}));
     assert!(!run.holds(Condition::CanWin { node: 1 }, 0));
     run.apply(json!({"partition": {"groups": [[2]]}}));

@@ -1,4 +1,4 @@
-//! Checks what the explanations claim about random states against what the engine then does.
+//! Checks the explanations of random states against the engine's subsequent behaviour.
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
@@ -223,7 +223,7 @@ fn check_entry(sim: &Sim, offset: u64, entry: Entry, context: &str) -> Because {
 }
 
 #[test]
-fn log_marks_and_entry_answers_agree_with_the_logs_and_their_future() {
+fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
     let mut coverage = Coverage::default();
     for seed in seeds(60) {
         let mut doomed = Vec::new();

@@ -1,4 +1,4 @@
-//! The forecasts for entries and elections agree with what the engine then does.
+//! The forecasts for entries and elections agree with the engine's subsequent behaviour.
 
 use crate::properties::random::Random;
 use crate::properties::tables::{cluster, disturb, start, table};

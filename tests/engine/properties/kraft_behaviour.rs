@@ -1,4 +1,5 @@
-//! KRaft rules that differ between behaviours, in whole clusters. Each test also checks the older rule, which stored runs keep.
+//! KRaft rules that differ between behaviours, in whole clusters. Each test also checks the older rule, which stored
+//! runs keep.
 
 use crate::properties::script::{Script, id, kraft, open, open_link};
 use raftwerk::raft::kraft::{Behaviour, Note};

@@ -1,7 +1,7 @@
 //! Liveness: once all faults are healed, a leader is elected and every member commits a new write.
 //!
-//! Some states need an operator. [`Outcome`], `docs/reference/kraft.md` and `docs/reference/raft.md` name them. Each is recognised by its
-//! cause, and any other failure to recover fails the test.
+//! Some states need an operator. [`Outcome`], `docs/reference/kraft.md` and `docs/reference/raft.md` name them. Each is
+//! recognised by its cause, and any other failure to recover fails the test.
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::seeds;

@@ -1,4 +1,4 @@
-//! Any run reopens from its link and from its file with the same digests and the same future.
+//! Any run reopens from its link and from its file with the same digests, and continues identically.
 
 use crate::properties::random::Random;
 use crate::properties::script::{Script, command, id, open, open_link};
@@ -56,7 +56,7 @@ fn use_randomly(session: &mut Session, random: &mut Random) -> bool {
 }
 
 #[test]
-fn any_run_survives_sharing_and_a_refused_action_changes_nothing() {
+fn any_run_survives_sharing_and_a_rejected_action_changes_nothing() {
     let state = |it: &Session| (it.record(), it.branches(), it.to_undo().cloned(), it.to_redo().cloned());
     let (mut refused, mut skipped, mut branches) = (0, 0, 0);
     for seed in seeds(80) {

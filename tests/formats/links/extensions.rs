@@ -110,7 +110,7 @@ fn the_released_decoders_reject_each_kind_of_extension() {
 }
 
 #[test]
-fn a_record_that_lacks_an_extension_does_not_pass_for_the_run() {
+fn a_record_that_lacks_an_extension_is_not_mistaken_for_the_run() {
     for family in Family::ALL {
         for session in [elected(family, 1), lost_write(family)] {
             assert!(!Session::open(session.record()).is_ok_and(|opened| opened.difference().is_none()));

@@ -1,5 +1,7 @@
-//! Links that must open, and give the same run, for ever: `tests/golden/links.txt`, a line each: name, link, and the digests of
-//! state, protocol and run at its moment. `cargo xtask fix` adds lines for what has none; it never changes one.
+//! The links in `tests/golden/links.txt` must always open and give the same run.
+//!
+//! Each line has a name, a link, and the state, protocol and run digests at the link's position. `cargo xtask fix` adds
+//! lines for options and commands that have none, and never changes an existing line.
 
 use crate::common;
 use crate::links::schema;
@@ -212,7 +214,7 @@ fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Record)) {
 }
 
 #[test]
-fn every_option_and_command_has_a_link_for_ever() {
+fn every_option_and_command_has_a_golden_link() {
     let known: BTreeMap<String, String> = lines().into_iter().map(|(name, link, _)| (name, link)).collect();
     let mut said = BTreeSet::new();
     for link in known.values() {
@@ -248,7 +250,7 @@ fn every_option_and_command_has_a_link_for_ever() {
 }
 
 #[test]
-fn links_of_the_list_give_the_same_runs_and_share_as_they_are() {
+fn golden_links_give_the_same_runs_and_encode_to_the_same_links() {
     let lines = lines();
     assert!(lines.len() >= 75, "{} links", lines.len());
     for (name, link, expected) in lines {
@@ -288,7 +290,7 @@ fn a_later_version_with_more_state_opens_the_same_links_as_the_same_runs() {
 
 /// The same runs as files. They stand in `tests/golden/files.jsonl`, in the order of the links.
 #[test]
-fn files_of_the_list_open_as_the_runs_of_its_links() {
+fn golden_files_open_as_the_same_runs_as_their_links() {
     const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/files.jsonl");
     let mut files = std::fs::read_to_string(FILES).unwrap_or_default();
     let links = lines().into_iter().map(|(name, link, _)| (name, link));
@@ -308,7 +310,7 @@ fn files_of_the_list_open_as_the_runs_of_its_links() {
 
 /// No character can be lost or changed without notice.
 #[test]
-fn cutting_or_changing_any_character_of_any_link_is_noticed() {
+fn truncating_a_link_or_changing_any_character_is_detected() {
     for (name, link, _) in lines() {
         for place in 0..link.len() {
             assert!(link::decode(&link[..place]).is_err() || place == 0, "{name}, cut at {place}");

@@ -1,18 +1,19 @@
-//! Links and files: what is written is read again, links of the list open for ever, and nothing from outside does harm.
+//! Links and scenario files: round trips, and compatibility with released versions.
 //!
-//! | file | holds |
+//! | File | Content |
 //! | --- | --- |
-//! | `schema` | the schema of scenario files, walked: what a scenario says, and scenarios that say anything |
-//! | `golden` | `tests/golden/links.txt`: every option and every command has a link that must give the same run for ever |
-//! | `extensions` | runs that use what version 1.2 does not have |
-//! | `behaviour` | scenario files that omit `behaviour` |
+//! | `schema` | Lists the options that a scenario uses, and generates arbitrary scenarios from the schema |
+//! | `golden` | `tests/golden/links.txt`: every option and command has a link that must always give the same run |
+//! | `extensions` | Runs that use features added after version 1.2 |
+//! | `behaviour` | Scenario files that omit `behaviour` |
 //! | `releases` | `tests/golden/scenarios-1.2.jsonl`: short files, and runs in which a variant has an effect |
-//! | `round` | encode and decode are each other's inverse; how long links are |
+//! | `round_trip` | Decoding reverses encoding, and links are short |
+//! | `documented_layout` | The documented byte layout agrees with the encoder |
 
 mod behaviour;
-mod described;
+mod documented_layout;
 mod extensions;
 mod golden;
 mod releases;
-mod round;
+mod round_trip;
 mod schema;

@@ -1,4 +1,4 @@
-//! The schema of scenario files, walked.
+//! Walks the schema of scenario files to list the options that a scenario uses, and to generate arbitrary scenarios.
 
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};

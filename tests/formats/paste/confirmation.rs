@@ -1,4 +1,4 @@
-//! Only the plain forms start without confirmation, and they are never another state.
+//! Only the plain forms start a run without confirmation, and they are never misread.
 
 use super::layouts::{Random, join};
 use crate::seeds::seeds;
@@ -167,7 +167,7 @@ fn is_right(rows: &[Row], nodes: &[Node], form: &str) -> bool {
 }
 
 #[test]
-fn no_unknown_layout_starts_as_another_state_without_confirmation() {
+fn no_unknown_layout_is_misread_without_asking_for_confirmation() {
     let (mut count, mut plain, mut misread, mut started) = (0, 0, 0, Vec::new());
     for seed in seeds(30_000) {
         let mut random = Random::new(seed);

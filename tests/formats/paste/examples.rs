@@ -73,7 +73,7 @@ fn each_paste_needs_confirmation() {
 
 /// The marks are true: no word or number is without one, and the rows do not depend on an ignored number.
 #[test]
-fn the_marks_show_what_was_used() {
+fn the_marks_show_which_parts_of_the_text_were_used() {
     for Example { title, paste, .. } in examples() {
         let reading = read(&paste, &[]);
         for (at, _) in reading.text.match_indices(|it: char| it.is_alphanumeric() && it != 'x') {

@@ -1,4 +1,4 @@
-//! Random states, printed in random layouts, come back unchanged.
+//! Random states that are printed in random layouts are parsed back unchanged.
 
 use super::examples::{describe_rows, examples};
 use crate::seeds::seeds;
@@ -189,7 +189,7 @@ fn print(random: &mut Random) -> (Vec<Node>, String) {
 }
 
 #[test]
-fn a_printed_state_comes_back() {
+fn a_printed_state_is_parsed_back_unchanged() {
     let mut wrong = Vec::new();
     for seed in seeds(4_000) {
         let (nodes, text) = print(&mut Random::new(seed));

@@ -27,7 +27,7 @@ fn timed(lines: &[&str]) -> Import {
 }
 
 #[test]
-fn give_the_expected_results() {
+fn the_sample_logs_give_the_expected_results() {
     let expected: Map<String, Value> = serde_json::from_str(&case("expected.json")).expect("JSON");
     assert_eq!(expected.len(), 40);
     for (name, expected) in expected {
@@ -50,7 +50,7 @@ fn give_the_expected_results() {
 }
 
 #[test]
-fn a_missing_majority_cites_the_configuration_the_campaign_and_the_votes() {
+fn a_missing_majority_cites_the_configuration_the_election_and_the_votes() {
     let log = case("L01-member-replaced.log");
     let lines: Vec<_> = report(&text(&log))[0].faults[0].evidence.iter().map(|it| it.line).collect();
     assert_eq!(lines, [7, 11, 12, 13]);
@@ -66,7 +66,7 @@ fn a_clock_that_is_set_back_is_not_a_rotation() {
 }
 
 #[test]
-fn a_timestamp_that_was_cut_does_not_reorder_files() {
+fn a_truncated_timestamp_does_not_reorder_files() {
     let old = "3:00:59 a became follower at term 2\n2025/03/04 23:01:03 a became follower at term 3\n";
     let new = "2025/03/04 23:01:30 a became follower at term 4\n";
     assert_eq!(fault_lines(&import(&[("a.log", new), ("a.log.1", old)])), NONE);
@@ -200,7 +200,7 @@ fn raft_rs_votes_are_told_from_pre_votes_and_from_other_regions() {
 }
 
 #[test]
-fn a_vote_for_node_0_survives_a_restart_and_excludes_a_campaign() {
+fn a_vote_for_node_0_survives_a_restart_and_excludes_a_candidacy() {
     let log = r#"{"node":1,"event":"send","message":{"type":"vote_answer","to":0,"term":4,"ok":true}}
 {"node":1,"event":"start","term":4,"vote":0}
 {"node":1,"role":"candidate","term":4}"#;
@@ -301,13 +301,13 @@ fn an_import_survives_the_transfer_from_the_worker() {
 }
 
 #[test]
-fn an_endless_line_is_refused() {
+fn an_endless_line_is_rejected() {
     let result = Importer::new("").expect("no patterns").add("a", &mut std::io::repeat(b'x'));
     assert_eq!(result, Err(ReadError::File { name: "a".into(), problem: FileProblem::TooLarge(Limit::LineLength) }));
 }
 
 #[test]
-fn the_timeline_does_not_grow_with_the_number_of_campaigns() {
+fn the_timeline_does_not_grow_with_the_number_of_elections() {
     let line = |term: usize| {
         format!("{{\"node\":1,\"role\":\"{}\",\"term\":{}}}\n", ["candidate", "leader"][term % 2], term / 2)
     };

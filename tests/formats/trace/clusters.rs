@@ -1,4 +1,4 @@
-//! Logs of real, correct clusters. `truth.txt` beside each says what was done to it.
+//! Logs of real, correct clusters. `truth.txt` beside each lists the faults that were injected.
 
 use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};

@@ -187,7 +187,7 @@ fn traces_and_patterns_see_their_own_fields() {
 }
 
 #[test]
-fn an_export_on_one_line_with_an_invalid_record_is_refused_with_its_position() {
+fn an_export_on_one_line_with_an_invalid_record_is_rejected_with_its_position() {
     let array = case("L29-one-invalid-record.json");
     let repaired = array.replace(r#""n2" "message""#, r#""n2","message""#);
     assert_eq!(text(&repaired).understood, 5);

@@ -1,4 +1,4 @@
-//! How a log ends: the last row, each node's last leader and campaign, and the hints that follow from them.
+//! The end of a log: the last row, each node's last leader and election, and the hints that follow from them.
 
 use crate::seeds::seeds;
 use crate::trace::files::{path, text};
@@ -31,7 +31,7 @@ fn ending(report: &SectionReport, node: usize) -> Vec<&str> {
 }
 
 #[test]
-fn followers_of_an_isolated_leader_that_never_campaign_are_named() {
+fn followers_of_an_isolated_leader_that_never_start_an_election_are_named() {
     let report = check(file("nobody-campaigns"));
     assert_eq!(hints(&report), [("no_election", "1"), ("no_election", "2")]);
     assert_eq!(report.hints[0].text, "Node 1 hears no leader for 5.4 s and starts no election.");
@@ -73,7 +73,7 @@ fn a_voter_that_rejects_a_later_last_term_is_named_with_both_entries() {
 }
 
 #[test]
-fn split_votes_accuse_no_voter_and_end_without_a_leader_from_the_start() {
+fn split_votes_blame_no_voter_and_end_without_a_leader_from_the_start() {
     let mut script = Script::new();
     for term in 1..=6 {
         script.wait(500);
@@ -152,7 +152,7 @@ fn an_etcd_leader_that_steps_down_in_its_own_term_lacks_the_peer_that_fails_heal
 }
 
 #[test]
-fn the_ending_of_a_correct_raft_agrees_with_its_lines_and_accuses_nobody() {
+fn the_ending_of_a_correct_raft_agrees_with_its_lines_and_blames_no_node() {
     for seed in seeds(60) {
         let mut lines = Recording::new(seed, "", 600).lines(true);
         number(&mut lines, Ids::Lines);

@@ -1,4 +1,4 @@
-//! What real programs print.
+//! The log formats of real programs.
 
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::trace::{Format, ReadError, What, Wrong, judge, read};
@@ -13,7 +13,7 @@ kafka-1 | some other line
 ";
 
 #[test]
-fn kafkas_own_log_is_read_in_whatever_it_stands() {
+fn a_kafka_log_is_read_in_any_line_layout() {
     let trace = read(KAFKA, "").expect("a trace");
     assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Kafka, 4, 1));
     assert_eq!(trace.names, ["1", "2", "3"]);
@@ -45,7 +45,7 @@ const ETCD: &str = r#"
 "#;
 
 #[test]
-fn etcds_own_log_is_read_in_the_layouts_of_its_versions() {
+fn an_etcd_log_is_read_in_the_layout_of_each_version() {
     let trace = read(ETCD, "").expect("a trace");
     assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Etcd, 11, 1));
     assert_eq!(trace.names, ["a1", "b2", "c3"]);
@@ -66,7 +66,7 @@ fn etcds_own_log_is_read_in_the_layouts_of_its_versions() {
 }
 
 #[test]
-fn prints_are_read_by_patterns_and_a_second_vote_is_found() {
+fn print_statements_are_read_with_patterns_and_a_second_vote_is_found() {
     let text = "\
 Test (2A): initial election ...
 008256 VOTE S4 Granting Vote to S1 at T1
@@ -94,7 +94,7 @@ Test (2A): initial election ...
 }
 
 #[test]
-fn no_message_arrives_before_it_was_sent_whatever_the_clocks_say() {
+fn a_receive_is_ordered_after_its_send_despite_clock_skew() {
     // The clock of node 2 is half a second behind.
     let text = r#"
 {"node":1,"time":1.0,"event":"send","message":{"type":"vote","to":2,"term":1,"index":0,"log_term":0}}
@@ -108,7 +108,7 @@ fn no_message_arrives_before_it_was_sent_whatever_the_clocks_say() {
 }
 
 #[test]
-fn what_cannot_be_read_is_listed_with_its_line_and_the_rest_is_read() {
+fn unreadable_lines_are_listed_by_number_and_the_rest_are_read() {
     let text = "panic: oops\n{\"node\":1,\"term\":1}\n{\"node\":1,\"trem\":1}\n2025 x {\"node\":2,\"term\":2}\n{\"node\":1,\"ter";
     let trace = read(text, "").expect("a trace");
     assert_eq!(trace.events.len(), 2);

@@ -1,4 +1,4 @@
-//! Traces of real clusters: what is read, in which order, and what is found wrong.
+//! Traces of real clusters: parsing, the order of events, and the violations that the checker finds.
 
 mod cases;
 mod clusters;
@@ -11,6 +11,7 @@ mod formats;
 mod hashicorp;
 mod histories;
 mod mutations;
+mod operator_logs;
 mod outages;
 mod own_raft;
 mod recorded;
@@ -19,7 +20,6 @@ mod script;
 mod servers;
 mod student;
 mod test_output;
-mod troubles;
 
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
@@ -57,7 +57,7 @@ fn fits(mistake: Mistake, wrong: Wrong) -> bool {
 
 /// A node that was removed may never hear of it, so only the leader knows who votes.
 #[test]
-fn a_leader_says_who_votes_and_the_page_says_when_that_changes() {
+fn the_voters_are_read_from_the_leader_and_a_change_is_narrated() {
     let lines = [
         r#"{"node":1,"role":"follower","term":2,"voters":[1,2,3]}"#,
         r#"{"node":2,"role":"leader","term":2,"voters":[1,2,3]}"#,
@@ -77,7 +77,7 @@ fn a_leader_says_who_votes_and_the_page_says_when_that_changes() {
 }
 
 #[test]
-fn a_raft_without_mistakes_is_accused_of_nothing() {
+fn a_correct_raft_has_no_findings() {
     for seed in seeds(200) {
         let mut cluster = Cluster::new(seed, None);
         (0..1_500).for_each(|_| cluster.step());
@@ -109,7 +109,7 @@ fn is_printed(line: &str, without: u32) -> Option<String> {
 }
 
 #[test]
-fn what_is_never_printed_or_was_cut_off_is_held_against_nobody() {
+fn omitted_events_omitted_fields_and_a_missing_start_cause_no_findings() {
     let mut wrong = Vec::new();
     for seed in seeds(1_000) {
         let mut cluster = Cluster::new(seed, None);
@@ -133,7 +133,7 @@ fn what_is_never_printed_or_was_cut_off_is_held_against_nobody() {
 }
 
 #[test]
-fn each_classic_mistake_is_found_in_the_line_in_which_it_shows() {
+fn each_common_bug_is_found_at_the_first_line_that_shows_it() {
     let all = [
         Mistake::VotesTwice,
         Mistake::ComparesNoLogs,

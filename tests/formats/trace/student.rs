@@ -1,4 +1,4 @@
-//! A small Raft as people write it in a course, which prints what it does. It can be made to make one of the classic mistakes.
+//! A small Raft like a student's course solution, which prints a trace. One of the common bugs can be planted in it.
 
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};

@@ -90,7 +90,7 @@ fn go_test_json_gives_the_same_report() {
 }
 
 #[test]
-fn only_the_run_that_was_cut_short_says_so() {
+fn only_the_truncated_run_is_reported_as_truncated() {
     let mut script = Script::led(&[1]);
     script.event(0, "stop", "");
     script.event(2, "stop", "");

@@ -1,5 +1,5 @@
-//! Runs a cluster of openraft's servers that lose messages, are cut off, restart and write, and prints what they do in the format of
-//! `docs/reference/traces.md`. From the project's root:
+//! Runs a cluster of openraft nodes with lost messages, partitions, restarts and writes, and prints a trace in the
+//! format of `docs/reference/traces.md`. From the project's root:
 //!
 //! ```text
 //! cargo run --manifest-path tests/openraft/Cargo.toml -- SEED STEPS > trace.ndjson

@@ -38,7 +38,7 @@ fn log_end(session: &Session, node: ReplicaId) -> u64 {
 }
 
 #[test]
-fn a_slow_sync_shows_on_the_stage_in_the_executor_and_in_the_diagram() {
+fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() {
     let (mut session, leader) = elected(Family::PAPER, 1);
     act(&mut session, Some(leader), DiskAct::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);

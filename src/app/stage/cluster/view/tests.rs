@@ -80,7 +80,7 @@ fn no_arrow_passes_through_a_third_node() {
 }
 
 #[test]
-fn every_partition_leaves_the_nodes_in_place_and_cuts_exactly_its_links() {
+fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
     for (replicas, area) in (2..=7).flat_map(|replicas| [AREAS[0], AREAS[5]].map(|area| (replicas, area))) {
         let whole = elected(Family::PAPER, replicas);
         let before = places(&scene(&whole), &Floor::new(&scene(&whole), &ground(area)));
@@ -150,7 +150,7 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
 }
 
 #[test]
-fn a_node_keeps_its_place_when_it_stops_being_a_voter() {
+fn a_node_keeps_its_position_when_it_stops_being_a_voter() {
     let mut scene = scene(&elected(Family::KAFKA, 5));
     let before = places(&scene, &Floor::new(&scene, &ground(AREAS[0])));
     scene.nodes[1..].rotate_left(1);

@@ -115,7 +115,7 @@ fn each_question_finds_its_answer_first_and_opens_its_chapter() {
 }
 
 #[test]
-fn a_sentence_that_need_not_hold_in_raft_says_where_it_comes_from() {
+fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
     let (search, _) = search("en");
     let changed = "From a run with a disabled or changed rule";
     for (sentence, origin) in [
@@ -140,7 +140,7 @@ fn a_variant_is_shown_as_a_change_of_raft() {
 }
 
 #[test]
-fn a_chapter_that_has_answered_is_not_also_quoted() {
+fn a_chapter_that_gives_the_answer_is_not_also_quoted() {
     let (search, units) = search("en");
     let hits = search.find("split brain");
     let lesson = units.iter().position(|it| it.lesson.name == "two-leaders").unwrap();

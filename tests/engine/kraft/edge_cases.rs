@@ -1,4 +1,4 @@
-//! KRaft cases of other test suites and of Kafka's bug reports.
+//! KRaft edge cases from other test suites and from Kafka's bug reports.
 
 use super::single_node::{
     ET, FORMS, Given, SingleNode, answer, end_quorum, fetch, fetched, fine, granted, pre_vote, vote,
@@ -50,14 +50,14 @@ fn a_restarted_leader_starts_resigned() {
 }
 
 #[test]
-fn successors_wait_by_their_place() {
+fn successors_back_off_according_to_their_rank() {
     for form in FORMS {
         let follower = || started(Given::voter(4, form).stored(2, Some(1), None));
-        // (a)
+        // The first successor does not wait.
         let mut node = follower();
         assert_eq!(answer(&node.request(1, end_quorum(2, 1, &[0]))), (ErrorCode::None, 2, Some(1)));
         assert_eq!((at(&node), node.replica().stored().leader), ((RoleKind::Prospective, 2), Some(ReplicaId(1))));
-        // (b): 50 ms for the second of two, 25 and 50 ms for the second and third of three.
+        // The backoff is 50 ms for the second of two, 25 and 50 ms for the second and third of three.
         for (successors, wait_ms) in [(&[2, 0][..], 50), (&[2, 0, 3][..], 25), (&[2, 3, 0][..], 50), (&[2, 3][..], 100)]
         {
             let mut node = follower();
@@ -74,13 +74,13 @@ fn successors_wait_by_their_place() {
                 Body::VoteRequest { epoch: 2, last_epoch: 0, last_offset: 0, pre_vote: true }
             )));
         }
-        // (d): only the one that did not answer is told again, after the request timeout.
+        // After the request timeout, EndQuorumEpoch is resent only to the voter that did not respond.
         let mut node = started(Given::voter(3, form).stored(2, Some(0), None));
         let told = node.take_sent();
         node.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
         node.sleep(5_000);
         assert_eq!(node.asked(|body| matches!(body, Body::EndQuorumEpochRequest { .. })), [2]);
-        // (e)
+        // A leader and a candidate fence an EndQuorumEpoch from an earlier epoch.
         let mut leader = SingleNode::leader(3, form, 7);
         assert_eq!(answer(&leader.request(1, end_quorum(5, 1, &[0]))), (ErrorCode::FencedLeaderEpoch, 7, Some(0)));
         assert_eq!(at(&leader), (RoleKind::Leader, 7));
@@ -113,7 +113,7 @@ fn states(form: Form) -> Vec<(&'static str, SingleNode, bool, Option<u8>)> {
 }
 
 #[test]
-fn a_pre_vote_depends_on_whether_one_fetched() {
+fn only_the_leader_and_a_follower_that_has_fetched_reject_an_up_to_date_pre_vote() {
     for form in FORMS {
         for (name, mut node, is_granted, leader) in states(form) {
             let before = node.status();
@@ -157,16 +157,16 @@ fn the_high_watermark_needs_the_leaders_first_record() {
 }
 
 #[test]
-fn diverging_logs_are_cut_by_epochs() {
+fn diverging_logs_are_truncated_at_the_end_of_the_common_epoch() {
     for form in FORMS {
-        // a: the leader names its largest epoch that is not above the follower's.
+        // The leader names its largest epoch that is not above the follower's.
         let mut leader = Given::voter(2, form).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
         let asked =
             Body::FetchRequest { epoch: 6, offset: 6, last_epoch: 2, high_watermark: i64::MAX, max_wait_ms: 500 };
         let body = leader.request(1, asked);
         let known = EpochEnd { epoch: 1, end_offset: 3 };
         assert!(matches!(body, Body::FetchResponse { outcome: FetchOutcome::Diverging(it), .. } if it == known));
-        // b: the follower cuts, and asks again from there.
+        // The follower truncates its log, and fetches from the new end.
         let mut node = started(Given::voter(2, form).batches(3, &[2, 1]).stored(5, Some(1), None));
         let sent = node.take_sent();
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });

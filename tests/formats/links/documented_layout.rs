@@ -1,4 +1,4 @@
-//! `docs/reference/link-format.md` says how a link lies in bytes; what it says is so.
+//! The byte layout in `docs/reference/link-format.md` agrees with the encoder.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -21,7 +21,7 @@ fn hex(cell: &str) -> Vec<u8> {
 }
 
 #[test]
-fn the_example_has_the_bytes_that_it_is_said_to_have() {
+fn the_example_link_has_the_documented_bytes() {
     let start = TEXT.find("## An example").expect("an example");
     let fragment = TEXT[start..].split('`').nth(1).expect("a link");
     let said: Vec<u8> = table("| Bytes | Meaning |").iter().flat_map(|row| hex(row[0])).collect();
@@ -50,7 +50,7 @@ fn words(schema: &Value, name: &str) -> Vec<String> {
 }
 
 #[test]
-fn commands_and_words_have_the_numbers_that_they_are_said_to_have() {
+fn commands_and_enum_variants_have_the_documented_numbers() {
     let schema: Value = serde_json::from_str(include_str!("../../../docs/scenario.schema.json")).expect("JSON");
     let commands = words(&schema, "Command");
     let said = table("| | Command | Fields, in order |");

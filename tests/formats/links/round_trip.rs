@@ -1,4 +1,4 @@
-//! Encode and decode are each other's inverse, and links are short.
+//! Decoding reverses encoding, and links are short.
 
 use crate::common;
 use crate::links::schema;
@@ -15,7 +15,7 @@ proptest! {
 
     /// What comes back is what was shared, in a link as in a file, and sharing twice gives the same text.
     #[test]
-    fn any_scenario_comes_back_as_it_was(seed: u64) {
+    fn any_scenario_survives_a_round_trip_through_a_link_and_json(seed: u64) {
         let text = schema::anything(seed).to_string();
         let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let fragment = record.to_link();
@@ -27,7 +27,7 @@ proptest! {
 
     /// Nothing in a link needs escaping, and what escapes it anyway does no harm. It ends in a letter or digit.
     #[test]
-    fn a_link_is_made_of_letters_that_nothing_eats(seed: u64) {
+    fn a_link_needs_no_escaping_and_survives_percent_encoding(seed: u64) {
         let record = Run::from_json(&schema::anything(seed).to_string()).expect("a good scenario");
         let fragment = record.to_link();
         prop_assert!(fragment.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter)));
@@ -40,7 +40,7 @@ proptest! {
 
 /// All that can be said is said by some scenario of those that are tried.
 #[test]
-fn any_scenario_is_any() {
+fn the_random_scenarios_cover_the_whole_schema() {
     let mut said = std::collections::BTreeSet::new();
     for seed in seeds(2_000) {
         said.extend(schema::said(&schema::anything(seed)));
@@ -50,7 +50,7 @@ fn any_scenario_is_any() {
 }
 
 #[test]
-fn names_come_back_exactly() {
+fn node_names_survive_a_round_trip() {
     let names =
         ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "constructor", "toString", "hasOwnProperty", "NaN", ""];
     let record = Record { replicas: 10, names: names.map(str::to_owned).to_vec(), ..Record::default() };
@@ -98,14 +98,14 @@ fn by_hand(seed: u64) -> Session {
 }
 
 #[test]
-fn fifty_commands_by_hand_stay_under_600_characters() {
+fn a_link_with_fifty_manual_commands_stays_under_600_characters() {
     let lengths: Vec<usize> = (0..20).map(|seed| link::encode(&by_hand(seed).record()).len()).collect();
     assert!(lengths.iter().all(|&length| length < 600), "{lengths:?}");
 }
 
 /// Seeds that JavaScript would round are different runs.
 #[test]
-fn seeds_are_kept_digit_for_digit() {
+fn seeds_survive_json_without_rounding() {
     let digest = |seed: u64| {
         let record = Record { seed, ..Record::default() };
         let again = from_json(&to_json(&record)).expect("a good file");

@@ -1,5 +1,6 @@
-//! Bugs that Kafka's Raft had, each with what would show it. None is here; where Kafka's rule is the bug, a rule flag
-//! shows both. Those that need snapshots, voter changes or unreachable listeners come with them.
+//! Regression tests for bugs in Kafka's Raft, named after their Jira keys. Where Kafka's current rule is the bug, a
+//! rule flag selects either behaviour. Bugs that need snapshots, voter changes or unreachable listeners are tested with
+//! those features.
 
 use super::single_node::{ET, FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted, records, vote};
 use crate::seeds::seeds;
@@ -41,7 +42,7 @@ fn pass(session: &mut Session, us: u64) {
 }
 
 #[test]
-fn kafka_10527_a_restarted_leader_does_not_go_on_in_its_epoch() {
+fn kafka_10527_a_restarted_leader_does_not_resume_its_epoch() {
     let mut session = cluster(3, |_| {});
     until(&mut session, "a leader", |session| session.leader().is_some());
     pass(&mut session, 1_000_000);
@@ -62,7 +63,7 @@ fn kafka_10527_a_restarted_leader_does_not_go_on_in_its_epoch() {
 }
 
 #[test]
-fn kafka_12619_the_start_of_an_epoch_is_not_enough() {
+fn kafka_12619_the_high_watermark_waits_for_the_first_record_of_the_epoch() {
     for form in FORMS {
         let mut leader = Given::voter(2, form).log(&[(3, 10)]).stored(3, None, None).lead();
         assert_eq!((leader.status().epoch, leader.status().end_offset), (4, 11));
@@ -74,7 +75,7 @@ fn kafka_12619_the_start_of_an_epoch_is_not_enough() {
 }
 
 #[test]
-fn kafka_10842_a_late_answer_is_not_appended_a_second_time() {
+fn kafka_10842_a_late_fetch_response_is_not_appended_twice() {
     for form in FORMS {
         let mut node = started(Given::voter(2, form).stored(5, Some(1), None));
         let first = node.take_sent();
@@ -89,7 +90,7 @@ fn kafka_10842_a_late_answer_is_not_appended_a_second_time() {
 }
 
 #[test]
-fn kafka_12181_a_voter_that_lost_its_disk_is_served() {
+fn kafka_12181_a_voter_that_lost_its_disk_can_fetch_from_offset_0() {
     for form in FORMS {
         let mut leader = Given::voter(2, form).log(&[(3, 9)]).stored(3, None, None).lead();
         leader.request(1, fetch(4, 10, 4));
@@ -117,7 +118,7 @@ fn kafka_10677_parked_fetches_do_not_delay_the_next_election() {
 }
 
 #[test]
-fn kafka_15100_a_parked_fetch_that_expires_gets_the_answer_of_its_arrival() {
+fn kafka_15100_an_expired_parked_fetch_returns_the_response_built_on_arrival() {
     for form in FORMS {
         let mut leader = Given::voter(3, form).set(|settings| settings.linger_ms = 500).lead();
         leader.request(1, fetch(1, 1, 1));
@@ -167,14 +168,14 @@ fn cut_off_leader(check_quorum: bool) -> Option<u64> {
 }
 
 #[test]
-fn kafka_15489_a_leader_that_is_cut_off_resigns() {
+fn kafka_15489_an_isolated_leader_resigns() {
     let led_us = cut_off_leader(true).expect("it resigns");
     assert!(led_us <= 3_000_000, "1.5 fetch timeouts: {led_us}");
     assert_eq!(cut_off_leader(false), None, "without the rule it leads for ever");
 }
 
 #[test]
-fn kafka_16144_an_only_voter_never_loses_its_quorum() {
+fn kafka_16144_a_single_voter_never_loses_its_quorum() {
     for form in FORMS {
         let mut leader = SingleNode::leader(1, form, 1);
         leader.sleep(1_000_000);
@@ -183,7 +184,7 @@ fn kafka_16144_an_only_voter_never_loses_its_quorum() {
 }
 
 #[test]
-fn kafka_17067_an_observer_that_voted_does_not_campaign() {
+fn kafka_17067_an_observer_that_voted_does_not_start_an_election() {
     for form in FORMS {
         let mut node = started(Given::observer(2, form).stored(2, None, None));
         assert!(granted(&node.request(1, vote(3, (0, 0)))));
@@ -193,7 +194,7 @@ fn kafka_17067_an_observer_that_voted_does_not_campaign() {
 }
 
 #[test]
-fn kafka_17333_a_resigned_node_does_not_tell_its_state_machine_that_it_leads() {
+fn kafka_17333_a_resigned_node_is_not_reported_to_its_listener_as_leader() {
     for form in FORMS {
         let mut node = SingleNode::leader(3, form, 7);
         node.ask_now(UserRequest::Resign { epoch: 7 }).expect("it leads");
@@ -204,7 +205,7 @@ fn kafka_17333_a_resigned_node_does_not_tell_its_state_machine_that_it_leads() {
 }
 
 #[test]
-fn kafka_17751_and_19605_nothing_that_is_over_keeps_a_node_awake() {
+fn kafka_17751_and_19605_an_expired_timer_does_not_keep_an_observer_polling() {
     for form in FORMS {
         // An observer without a leader, after its timer and after its vote.
         let mut node = started(Given::observer(2, form).stored(2, None, None));
@@ -221,7 +222,7 @@ fn kafka_17751_and_19605_nothing_that_is_over_keeps_a_node_awake() {
 }
 
 #[test]
-fn kafka_18345_elections_on_slow_links_end() {
+fn kafka_18345_a_leader_is_elected_over_slow_links() {
     // Five voters with equal logs and links as slow as half an election timeout.
     for seed in seeds(50) {
         let links = LinkConditions { latency_min_us: 200_000, latency_max_us: 500_000, ..LinkConditions::default() };
@@ -275,13 +276,13 @@ fn successor_that_wins(fetched_refuses: bool) -> usize {
 }
 
 #[test]
-fn kafka_20895_the_first_successor_of_five_loses_where_those_who_fetched_refuse() {
+fn kafka_20895_the_first_successor_loses_if_followers_that_have_fetched_reject_pre_votes() {
     assert_eq!(successor_that_wins(true), 1, "Kafka's rule: the second successor wins");
     assert_eq!(successor_that_wins(false), 0, "without it the first one does");
 }
 
 #[test]
-fn kafka_18389_a_leader_does_not_keep_its_own_vote() {
+fn kafka_18389_a_leader_does_not_persist_its_own_vote() {
     // Kafka's behaviour, harmless while the leader's id protects the epoch.
     for form in FORMS {
         let leader = SingleNode::leader(3, form, 1);
@@ -291,7 +292,7 @@ fn kafka_18389_a_leader_does_not_keep_its_own_vote() {
 }
 
 #[test]
-fn kafka_17030_a_node_that_nobody_tells_finds_the_leader_by_asking() {
+fn kafka_17030_an_unattached_voter_discovers_the_leader_by_fetching() {
     for form in FORMS {
         let mut node =
             started(Given::voter(3, form).stored(5, None, None).set(|settings| settings.bootstrap = Bootstrap::Voters));
@@ -303,7 +304,7 @@ fn kafka_17030_a_node_that_nobody_tells_finds_the_leader_by_asking() {
 }
 
 #[test]
-fn kafka_19354_an_observer_goes_back_to_its_leader_once_that_answers() {
+fn kafka_19354_an_observer_resumes_fetching_from_its_leader_after_a_response() {
     for form in FORMS {
         let mut node = started(
             Given::observer(2, form).stored(5, Some(1), None).set(|settings| settings.bootstrap = Bootstrap::Voters),

@@ -1,4 +1,4 @@
-//! Differences from Kafka 4.2 that a reading of both sides found, each under its number and with what Kafka does.
+//! Edge cases in which the engine must behave as the source code of Kafka 4.2 does.
 
 use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fine, vote};
 use raftwerk::raft::kraft::{Body, ErrorCode, FetchOutcome, Note, Role};
@@ -38,7 +38,7 @@ fn append(node: &mut SingleNode, epoch: u32, count: u8) -> Result<(), TaskError>
 }
 
 #[test]
-fn audit_a1_an_epoch_without_a_record_is_taken_back() {
+fn an_epoch_without_records_is_removed_from_the_log() {
     let mut begun = log(&[(3, 5)]);
     begun.start_epoch(4);
     begun.truncate(5);
@@ -68,7 +68,7 @@ fn audit_a1_an_epoch_without_a_record_is_taken_back() {
 }
 
 #[test]
-fn audit_a2_there_is_a_look_at_the_state_between_two_messages() {
+fn the_state_is_polled_between_two_messages() {
     for form in FORMS {
         let (mut node, asked) = candidate_4(form);
         node.answer_later(1, &asked[0].1, granted(4));
@@ -81,7 +81,7 @@ fn audit_a2_there_is_a_look_at_the_state_between_two_messages() {
 }
 
 #[test]
-fn audit_a3_a_parked_fetch_that_expires_gets_the_epoch_and_the_leader_of_its_arrival() {
+fn an_expired_parked_fetch_returns_the_epoch_and_leader_from_when_it_arrived() {
     for form in FORMS {
         let mut leader = Given::voter(3, form).stored(4, None, None).lead();
         let parked = leader.request_later(
@@ -98,7 +98,7 @@ fn audit_a3_a_parked_fetch_that_expires_gets_the_epoch_and_the_leader_of_its_arr
 }
 
 #[test]
-fn audit_a4_what_was_committed_is_never_cut_whatever_the_role_was_since() {
+fn truncating_committed_records_is_a_fault_even_after_a_role_change() {
     for form in FORMS {
         let mut node = Given::voter(3, form).log(&[(1, 3)]).stored(1, None, None).lead();
         node.request(1, fetch(2, 4, 2));
@@ -117,7 +117,7 @@ fn audit_a4_what_was_committed_is_never_cut_whatever_the_role_was_since() {
 }
 
 #[test]
-fn audit_a5_a_state_machine_is_told_of_the_leader_it_starts_with() {
+fn the_listener_is_notified_of_the_stored_leader_at_startup() {
     for form in FORMS {
         let heard = |node: &SingleNode| node.replica().listener().heard();
         let mut follower = Given::voter(2, form).stored(7, Some(1), None).start();
@@ -135,7 +135,7 @@ fn audit_a5_a_state_machine_is_told_of_the_leader_it_starts_with() {
 }
 
 #[test]
-fn audit_a6_nobody_is_told_that_nobody_leads_epoch_0() {
+fn the_listener_is_not_notified_of_epoch_0_without_a_leader() {
     for form in FORMS {
         let mut node = Given::voter(2, form).start();
         node.run();
@@ -148,7 +148,7 @@ fn audit_a6_nobody_is_told_that_nobody_leads_epoch_0() {
 }
 
 #[test]
-fn audit_a7_a_node_that_stops_on_a_fault_answers_nobody() {
+fn a_request_that_causes_a_fatal_fault_gets_no_response() {
     for form in FORMS {
         for body in [begin_quorum(2, 2), end_quorum(2, 2, &[])] {
             let mut node = Given::voter(3, form).stored(2, Some(1), None).start();
@@ -162,7 +162,7 @@ fn audit_a7_a_node_that_stops_on_a_fault_answers_nobody() {
 }
 
 #[test]
-fn audit_a8_a_second_request_to_shut_down_has_its_own_time() {
+fn a_second_shutdown_request_replaces_the_timeout_of_the_first() {
     for form in FORMS {
         let mut leader = SingleNode::leader(2, form, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
@@ -176,7 +176,7 @@ fn audit_a8_a_second_request_to_shut_down_has_its_own_time() {
 }
 
 #[test]
-fn audit_a9_a_leader_and_a_lost_candidate_take_late_answers() {
+fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
     for form in FORMS {
         let fenced = |epoch| raftwerk::raft::kraft::Answer { error: ErrorCode::FencedLeaderEpoch, ..fine(epoch, None) };
         let mut leader = SingleNode::leader(3, form, 1);
@@ -206,7 +206,7 @@ fn audit_a9_a_leader_and_a_lost_candidate_take_late_answers() {
 }
 
 #[test]
-fn audit_a10_a_leader_has_no_vote() {
+fn a_leader_reports_no_vote_before_or_after_resigning() {
     for form in FORMS {
         let mut leader = SingleNode::leader(3, form, 1);
         assert_eq!(leader.status().voted, None);
@@ -216,7 +216,7 @@ fn audit_a10_a_leader_has_no_vote() {
 }
 
 #[test]
-fn audit_a10_a_resigned_node_tells_once_more_at_the_end_of_its_timeout() {
+fn a_resigned_node_resends_end_quorum_epoch_when_its_election_timeout_expires() {
     for form in FORMS {
         let mut node =
             Given::voter(2, form).set(|settings| settings.request_timeout_ms = 10_000).stored(2, Some(0), None).start();
@@ -229,7 +229,7 @@ fn audit_a10_a_resigned_node_tells_once_more_at_the_end_of_its_timeout() {
 }
 
 #[test]
-fn audit_a10_the_first_record_of_an_epoch_is_written_alone() {
+fn the_first_record_of_an_epoch_is_written_in_its_own_batch() {
     for form in FORMS {
         let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).start();
         node.run();
@@ -247,7 +247,7 @@ fn audit_a10_the_first_record_of_an_epoch_is_written_alone() {
 }
 
 #[test]
-fn audit_a10_nothing_is_taken_while_ten_batches_are_complete() {
+fn an_append_is_rejected_while_ten_completed_batches_are_waiting() {
     for form in FORMS {
         let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
         let taken = |count: u8| UserRequest::Append { epoch: 1, key: 1, value: 1, count };
@@ -260,7 +260,7 @@ fn audit_a10_nothing_is_taken_while_ten_batches_are_complete() {
 }
 
 #[test]
-fn audit_a10_of_two_mistakes_the_first_counts() {
+fn an_empty_append_with_an_old_epoch_is_rejected_as_empty() {
     for form in FORMS {
         let mut node = SingleNode::leader(2, form, 3);
         let nothing = TaskError::Refused(RequestError::Append(AppendError::Nothing));
@@ -269,7 +269,7 @@ fn audit_a10_of_two_mistakes_the_first_counts() {
 }
 
 #[test]
-fn a_follower_that_fetches_from_before_what_it_had_is_told_of() {
+fn a_fetch_below_the_followers_previous_offset_is_reported() {
     let mut session = Session::open(Record { replicas: 3, ..Record::default() }).expect("it opens");
     let until = |session: &mut Session, is_so: &dyn Fn(&Session) -> bool| {
         while !is_so(session) {

@@ -1,5 +1,5 @@
-//! Whatever arrives, a replica answers with the protocol's error code, or takes it; it never panics, and a request that it
-//! refuses as invalid, old or foreign changes nothing.
+//! A replica accepts any message or responds with the protocol's error code, and never panics. A request that it
+//! rejects as invalid, as fenced or as belonging to another cluster changes nothing.
 
 use super::single_node::{FORMS, Given, SingleNode, answer};
 use crate::seeds::cases;
@@ -107,7 +107,10 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: cases(2_000), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_arrives(state in 0..6_u8, events in prop::collection::vec(event(), 1..40)) {
+    fn arbitrary_messages_cause_no_panic_and_rejected_requests_change_nothing(
+        state in 0..6_u8,
+        events in prop::collection::vec(event(), 1..40)
+    ) {
         for form in FORMS {
             let mut node = start(state, form);
             node.run();

@@ -1,10 +1,10 @@
-//! Waiting a little, natively and in a browser: what tests in real time do between two looks.
+//! A short sleep, natively and in a browser. Real-time tests use it between two polls of a condition.
 
 /// Lets real time pass.
 #[allow(async_fn_in_trait, reason = "used within one thread, without bounds on the future")]
-pub trait Patience {
-    /// Waits a little.
-    async fn a_little();
+pub trait Sleep {
+    /// Sleeps for about a millisecond.
+    async fn sleep_briefly();
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -17,8 +17,8 @@ mod native {
     /// Blocks instead of waiting.
     pub struct Blocks;
 
-    impl super::Patience for Blocks {
-        async fn a_little() {
+    impl super::Sleep for Blocks {
+        async fn sleep_briefly() {
             std::thread::park_timeout(Duration::from_millis(1));
         }
     }
@@ -40,8 +40,8 @@ pub use native::{Blocks, ready};
 pub struct Timers;
 
 #[cfg(target_arch = "wasm32")]
-impl Patience for Timers {
-    async fn a_little() {
+impl Sleep for Timers {
+    async fn sleep_briefly() {
         gloo_timers::future::TimeoutFuture::new(1).await;
     }
 }

@@ -1,4 +1,4 @@
-//! Moments at which a callout, a sentence or a chain once gave a wrong account.
+//! Regression tests for callouts, sentences and chains of causes that are easy to get wrong.
 
 use raftwerk::reports::inspector::past_event;
 use raftwerk::reports::{Callout, causes, wording};
@@ -82,7 +82,7 @@ fn a_restarted_node_does_not_claim_to_have_heard_from_a_leader() {
 }
 
 #[test]
-fn an_open_election_and_a_lost_pre_vote_are_told_apart() {
+fn an_undecided_election_and_a_lost_pre_vote_are_told_apart() {
     assert_says(
         &quotation("1.AR2KQQ2AQBADO3tp4IcaZOAFHbzwgRR0kPBABL2bpPNoS4NFMmWLYHXckEjLO1WsLioZ63rt2zHnynfeDz89qki0Q"),
         &["I am not elected yet."],

@@ -1,4 +1,4 @@
-//! Operators' logs that have no election in the leader's own words.
+//! Operators' logs in which no leader logs its own election.
 
 use crate::trace::files::{import, table, text};
 use raftwerk::view::log_report::report;

@@ -1,4 +1,8 @@
-//! The entries of a history. [`Command`] is released and cannot gain variants, so new actions are added here.
+//! [`Action`], the type of everything that a user can do to a simulated cluster.
+//!
+//! Most actions are [`Command`]s. That enum is public and exhaustive, so a new variant would break its users. Actions
+//! added after version 1.2 are therefore variants of [`Action`]. [`Placed`] records when an action was performed, and
+//! [`Plan`] schedules one.
 
 use super::command::{Command, Placed, Plan};
 use super::settings::Durations;
@@ -8,26 +12,27 @@ use crate::raft::ReplicaId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Action {
-    /// An action of version 1.2.
+    /// One of the basic commands, such as crashing a node or dropping a message.
     Command(Command),
     /// Syncs a node's disk, and sets its [sync interval](super::DiskSettings::sync_interval_us) from now on.
     SetSyncInterval { replica: ReplicaId, interval_us: u32 },
-    /// Sets how long a node's work takes, including the work in progress.
+    /// Sets how long a node takes to sync its disk, apply an entry and write a snapshot. Operations in progress are
+    /// affected too.
     SetDurations { replica: ReplicaId, durations: Durations },
     /// Blocks a node's syncs and snapshots for `duration_us`. It replaces an earlier stall, so 0 ends a stall.
     StallDisk { replica: ReplicaId, duration_us: u32 },
-    /// Copies a node's disk, and replaces its earlier backup.
+    /// Saves a copy of a node's disk, which replaces its previous backup.
     TakeBackup { replica: ReplicaId },
     /// Restarts a node that is down from its backup. Without one, the node stays down.
     RestartFromBackup { replica: ReplicaId },
     /// Restarts a node that is down without the damaged entry at `offset` and all later ones. If its log has no such
     /// entry after its latest snapshot, the node stays down.
     RestartTruncated { replica: ReplicaId, offset: u32 },
-    /// Takes all further random numbers from this seed, and draws the arrival of each message in flight again. Running
-    /// timers keep their deadlines.
+    /// Switches to a new random seed, so that the run continues differently from here. Messages in flight get new
+    /// arrival times, but running timers keep their deadlines.
     Reseed { seed: u32 },
-    /// Runs a waiting task now, and makes it end with [`Fault::ExecutorFull`](crate::raft::Fault::ExecutorFull). The
-    /// driver calls the fault handler, which stops the node.
+    /// Runs a queued task now, and makes it end with the fatal error
+    /// [`Fault::ExecutorFull`](crate::raft::Fault::ExecutorFull), which stops the node.
     FailTask { replica: ReplicaId, number: u32 },
 }
 
@@ -38,7 +43,7 @@ impl From<Command> for Action {
 }
 
 impl Action {
-    /// The command; `None` for an action that version 1.2 does not have.
+    /// The wrapped [`Command`]; `None` for any other action.
     #[must_use]
     pub const fn as_command(&self) -> Option<Command> {
         match *self {
@@ -78,7 +83,8 @@ impl Action {
         }
     }
 
-    /// Whether it means the same under either protocol, because it names no message, timer, task or role.
+    /// Whether the action can be copied to a run of the other protocol (Raft or KRaft), to compare the two. See
+    /// [`Command::suits_any_run`].
     #[must_use]
     pub const fn suits_any_run(&self) -> bool {
         match self {

@@ -1,16 +1,21 @@
-//! The commands with which a user intervenes in a run.
+//! The commands with which a user intervenes in a simulation, such as crashing a node or dropping a message.
 //!
-//! A command is plain data. It refers to replicas, links and events by identifiers that other commands do not change.
-//! Together with its position and time, it is recorded and can be replayed.
+//! A run is saved as its settings and its commands, and is reproduced by replaying them. A [`Command`] is therefore
+//! plain data. It refers to a pending message, timer or task by an [`EventName`], which is the same in every replay.
+//! [`Placed`] records when a command was executed, and [`Plan`] schedules one for a future time.
+//!
+//! A *replica* is a node's protocol state, and its *executor* is the queue of its *tasks*, such as handling a message.
+//! An *epoch* is Raft's term. The [`sim`](crate::sim#terms) module defines the other terms.
 
 use super::clients::{CLIENTS_MAX, ClientOptions, ClientTimer, WAITING_MAX, client_id, client_number};
 use super::settings::LinkConditions;
 use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, Timer};
 
-/// Identifies an in-flight message: sender, receiver, sequence number on the link, and whether it is the duplicate.
+/// Identifies a message that has been sent and has not arrived: (sender, receiver, sequence number on their link,
+/// whether it is the second copy of a duplicated message).
 pub type FlightName = (ReplicaId, ReplicaId, u32, bool);
 
-/// Identifies a pending event.
+/// Identifies a pending event. The documentation of each variant starts with an example of its textual form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventName {
     /// `link 2>3 #17`: a message's delivery.
@@ -45,7 +50,8 @@ pub enum EventName {
     },
 }
 
-/// The partition group of each replica, then of each client. There is no partition if all are in group 0.
+/// A network partition, as a group number for each replica and each client. Messages between different groups are
+/// dropped. By default all are in group 0, so there is no partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Groups([u8; MEMBERS_MAX]);
 
@@ -108,7 +114,8 @@ impl Groups {
     }
 }
 
-/// A user's intervention in a run. [`Action`](super::Action) has further ones.
+/// A user's intervention in a run. [`Action`](super::Action) wraps these commands and adds others, mostly for disk
+/// faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Stops a replica immediately. Its volatile state is lost.
@@ -164,7 +171,8 @@ pub enum Command {
         /// The task's number.
         number: u32,
     },
-    /// Drops an in-flight message.
+    /// Drops an in-flight message. Here and below, `number` is the message's sequence number on the link from `from` to
+    /// `to`.
     Drop {
         from: ReplicaId,
         to: ReplicaId,
@@ -172,7 +180,8 @@ pub enum Command {
         /// Whether the command applies to the duplicate of the message.
         is_copy: bool,
     },
-    /// Holds an in-flight message, or releases a held one with its remaining latency.
+    /// Holds an in-flight message, which stops it in the network indefinitely, or releases it. A released message
+    /// arrives after the latency that it had left.
     SetHeld {
         from: ReplicaId,
         to: ReplicaId,
@@ -201,8 +210,8 @@ pub enum Command {
         /// The delay, measured on the clock of the timer's owner.
         by_us: u32,
     },
-    /// Spaces the voters' election timeouts evenly. The first keeps its deadline, and the others follow in the same
-    /// order, `apart_us` apart. With 0 all expire together, which splits the vote.
+    /// Staggers the voters' election timeouts. The earliest keeps its deadline, and the others follow in their current
+    /// order, `apart_us` apart. With 0 they all expire together, which splits the vote.
     SpaceTimers { apart_us: u32 },
     /// Pauses a replica: it runs no tasks, and incoming messages are queued. Its clock keeps running.
     Pause { replica: ReplicaId },
@@ -240,7 +249,7 @@ pub enum Command {
         /// The interval between writes; 0 stops them.
         every_us: u32,
     },
-    /// Cuts or heals a directed link.
+    /// Cuts or restores the link from `from` to `to`, in that direction only. A cut link drops the messages sent on it.
     SetCut {
         from: ReplicaId,
         to: ReplicaId,
@@ -253,11 +262,17 @@ pub enum Command {
         link: Option<(ReplicaId, ReplicaId)>,
         conditions: LinkConditions,
     },
-    /// Sets the time until a node's election timer expires. It names no event, so it can be scheduled.
+    /// Makes a node's election timer expire `after_us` from now.
+    ///
+    /// Unlike [`PushBack`](Self::PushBack), it needs no [`EventName`] for the timer, so it can be [scheduled](Plan)
+    /// before the timer has been armed.
     SetTimeout { replica: ReplicaId, after_us: u32 },
-    /// Raft: changes a node's volatile state directly.
+    /// Overwrites a node's role, or a leader's nextIndex and matchIndex, without running the protocol. This sets up a
+    /// custom starting state, and is supported only for Raft.
     Edit { replica: ReplicaId, edit: StateEdit },
-    /// Gives each distinct entry of the initial logs its own value. Valid only as the first step of a run.
+    /// Gives the entries of the initial logs the values 1, 2, 3 and so on, so that entries with a different term or
+    /// offset also have different values. This is part of setting up a custom starting state, and is valid only before
+    /// anything else has happened in the run.
     NumberEntries,
 }
 
@@ -286,7 +301,8 @@ impl EventName {
 }
 
 impl Command {
-    /// Whether it names a message, a timer or a task, which may be gone at another time.
+    /// Whether the command refers to one particular pending message, timer or task. Such a command is valid only while
+    /// that event is pending.
     #[must_use]
     pub const fn names_an_event(&self) -> bool {
         matches!(
@@ -342,7 +358,8 @@ impl Command {
         }
     }
 
-    /// Whether it means the same under either protocol, because it names no message, timer, task or role.
+    /// Whether the command can be copied to a run of the other protocol (Raft or KRaft), to compare the two. This holds
+    /// for writes, client setup and faults that do not refer to a particular message.
     #[must_use]
     pub const fn suits_any_run(&self) -> bool {
         match self {
@@ -393,19 +410,22 @@ impl Command {
     }
 }
 
-/// A command, or an [`Action`](super::Action), with its position in a run.
+/// A command, or an [`Action`](super::Action), with the exact point in a run at which it is executed.
+///
+/// The time alone is not enough, because several [steps](crate::sim#terms) can happen at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Placed<C = Command> {
     /// The number of steps completed before it.
     pub step: u64,
-    /// The number of executor tasks of the next step that ran before it.
+    /// If it interrupts a step, the number of that step's tasks that have run; otherwise 0.
     pub tasks: u32,
     /// The simulated time, in global microseconds.
     pub at_us: u64,
     pub command: C,
-    /// Whether it was scheduled for a time, rather than issued manually at this position.
+    /// Whether it came from a [`Plan`], rather than being issued directly by the user.
     pub is_planned: bool,
-    /// One byte of the run digest immediately after the command; `None` until it has been executed.
+    /// The [check byte](super::Sim::check_byte) immediately after the command, with which a replay detects that it has
+    /// diverged; `None` until the command has been executed.
     pub check: Option<u8>,
 }
 
@@ -417,7 +437,8 @@ impl Placed {
     }
 }
 
-/// A command, or an [`Action`](super::Action), that is scheduled for a time. It precedes the events of that instant.
+/// A command, or an [`Action`](super::Action), that is scheduled for a simulated time. It runs before any event that is
+/// due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan<C = Command> {
     /// In global microseconds.
@@ -437,6 +458,7 @@ pub enum CommandError {
     /// The message is not in flight, the timer is not armed, or the task is not queued.
     #[error("that event is no longer pending")]
     NoSuchEvent,
+    /// The message has been stopped by [`Command::SetHeld`].
     #[error("that message is held")]
     IsHeld,
     #[error("that message is not held")]
@@ -452,10 +474,10 @@ pub enum CommandError {
     NoSuchClient,
     #[error("the limit of {CLIENTS_MAX} clients has been reached")]
     TooManyClients,
-    /// The client's request queue is full. The client is numbered from 1 here.
+    /// The client's request queue is full. The value is the client's number as users see it, counted from 1.
     #[error("client {0} has reached the limit of {WAITING_MAX} queued requests")]
     ClientIsFull(u8),
-    /// Fewer than two voters have a running election timer.
+    /// [`Command::SpaceTimers`] needs at least two voters with a running election timer.
     #[error("fewer than two election timers are running")]
     NothingToSpace,
     /// The protocol is KRaft, for which reads and client sessions are not simulated.

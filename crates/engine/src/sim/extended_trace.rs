@@ -1,4 +1,10 @@
-//! The events that [`TraceEventKind`](super::TraceEventKind) cannot hold, and the complete trace of a step.
+//! The part of a step's [trace](super::trace) that covers later features, such as slow disks and backups.
+//!
+//! A trace lists what happened in one step of the simulation, that is, in one event or user action. Its main entry
+//! type, [`TraceEventKind`](super::TraceEventKind), is public and exhaustive, so a new variant would break its users.
+//! Newer kinds of entry are therefore recorded in a second, *extended* list. [`StepTrace`] combines the two lists.
+//!
+//! *Work* is a disk sync, the application of entries or a snapshot, and a node is *busy* while work blocks it.
 
 use super::action::Action;
 use super::trace::TraceEvent;
@@ -6,12 +12,14 @@ use super::work::WorkKind;
 use crate::raft::ReplicaId;
 use serde::Serialize;
 
-/// The successor of the protocols' notes. Its variant names and fields are the codes and arguments that programs see.
+/// Something that happened to a node's disk or to its slow work.
+///
+/// The variant and field names are serialised for other programs to read, so they must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ExtendedNote {
-    /// A crash reverted the disk to its last sync, which lacks this many of the log's entries.
+    /// A crash reverted the disk to its last periodic sync, at `synced_us`, and so lost `entries` log entries.
     LostUnsynced {
         synced_us: u64,
         entries: u64,
@@ -27,7 +35,7 @@ pub enum ExtendedNote {
         work: WorkKind,
         duration_us: u64,
     },
-    /// A message, or else a request, waits until the node is no longer busy.
+    /// An incoming message waits until the node is no longer busy. If `from` is `None`, it is a request instead.
     TaskQueued {
         work: WorkKind,
         from: Option<ReplicaId>,
@@ -36,7 +44,7 @@ pub enum ExtendedNote {
     QueueFull {
         limit: u32,
     },
-    /// A task cannot run out of turn while its node is busy.
+    /// The user tried to run a task or fire a timer early, but the node is busy and must finish its work first.
     NodeBusy {
         work: WorkKind,
     },
@@ -44,7 +52,7 @@ pub enum ExtendedNote {
     MessagesWithheld {
         messages: u32,
     },
-    /// Messages that were withheld are sent.
+    /// Outgoing messages that had waited for work were sent.
     MessagesReleased {
         messages: u32,
     },
@@ -52,11 +60,12 @@ pub enum ExtendedNote {
     AcknowledgedSynced {
         end_offset: u64,
     },
-    /// A crash lost writes whose sync had not ended, among them this many entries. Nothing depended on them.
+    /// A crash lost writes whose sync had not completed, including `entries` log entries. The node had not acknowledged
+    /// them, so this is within Raft's assumptions.
     SyncInterrupted {
         entries: u64,
     },
-    /// The disk was replaced by its backup, which lacks this many entries from `offset` on.
+    /// The disk was replaced by the backup taken at `taken_us`, and so lost `entries` log entries from `offset` on.
     BackupRestored {
         taken_us: u64,
         offset: u64,
@@ -64,7 +73,7 @@ pub enum ExtendedNote {
     },
     /// The node stays down, because it has no backup.
     NoBackup,
-    /// The log lost this many entries from `offset` on.
+    /// The log was cut off at a damaged entry, and so lost `entries` entries from `offset` on.
     LogDamaged {
         offset: u64,
         entries: u64,
@@ -75,6 +84,7 @@ pub enum ExtendedNote {
     },
 }
 
+/// What happened, in one entry of the extended trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Extended {
@@ -83,6 +93,7 @@ pub enum Extended {
     Note(ExtendedNote),
 }
 
+/// One entry of the extended trace, with its global time and its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExtendedEvent {
@@ -95,7 +106,7 @@ pub struct ExtendedEvent {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StepTrace<'a> {
-    /// Empty if the step was an extended action without further effects.
+    /// The main trace. It is empty if the step was an [`Extended::Action`] without further effects.
     pub events: &'a [TraceEvent],
     pub extended: &'a [ExtendedEvent],
 }
@@ -112,7 +123,7 @@ impl<'a> StepTrace<'a> {
         self.events.first().map(|event| event.at_us).or(self.extended.first().map(|event| event.at_us))
     }
 
-    /// The extended action that caused the step.
+    /// The action that caused the step, unless it was a [`Command`](super::Command), which the main trace records.
     #[must_use]
     pub fn action(self) -> Option<Action> {
         self.extended.iter().find_map(|event| match event.what {

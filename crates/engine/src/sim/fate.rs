@@ -1,4 +1,7 @@
-//! Determines the actual outcome of a client request from all logs, which no client can see.
+//! Determines what really happened to a client's write.
+//!
+//! A client that times out cannot know whether its write was committed. The simulation can, because it sees the logs of
+//! all nodes.
 
 use super::clients::AppendedAt;
 use super::cluster::Sim;
@@ -16,7 +19,8 @@ pub enum RequestResult {
     Open,
 }
 
-/// The actual outcome of request `number` of `client`, for the entry that a node appended at the given position.
+/// The actual outcome of request `number` of `client`, for the log entry that `appended` describes. A request that was
+/// retried can have several entries, each with its own outcome.
 #[must_use]
 pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> RequestResult {
     let AppendedAt { epoch, offset, .. } = appended;
@@ -31,8 +35,8 @@ pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> Request
         let is_same_entry = sim.ever_committed(offset).is_some_and(|entry| entry.epoch == epoch);
         return if is_same_entry { RequestResult::Committed } else { RequestResult::Overwritten };
     }
-    let is_held = sim.ids().any(|id| epoch_at(id) == Some(epoch));
-    if is_held || sim.pending_requests().holds(client, number, offset) {
+    let is_in_a_log = sim.ids().any(|id| epoch_at(id) == Some(epoch));
+    if is_in_a_log || sim.pending_requests().holds(client, number, offset) {
         RequestResult::Open
     } else {
         RequestResult::Lost

@@ -1,6 +1,38 @@
-//! A deterministic simulation of a cluster: replicas with their executors, disks, network links and one global clock.
+//! A deterministic simulation of a cluster: nodes with their executors and disks, network links and one global clock.
 //!
 //! [`Sim`] holds the current state. [`History`] records a run, so that any earlier state can be restored.
+//!
+//! # Terms
+//!
+//! - A *run* is one execution of a cluster. Its settings, its random seed and its actions determine it completely.
+//! - A *node* is one server. Its *replica* is its protocol state, and its *executor* is its task queue.
+//! - A *task* is one entry of that queue, such as handling a message. A *state poll* is the task in which a replica
+//!   does whatever is due, such as sending heartbeats. See [`Task`](crate::raft::Task).
+//! - An *event* is something that the simulation has scheduled: a message arrives, a timer fires, a task becomes due,
+//!   or a slow operation such as a disk sync ends.
+//! - An [`Action`] is an intervention by the user, such as crashing a node. Most actions are [`Command`]s.
+//! - A *step* is one event or action, together with the tasks that it causes on one node at that instant. A step is
+//!   *open* while only some of those tasks have run.
+//! - A *position* is a point in a run: the number of completed steps, and the number of tasks run in the open step.
+//! - A *trace* lists what happened in one step. A *note* is an entry of it that gives the reason for a decision.
+//! - A *digest* is a hash with which a replay verifies that it reproduces a run. See [`Digests`].
+//! - *Global* time is the simulation's clock, in microseconds. Each node also has a *local* clock, which can run at a
+//!   different rate.
+//!
+//! Both protocols are described in Kafka's terms:
+//!
+//! | Here | Raft paper |
+//! |---|---|
+//! | Epoch | Term |
+//! | Record | Log entry |
+//! | Offset, from 0 | Log index, from 1 |
+//! | High watermark, the offset after the last committed entry | commitIndex |
+//!
+//! # Compatibility
+//!
+//! Some public types, such as [`Command`] and [`SimSettings`], were released without `#[non_exhaustive]`, so a new
+//! variant or field would break their users. Later additions are in companion types, such as [`Action`] and
+//! [`Extensions`].
 //!
 //! # Invariants
 //!

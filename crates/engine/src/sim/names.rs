@@ -1,4 +1,5 @@
-//! The textual names of events: `link 2>3 #17`, `timer 3 election timeout #4`, `task 3 #9`, `client 1 timeout #4`.
+//! Formats the names of simulation events, such as `link 2>3 #17` for the delivery of the 17th message from node 2 to
+//! node 3. [`EventName`] has an example of each kind.
 //!
 //! Users of the JavaScript package look events up by these names, so the names are stable and never translated.
 
@@ -21,8 +22,8 @@ impl fmt::Display for EventName {
                 write!(f, " #{number}")
             }
             Self::Task { replica, number } => write!(f, "task {replica} #{number}"),
-            Self::Client { client, alarm: which, number } => {
-                write!(f, "client {} {} #{number}", client + 1, client_timer(which))
+            Self::Client { client, alarm, number } => {
+                write!(f, "client {} {} #{number}", client + 1, client_timer(alarm))
             }
         }
     }

@@ -1,13 +1,18 @@
-//! Directed links and the messages in flight on them.
+//! The simulated network: a one-way *link* for each sender and receiver, and the messages in flight on those links.
 //!
-//! Each message gets a sequence number on its link, counted from 1. Its latency, loss, duplication and reordering are
-//! drawn once, when it is sent. Unless it is reordered, it is delivered in FIFO order, as on a TCP connection.
+//! Each message gets a sequence number on its link, counted from 1. Its latency, and whether it is lost, duplicated or
+//! reordered, are chosen at random when it is sent. Unless it is reordered, it is delivered in FIFO order, as on a TCP
+//! connection.
 //!
-//! A cut link or a partition drops messages when they are sent; messages already in flight still arrive. A held message
-//! arrives only after its release, and later messages overtake it. Messages for a paused replica are queued, and are
-//! delivered in order when it resumes.
+//! The user can interfere in these ways:
 //!
-//! Each client has links to and from every replica, which are created when the client is added.
+//! - *Cutting* a link or partitioning the network drops the messages sent from then on. Messages already in flight
+//!   still arrive.
+//! - *Holding* a message stops it in the network until the user releases it. Later messages overtake it.
+//! - *Pausing* a replica makes its incoming messages wait. They are delivered in order when it resumes.
+//!
+//! Each client has links to and from every replica, which are created when the client is added. All times are on the
+//! simulation's global clock.
 
 use super::clients::{CLIENTS_MAX, FIRST_CLIENT, NetworkMessage, client_id, client_number};
 use super::command::{FlightName, Groups};
@@ -19,10 +24,10 @@ use crate::raft::{Encoder, ReplicaId, ReplicaSet};
 /// The limit on in-flight messages, which only extreme link settings reach. Further messages are lost.
 pub const FLIGHTS_MAX: usize = 5_000;
 
-/// Orders deliveries: time, receiver, sender, number, copies last.
+/// Identifies an in-flight message, and determines the order of delivery. Keys are compared field by field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DeliveryKey {
-    /// The arrival time, in global microseconds.
+    /// The arrival time, in global microseconds; [`NEVER`] while the message is held or its receiver is paused.
     pub at_us: u64,
     pub to: ReplicaId,
     pub from: ReplicaId,
@@ -40,16 +45,16 @@ impl DeliveryKey {
     }
 }
 
-/// A message in flight.
+/// A message that has been sent and has not arrived yet.
 #[derive(Clone, Debug)]
 pub struct Flight {
     pub message: NetworkMessage,
     /// When it was sent, in global microseconds.
     pub sent_us: u64,
-    /// Set while the message is held: the global time at which the hold began and the remaining latency, in
-    /// microseconds.
+    /// Set while the user [holds](super::Command::SetHeld) the message: (the global time at which the hold began, the
+    /// remaining latency), both in microseconds.
     pub held: Option<(u64, u64)>,
-    /// Set while the receiver is paused: the time at which the message reaches its queue, in global microseconds.
+    /// Set while the receiver is paused: the time at which the message would otherwise arrive, in global microseconds.
     pub door_us: Option<u64>,
 }
 
@@ -68,8 +73,10 @@ pub enum SendOutcome {
 
 #[derive(Clone, Debug)]
 struct Link {
+    /// The number of messages sent on this link, which is also the latest sequence number.
     sent: u32,
-    /// The arrival time of the last message that was not reordered.
+    /// The arrival time of the last message that was not reordered. To keep FIFO order, the next one arrives no
+    /// earlier.
     in_order_us: u64,
     random: Stream,
     is_cut: bool,
@@ -128,17 +135,18 @@ impl Network {
         self.links.extend(all);
     }
 
+    /// The index of a link in `links`.
     #[inline]
     fn index(&self, from: ReplicaId, to: ReplicaId) -> usize {
         let replicas = usize::from(self.replicas);
         if from.0 < FIRST_CLIENT && to.0 < FIRST_CLIENT {
             return from.index() * replicas + to.index();
         }
-        let (client, of_client) = match client_number(from) {
+        let (client, index_in_client) = match client_number(from) {
             Some(client) => (client, to.index()),
             None => (client_number(to).unwrap_or_default(), replicas + from.index()),
         };
-        replicas * replicas + usize::from(client) * 2 * replicas + of_client
+        replicas * replicas + usize::from(client) * 2 * replicas + index_in_client
     }
 
     /// Puts a message in flight. If its receiver is paused, it is not delivered until the receiver resumes.
@@ -161,15 +169,16 @@ impl Network {
         let link = &mut self.links[index];
         link.sent += 1;
         let number = link.sent;
-        // Always the same draws in the same order, whatever the conditions: see `random`.
+        // Draw all six numbers even if some are unused, so that changing a link's conditions does not shift the numbers
+        // that its later messages get.
         let [latency, loss, duplicate, reorder, copy_latency, extra] = std::array::from_fn(|_| link.random.draw());
-        let c = link.conditions;
-        let spread = (c.latency_max_us - c.latency_min_us).saturating_add(1);
-        let latency_us = |draw| u64::from(c.latency_min_us) + u64::from(scale(draw, spread));
+        let conditions = link.conditions;
+        let spread = (conditions.latency_max_us - conditions.latency_min_us).saturating_add(1);
+        let latency_us = |draw| u64::from(conditions.latency_min_us) + u64::from(scale(draw, spread));
         let mut at_us = now_us + latency_us(latency);
-        if scale(reorder, PPM) < c.reorder_ppm {
+        if scale(reorder, PPM) < conditions.reorder_ppm {
             // Reordered: later messages do not wait for it, and it is delayed by up to the maximum latency.
-            at_us += u64::from(scale(extra, c.latency_max_us.saturating_add(1)));
+            at_us += u64::from(scale(extra, conditions.latency_max_us.saturating_add(1)));
         } else {
             at_us = at_us.max(link.in_order_us);
             link.in_order_us = at_us;
@@ -177,9 +186,9 @@ impl Network {
         let is_full = self.flights.len() >= FLIGHTS_MAX;
         let outcome = if link.is_cut || is_apart {
             SendOutcome::Cut
-        } else if is_full || scale(loss, PPM) < c.loss_ppm {
+        } else if is_full || scale(loss, PPM) < conditions.loss_ppm {
             SendOutcome::Lost
-        } else if scale(duplicate, PPM) < c.duplicate_ppm {
+        } else if scale(duplicate, PPM) < conditions.duplicate_ppm {
             SendOutcome::FliesTwice
         } else {
             SendOutcome::Flies
@@ -240,7 +249,7 @@ impl Network {
     #[inline]
     pub fn duplicate(&mut self, from: ReplicaId, to: ReplicaId, number: u32, after_us: u64) -> bool {
         let Some((key, flight)) =
-            self.find(from, to, number, false).and_then(|h| self.flights.get(h)).map(|(k, f)| (k, f.clone()))
+            self.find(from, to, number, false).and_then(|handle| self.flights.get(handle)).map(|(key, flight)| (key, flight.clone()))
         else {
             return false;
         };
@@ -315,12 +324,12 @@ impl Network {
         } else {
             self.paused.remove(id);
         }
-        let concerned: Vec<FlightName> = self
+        let affected: Vec<FlightName> = self
             .flights()
             .filter(|(key, flight)| key.to == id && flight.held.is_none())
             .map(|(key, _)| (key.from, key.to, key.number, key.is_copy))
             .collect();
-        for (from, to, number, is_copy) in concerned {
+        for (from, to, number, is_copy) in affected {
             if let Some((key, flight)) = self.take(from, to, number, is_copy) {
                 let at_us = flight.door_us.unwrap_or(key.at_us);
                 self.enqueue(DeliveryKey { at_us, ..key }, Flight { door_us: None, ..flight });
@@ -328,20 +337,23 @@ impl Network {
         }
     }
 
-    /// Gives every link the stream of another seed, and draws each arrival again within the rest of its link's latency
-    /// range. A message that is held, waiting or delayed beyond that range stays as it is. Each link keeps its order.
+    /// Switches every link to a new random seed, and chooses a new arrival time for each message in flight.
+    ///
+    /// The new time is in the part of the link's latency range that has not passed yet, and keeps the order of the
+    /// link's messages. A message is left alone if it is held, waits for a paused receiver or is delayed beyond that
+    /// range.
     pub(super) fn reseed(&mut self, seed: u64, now_us: u64) {
         self.seed = seed;
         let clients = (0..CLIENTS_MAX).map(client_id);
-        let ends: Vec<ReplicaId> = (0..self.replicas).map(ReplicaId).chain(clients).collect();
-        for (from, to) in ends.iter().flat_map(|&from| ends.iter().map(move |&to| (from, to))) {
+        let endpoints: Vec<ReplicaId> = (0..self.replicas).map(ReplicaId).chain(clients).collect();
+        for (from, to) in endpoints.iter().flat_map(|&from| endpoints.iter().map(move |&to| (from, to))) {
             if self.has_link(from, to) {
                 let index = self.index(from, to);
                 let link = &mut self.links[index];
                 (link.random, link.in_order_us) = (Stream::of_link(seed, from, to), 0);
             }
         }
-        let mut flights: Vec<_> = self.flights().map(|(key, it)| (key, it.sent_us)).collect();
+        let mut flights: Vec<_> = self.flights().map(|(key, flight)| (key, flight.sent_us)).collect();
         flights.sort_by_key(|(key, _)| key.rank());
         for (key, sent_us) in flights {
             let index = self.index(key.from, key.to);
@@ -390,7 +402,8 @@ impl Network {
         self.groups == Groups::default() && self.links.iter().all(|link| !link.is_cut)
     }
 
-    /// Whether the message is in flight and its held flag is not `is_held` already.
+    /// Whether [`set_held`](Self::set_held) would succeed: the message is in flight and is not yet in the requested
+    /// state.
     #[must_use]
     #[inline]
     pub fn can_hold(&self, (from, to, number, is_copy): FlightName, is_held: bool) -> bool {
@@ -405,7 +418,7 @@ impl Network {
         self.links[index].is_cut = is_cut;
     }
 
-    /// A link's random stream, at its current position.
+    /// The random number generator that decides the latency and faults of a link's next messages.
     #[must_use]
     #[inline]
     pub fn random(&self, from: ReplicaId, to: ReplicaId) -> &Stream {
@@ -444,8 +457,8 @@ impl Network {
     #[must_use]
     pub fn has_link(&self, from: ReplicaId, to: ReplicaId) -> bool {
         let is_node = |id: ReplicaId| id.0 < self.replicas;
-        let is_end = |id: ReplicaId| is_node(id) || client_number(id).is_some();
-        is_end(from) && is_end(to) && (is_node(from) || is_node(to)) && self.index(from, to) < self.links.len()
+        let is_endpoint = |id: ReplicaId| is_node(id) || client_number(id).is_some();
+        is_endpoint(from) && is_endpoint(to) && (is_node(from) || is_node(to)) && self.index(from, to) < self.links.len()
     }
 
     #[must_use]
@@ -462,8 +475,8 @@ impl Network {
             out.u64(link.in_order_us);
             out.u64(link.random.drawn());
             out.bool(link.is_cut);
-            let c = link.conditions;
-            for part in [c.latency_min_us, c.latency_max_us, c.loss_ppm, c.duplicate_ppm, c.reorder_ppm] {
+            let conditions = link.conditions;
+            for part in [conditions.latency_min_us, conditions.latency_max_us, conditions.loss_ppm, conditions.duplicate_ppm, conditions.reorder_ppm] {
                 out.u32(part);
             }
         }

@@ -1,11 +1,16 @@
-//! All randomness of a run.
+//! The seeded random number generators of a simulation, which are its only source of randomness.
 //!
-//! Each (seed, replica, purpose) and each (seed, directed link) has a PCG-32 stream of its own (`rand_pcg`, pinned;
-//! reference values in a test). A stream's state is XXH64 of its key, seeded with the run's seed, and its increment is
-//! the key. Every message takes the same [`DRAWS_PER_MESSAGE`] draws from its link's stream, whatever the settings, so
-//! the n-th message of a link always draws the same numbers and an intervention changes only what it causes.
+//! There are many independent generators, or *streams*: one for each direction of each network link, and one for each
+//! replica and [`Purpose`]. Every message takes exactly [`DRAWS_PER_MESSAGE`] numbers from its link's stream, whatever
+//! the settings. The n-th message on a link thus always gets the same numbers, and a user's intervention in one place
+//! does not change the random choices elsewhere.
 //!
-//! A bounded draw is `(draw * bound) >> 32`: one draw, no rejection, a bias below `bound / 2^32`.
+//! A stream is a PCG-32 generator with a *key* that encodes its link, or its replica and purpose. Its initial state is
+//! the XXH64 hash of the key under the run's seed, and the key also selects its increment. Saved runs depend on the
+//! exact values, so `rand_pcg` is pinned and a test checks its output.
+//!
+//! A number below `bound` is computed as `(draw * bound) >> 32`. This always takes exactly one draw, at the cost of a
+//! bias below `bound / 2^32`.
 
 use crate::raft::{Encoder, Purpose, Random, ReplicaId};
 use rand_pcg::Pcg32;
@@ -88,7 +93,7 @@ impl ReplicaRandom {
         }
     }
 
-    /// Encodes the positions of the streams, for the state digest.
+    /// Encodes how many numbers each stream has produced, for the cluster's state hash.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.election.drawn());

@@ -1,4 +1,4 @@
-//! The settings of a simulation.
+//! The settings with which a simulation starts: the cluster's size and protocol, its network links and its disks.
 
 use crate::raft::{AnyDisk, ClientSettings, ProtocolSettings};
 
@@ -31,21 +31,24 @@ pub struct SimSettings {
     pub seed: u64,
     /// The initial conditions of every link.
     pub links: LinkConditions,
-    /// How each replica's `RaftClient` uses its executor.
+    /// How each node divides its protocol work into tasks. This concerns Kafka's `RaftClient`, the part of a node that
+    /// runs the protocol, and not the clients of the cluster.
     pub client: ClientSettings,
     pub protocol: ProtocolSettings,
     /// The initial disk of each replica. A replica without an entry starts with an empty disk.
     pub disks: Vec<AnyDisk>,
 }
 
-/// The settings that [`SimSettings`] cannot hold. The default changes nothing.
+/// Additional settings of a simulation. They are separate because a new field in [`SimSettings`] would break its users.
+/// The default is disks that are instant and reliable, and no reserve nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Extensions {
     /// The initial settings of every disk.
     pub disk: DiskSettings,
-    /// How many nodes can be added, up to a total of 25. A reserve node is not part of the cluster until a `Restart`
-    /// starts it, with an empty disk and without a vote. Only the next unused id can be started.
+    /// The number of spare nodes that can be started during the run, up to a total of 25 nodes. A reserve node does not
+    /// appear in the cluster until [`Command::Restart`](super::Command::Restart) starts it, as a non-voter with an
+    /// empty disk. Reserve nodes must be started in the order of their ids.
     pub reserve_nodes: u8,
 }
 
@@ -67,11 +70,12 @@ pub struct DiskSettings {
     pub durations: Durations,
 }
 
-/// How long a node's work takes, in microseconds. By default it takes no time.
+/// How long a node's slow operations take, in microseconds. By default they take no time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Durations {
-    /// A sync of the term, the vote and the log. A node with a sync interval does not wait for its syncs.
+    /// Syncing the term, the vote and the log to disk (fsync). A node with a
+    /// [sync interval](DiskSettings::sync_interval_us) does not wait for its syncs.
     pub sync_us: u32,
     /// Applying one entry to the state machine.
     pub apply_us: u32,
@@ -87,13 +91,13 @@ impl Durations {
     }
 }
 
-/// What a node does during a sync.
+/// Whether a node keeps working while its disk syncs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SyncMode {
-    /// Its executor runs no task, as in Kafka.
+    /// The node handles no message or timer until the sync ends, as in Kafka.
     #[default]
     Blocking,
-    /// Its executor keeps running, and only the messages that depend on the write wait.
+    /// The node keeps running, and delays only the outgoing messages that depend on the unsynced write.
     Background,
 }

@@ -1,7 +1,10 @@
-//! What happened in a step, as codes and numbers.
+//! The records of what happened in a simulation, from which the user interface builds its text and graphics.
 //!
-//! A step's events are collected in a buffer that the next step reuses. Text and graphics are derived from them only on
-//! demand.
+//! A *step* is one event or user action, together with the tasks that it causes on one node. Its *trace* is a list of
+//! [`TraceEvent`]s: the message delivered, the tasks run, the messages sent, and so on. A trace contains no text, and
+//! the next step overwrites it, so it is cheap to record.
+//!
+//! A [`Mark`] records a notable event, such as a new leader, and is kept for the whole run.
 
 use super::clients::ClientNote;
 use super::command::{Command, EventName};
@@ -10,6 +13,7 @@ use crate::raft::{
     AnyKind, AnyNote, Fault, MessageSummary, ReplicaId, RequestError, RoleKind, ShutdownOutcome, TaskKind,
 };
 
+/// What happened, in one entry of a trace.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum TraceEventKind {
     /// The run began.
@@ -25,9 +29,9 @@ pub enum TraceEventKind {
         /// Whether the message was discarded because the receiver was down.
         is_wasted: bool,
     },
-    /// A timer fired, a standalone task became due, or a node's work ended.
+    /// The step began because a timer fired, a queued task became due, or a slow operation such as a disk sync ended.
     Fired { event: EventName },
-    /// A task ran.
+    /// A task from the node's queue ran.
     Task {
         /// Its number on the executor.
         number: u64,
@@ -51,7 +55,7 @@ pub enum TraceEventKind {
         fate: SendOutcome,
         summary: MessageSummary<AnyKind>,
     },
-    /// The election state was persisted.
+    /// The node persisted its election state, such as its term and vote.
     Persisted,
     /// A fatal error in this task stopped the replica.
     Failed(Fault, TaskKind),
@@ -59,7 +63,7 @@ pub enum TraceEventKind {
     Ended(ShutdownOutcome),
 }
 
-/// One line of a trace.
+/// One entry of the trace of a [step](crate::sim#terms).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TraceEvent {
     /// In global microseconds.
@@ -69,10 +73,10 @@ pub struct TraceEvent {
     pub what: TraceEventKind,
 }
 
-/// A notable event on the timeline. Unlike traces, marks are kept for the whole run.
+/// A notable event, which is shown on the timeline of a run. Unlike traces, marks are kept for the whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The position after the step that caused it.
+    /// The [step](crate::sim#terms) in which it happened, counted from 1.
     pub step: u64,
     /// In global microseconds.
     pub at_us: u64,

@@ -1,19 +1,30 @@
-//! Types that describe a node's work in progress, its queued tasks and its disk losses.
+//! Public types that describe slow nodes and unreliable disks.
+//!
+//! *Work* is an operation that can be given a [duration](super::Durations): syncing the disk (fsync), applying entries
+//! to the state machine, or writing a snapshot. Work is caused by a *task*, one entry of the node's task queue, which
+//! is called its *executor*. While work blocks the executor, the node is *busy* and its other tasks wait. A *stall* is
+//! a period in which a disk completes no sync or snapshot.
+//!
+//! [`DiskLoss`] records that a disk has lost data which Raft assumes to be durable.
 
 use super::settings::DiskSettings;
 use crate::raft::{ReplicaId, TaskKind};
 use serde::Serialize;
 
-/// The most tasks that wait for a busy node, and the most messages that it withholds. Further ones are dropped.
+/// The maximum number of tasks that can wait for a busy node, and also of outgoing messages that can wait for its work
+/// to end. Further messages and requests are dropped.
 pub const QUEUE_MAX: u32 = 1_000;
 
-/// Work that can [take time](super::Durations).
+/// An operation of a node that can [take time](super::Durations).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum WorkKind {
+    /// Making earlier writes durable (fsync).
     Sync,
+    /// Applying committed entries to the state machine.
     Apply,
+    /// Taking or installing a snapshot.
     Snapshot,
 }
 
@@ -30,28 +41,30 @@ impl DiskSettings {
     }
 }
 
-/// Work in progress. Times are global microseconds.
+/// A sync, apply or snapshot in progress. Times are global microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Work {
     pub kind: WorkKind,
-    /// The number of the task that caused it. [`EventName::Task`](super::EventName::Task) with this number is its end.
+    /// The number of the task that caused the work. The event in which the work ends is named
+    /// [`EventName::Task`](super::EventName::Task) with this number.
     pub task: u64,
     pub task_kind: TaskKind,
     /// The number of entries that it applies or syncs.
     pub entries: u64,
     pub start_us: u64,
-    /// New durations and a stall move the end. If the node is paused then, the work ends when it resumes.
+    /// The expected end, which changes if the user sets new durations or stalls the disk. If the node is paused at that
+    /// time, the work ends when it resumes.
     pub end_us: u64,
 }
 
-/// A task on a node's executor.
+/// A task in a node's queue that has not run yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct WaitingTask {
     pub number: u64,
     pub kind: TaskKind,
-    /// When it becomes ready, or since when it has been ready, in global microseconds.
+    /// The earliest time at which it may run, in global microseconds. This can be in the past.
     pub due_us: u64,
 }
 
@@ -70,11 +83,13 @@ pub struct NodeWork {
     pub ready: Vec<WaitingTask>,
     /// The tasks that are due later, in order.
     pub scheduled: Vec<WaitingTask>,
-    /// The number of messages that wait for the poll task in [`Form::OnePoll`](crate::raft::Form::OnePoll).
+    /// The number of received messages that have not been handled yet in [`Form::OnePoll`](crate::raft::Form::OnePoll).
+    /// In the default mode this is 0, because each message is a task.
     pub inbox: usize,
     /// The number of outgoing messages that wait for work to end.
     pub withheld: usize,
-    /// When a withheld Fetch request is sent for only the synced records, unless the sync ends before.
+    /// Set while a KRaft follower delays its Fetch request until a sync ends. At this global time it stops waiting, and
+    /// sends a Fetch that acknowledges only the records that are already synced.
     pub fetch_due_us: Option<u64>,
     /// The offset of the first entry that a power failure would lose.
     pub first_unsynced: Option<u64>,
@@ -87,10 +102,13 @@ pub struct NodeWork {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum LossCause {
+    /// The node restarted with an empty disk.
     Wiped,
     /// A crash between two periodic syncs.
     Unsynced,
+    /// The node restarted from an older backup.
     Backup,
+    /// The log was cut off at a damaged entry.
     Damaged,
 }
 
@@ -100,6 +118,6 @@ pub enum LossCause {
 pub struct DiskLoss {
     pub replica: ReplicaId,
     pub cause: LossCause,
-    /// The position after the step.
+    /// The [step](crate::sim#terms) in which the data was lost, counted from 1.
     pub step: u64,
 }

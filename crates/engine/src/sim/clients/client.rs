@@ -1,8 +1,10 @@
-//! A client's request queue, redirects, timeouts and retries.
+//! A simulated client of the cluster: its request queue, and how it handles redirects, timeouts and retries (Raft §8).
 //!
-//! A client has at most one request in flight, addressed to the presumed leader. It follows redirects, backs off if no
-//! leader is known, and tries the next node after a timeout. It retains the last [`KEPT_MAX`] completed requests and
-//! counts all of them.
+//! A client has at most one request in flight, addressed to the node that it presumes to be the leader. It follows
+//! redirects, backs off if no leader is known, and tries the next node after a timeout. It retains the last
+//! [`KEPT_MAX`] completed requests for display, and counts the outcomes of all.
+//!
+//! The client performs no I/O. Its methods output what to send and what to trace as [`ClientEffect`]s.
 
 use super::message::{Ask, ClientOperation, Reply, ReplyStatus};
 use super::note::ClientNote;
@@ -47,6 +49,7 @@ impl Default for ClientOptions {
     }
 }
 
+/// The kinds of timer that a client has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientTimer {
     /// The request timeout.
@@ -57,20 +60,28 @@ pub enum ClientTimer {
     Next,
 }
 
+/// The state of a simulated client.
 #[derive(Clone, Debug)]
 pub struct ClientState {
     options: ClientOptions,
     presumed_leader: ReplicaId,
     /// Oldest first: the completed requests, then the one in flight, then the queued ones.
     requests: VecDeque<ClientRequest>,
-    sent: u32,
+    /// The number of requests created, which is also the latest sequence number.
+    last_request_number: u32,
     tally: Tally,
-    /// The deadline and kind of the current request's timer: its timeout or its retry.
-    request_timer: (u64, ClientTimer),
+    /// When the current request's timer fires; [`NEVER`] while the client is idle.
+    request_deadline_us: u64,
+    /// Whether that timer is the request's timeout or the backoff before its retry.
+    request_timer: ClientTimer,
+    /// The interval between periodic writes; 0 if there are none.
     every_us: u64,
-    next_us: u64,
-    /// How many times the request timer and the periodic timer have been armed.
-    timer_numbers: (u32, u32),
+    /// When the next periodic write is due; [`NEVER`] if there is none.
+    next_write_us: u64,
+    /// How many times the request timer has been armed. This number is part of its event name.
+    request_timer_number: u32,
+    /// The same count for the timer of periodic writes.
+    periodic_timer_number: u32,
     /// The session id; 0 without a session.
     session: u32,
 }
@@ -87,12 +98,14 @@ impl ClientState {
             options,
             presumed_leader: ReplicaId(0),
             requests: VecDeque::new(),
-            sent: 0,
+            last_request_number: 0,
             tally: Tally { acknowledged: 0, refused: 0, unknown: 0, skipped: 0 },
-            request_timer: (NEVER, ClientTimer::Timeout),
+            request_deadline_us: NEVER,
+            request_timer: ClientTimer::Timeout,
             every_us: 0,
-            next_us: NEVER,
-            timer_numbers: (0, 0),
+            next_write_us: NEVER,
+            request_timer_number: 0,
+            periodic_timer_number: 0,
             session: 0,
         }
     }
@@ -128,8 +141,8 @@ impl ClientState {
     /// The armed timers: deadline in global microseconds, kind, and how many times each has been armed.
     pub fn alarms(&self) -> impl Iterator<Item = (u64, ClientTimer, u32)> {
         [
-            (self.request_timer.0, self.request_timer.1, self.timer_numbers.0),
-            (self.next_us, ClientTimer::Next, self.timer_numbers.1),
+            (self.request_deadline_us, self.request_timer, self.request_timer_number),
+            (self.next_write_us, ClientTimer::Next, self.periodic_timer_number),
         ]
         .into_iter()
         .filter(|(at_us, ..)| *at_us != NEVER)
@@ -137,24 +150,26 @@ impl ClientState {
 
     /// The timer that fires first. Its deadline is [`NEVER`] if none is armed.
     pub(in crate::sim) fn first_timer(&self) -> (u64, ClientTimer) {
-        if self.next_us < self.request_timer.0 { (self.next_us, ClientTimer::Next) } else { self.request_timer }
+        if self.next_write_us < self.request_deadline_us { (self.next_write_us, ClientTimer::Next) } else { (self.request_deadline_us, self.request_timer) }
     }
 
-    /// Whether the timer is armed and `number` identifies its current arming.
+    /// Whether the timer is armed, and has been armed exactly `number` times.
     pub(in crate::sim) fn has_timer(&self, timer: ClientTimer, number: u32) -> bool {
-        self.alarms().any(|(_, set, n)| (set, n) == (timer, number))
+        self.alarms().any(|(_, armed, armed_number)| (armed, armed_number) == (timer, number))
     }
 
+    /// Postpones an armed timer by `by_us`.
     pub(in crate::sim) fn push_back(&mut self, timer: ClientTimer, by_us: u64) {
         match timer {
-            ClientTimer::Next => self.next_us += by_us,
-            ClientTimer::Timeout | ClientTimer::Retry => self.request_timer.0 += by_us,
+            ClientTimer::Next => self.next_write_us += by_us,
+            ClientTimer::Timeout | ClientTimer::Retry => self.request_deadline_us += by_us,
         }
     }
 
     fn arm_request_timer(&mut self, at_us: u64, timer: ClientTimer) {
-        self.request_timer = (at_us, timer);
-        self.timer_numbers.0 = self.timer_numbers.0.wrapping_add(1);
+        self.request_deadline_us = at_us;
+        self.request_timer = timer;
+        self.request_timer_number = self.request_timer_number.wrapping_add(1);
     }
 
     fn waiting(&self) -> usize {
@@ -165,10 +180,11 @@ impl ClientState {
         self.waiting() >= WAITING_MAX
     }
 
+    /// Starts periodic writes, with the first one due now. An interval of 0 stops them.
     pub(in crate::sim) fn set_rate(&mut self, every_us: u64, now_us: u64) {
         self.every_us = every_us;
-        self.next_us = if every_us == 0 { NEVER } else { now_us };
-        self.timer_numbers.1 = self.timer_numbers.1.wrapping_add(1);
+        self.next_write_us = if every_us == 0 { NEVER } else { now_us };
+        self.periodic_timer_number = self.periodic_timer_number.wrapping_add(1);
     }
 
     /// Queues a write of the configured kind.
@@ -189,15 +205,15 @@ impl ClientState {
     ) {
         let request = self.new_request(operation, key, value);
         self.requests.push_back(request);
-        if self.request_timer.0 == NEVER {
+        if self.request_deadline_us == NEVER {
             self.send_next(now_us, effects);
         }
     }
 
     const fn new_request(&mut self, operation: ClientOperation, key: u16, value: u64) -> ClientRequest {
-        self.sent += 1;
+        self.last_request_number += 1;
         ClientRequest {
-            number: self.sent,
+            number: self.last_request_number,
             want: operation,
             key,
             value,
@@ -211,7 +227,7 @@ impl ClientState {
 
     /// Sends the first queued request, if any.
     fn send_next(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
-        self.request_timer.0 = NEVER;
+        self.request_deadline_us = NEVER;
         let is_settled = |request: &&ClientRequest| !matches!(request.outcome, Outcome::Waits | Outcome::Asked);
         while self.requests.iter().filter(is_settled).count() > KEPT_MAX {
             self.requests.pop_front();
@@ -253,13 +269,13 @@ impl ClientState {
     ) {
         match timer {
             ClientTimer::Next => {
-                self.next_us = now_us + self.every_us;
-                self.timer_numbers.1 = self.timer_numbers.1.wrapping_add(1);
+                self.next_write_us = now_us + self.every_us;
+                self.periodic_timer_number = self.periodic_timer_number.wrapping_add(1);
                 if self.is_full() {
                     self.tally.skipped += 1;
                     effects.push(ClientEffect::Note(ClientNote::Skipped));
                 } else {
-                    let value = if self.options.writes == Writes::Set { u64::from(self.sent) + 1 } else { 1 };
+                    let value = if self.options.writes == Writes::Set { u64::from(self.last_request_number) + 1 } else { 1 };
                     self.write(u16::from(client) + 1, value, now_us, effects);
                 }
             }
@@ -347,7 +363,7 @@ impl ClientState {
             // Only the response to the latest attempt may redirect the client.
             _ if !is_current
                 || reply.attempt + 1 != request.attempts
-                || self.request_timer.1 != ClientTimer::Timeout =>
+                || self.request_timer != ClientTimer::Timeout =>
             {
                 effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
@@ -393,7 +409,7 @@ impl ClientState {
         out.u32(self.options.backoff_ms);
         out.u8(self.options.attempts);
         out.u8(self.presumed_leader.0);
-        out.u32(self.sent);
+        out.u32(self.last_request_number);
         for request in &self.requests {
             out.u32(request.number);
             out.u32(request.key.into());
@@ -412,12 +428,12 @@ impl ClientState {
                 Outcome::Unknown => out.u8(4),
             }
         }
-        out.u64(self.request_timer.0);
-        out.u8(self.request_timer.1 as u8);
+        out.u64(self.request_deadline_us);
+        out.u8(self.request_timer as u8);
         out.u64(self.every_us);
-        out.u64(self.next_us);
-        out.u32(self.timer_numbers.0);
-        out.u32(self.timer_numbers.1);
+        out.u64(self.next_write_us);
+        out.u32(self.request_timer_number);
+        out.u32(self.periodic_timer_number);
         if self.options.writes != Writes::Set {
             out.u8(self.options.writes as u8);
             out.u32(self.session);

@@ -1,4 +1,6 @@
-//! Client requests and responses, and the envelope that links carry.
+//! The messages between clients and nodes: a request is an [`Ask`], and a response is a [`Reply`].
+//!
+//! [`NetworkMessage`] wraps these and the protocol's own messages, so that one network carries them all.
 
 use crate::raft::{AnyKind, AnyMessage, Encoder, MessageSummary, ReplicaId, Verdict};
 

@@ -1,7 +1,11 @@
-//! The cluster's clients, and how nodes serve their requests.
+//! Simulated clients, which send reads and writes to the cluster over the network, and the nodes' handling of their
+//! requests.
 //!
-//! These are not `RaftClient`s, which are replicas with their executors, as in Kafka. Their link ids start at 32, which
-//! users see as 101.
+//! They are unrelated to `RaftClient`, which is Kafka's name for the part of a node that runs the protocol.
+//!
+//! A client has an index, counted from 0. The network addresses every endpoint by a [`ReplicaId`], so a client also has
+//! a *link id* of that type, counted from [`FIRST_CLIENT`].
+//! Saved runs and the JavaScript package number the clients from 101 instead.
 
 mod client;
 mod message;
@@ -18,18 +22,18 @@ pub(super) use server::{Call, PendingRequests};
 
 use crate::raft::ReplicaId;
 
-/// The link id of the first client. Ids from here up exist only in the network.
+/// The link id of the first client. It is higher than the id of any replica.
 pub const FIRST_CLIENT: u8 = 32;
 /// The maximum number of clients.
 pub const CLIENTS_MAX: u8 = 9;
 
-/// The id of a client on its links.
+/// The id under which the network addresses the client with this index.
 #[must_use]
 pub const fn client_id(client: u8) -> ReplicaId {
     ReplicaId(FIRST_CLIENT + client)
 }
 
-/// The index of the client with this link id; `None` for a replica.
+/// The inverse of [`client_id`]: a client's index, or `None` if `id` is a replica.
 #[must_use]
 #[inline]
 pub const fn client_number(id: ReplicaId) -> Option<u8> {

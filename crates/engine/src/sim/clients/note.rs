@@ -1,4 +1,7 @@
-//! Reason codes for the handling of client requests.
+//! The trace entries that record the progress of a client request, from which the user interface explains it.
+//!
+//! In every variant, `number` is the client's sequence number for the request. The variants with a `client` field, the
+//! client's index, are recorded at a node. The others are recorded at the client.
 
 use super::message::ClientOperation;
 use crate::raft::ReplicaId;

@@ -1,13 +1,13 @@
-//! A client's record of a request and its outcome.
+//! A client's record of a request, and of its outcome as far as the client knows.
 //!
-//! A request is acknowledged, rejected by every node that was tried, or of unknown outcome.
-//! [`fate`](crate::sim::fate()) finds the actual outcome in the logs: a duplicate of a rejected request can still be
-//! committed.
+//! A request ends as acknowledged, as rejected on every attempt, or with an unknown outcome. The client's view can be
+//! wrong: if the network duplicates a request, one copy can be rejected and the other committed.
+//! [`fate`](crate::sim::fate()) finds the actual outcome in the nodes' logs.
 
 use super::message::ClientOperation;
 use crate::raft::ReplicaId;
 
-/// The node that appended a request, and the epoch and offset of the entry.
+/// The node that appended a request to its log, and the epoch (term) and offset (index from 0) of the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AppendedAt {
     pub by: ReplicaId,

@@ -1,7 +1,11 @@
-//! The client requests that nodes have accepted but not yet answered.
+//! Tracks the client requests that nodes have received but not yet answered.
 //!
-//! A node submits a write as an append in its current epoch. It responds when that offset is committed or when it loses
-//! leadership, so a retry can be appended twice. In Raft, the replica itself answers reads and session commands.
+//! A plain write is submitted to the node as an append. The node responds when the entry's offset is committed, or when
+//! it loses leadership. In the second case the entry may still be committed, so the client's retry can append the write
+//! twice.
+//!
+//! Reads, increments and session registrations, which only Raft supports here, are answered by the replica itself. Each
+//! of them gets a *ticket*, a unique number that the replica repeats in its response.
 
 use super::message::ReplyStatus;
 use super::request::AppendedAt;
@@ -10,9 +14,9 @@ use crate::raft::{AppendError, Encoder, ReplicaId, RequestError, RoleKind, Statu
 /// The progress of a request at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// Queued on the executor, as the task with this number.
+    /// The write is waiting in the node's task queue, as the task with this number.
     Queued(u64),
-    /// Accepted for this epoch and offset. The entry may not be in the log yet.
+    /// The leader has assigned the write this epoch (term) and offset. The entry may not be in its log yet.
     Accepted { epoch: u32, offset: u64 },
     /// The replica will respond itself, with this ticket.
     Ticketed(u32),
@@ -52,6 +56,7 @@ impl PendingRequests {
         self.tickets
     }
 
+    /// Records a write that has been queued on a node as the task with number `task`.
     pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, call: Call, task: u64) {
         self.requests.push(PendingRequest { replica, call, stage: Stage::Queued(task) });
     }
@@ -67,7 +72,8 @@ impl PendingRequests {
         Some(self.requests.remove(index).call)
     }
 
-    /// Records the result of an append task. Returns its request, with the entry's position or the rejection to send.
+    /// Records the result of the task that tried to append a write. Returns the request, with either its place in the
+    /// log or the rejection to send. Returns `None` if the task did not come from a simulated client.
     pub(in crate::sim) fn complete_append(
         &mut self,
         replica: ReplicaId,
@@ -123,10 +129,11 @@ impl PendingRequests {
         self.requests.retain(|request| request.replica != replica);
     }
 
+    /// Whether a node has accepted request `number` of `client` at `offset`, and has not answered it yet.
     pub(in crate::sim) fn holds(&self, client: u8, number: u32, offset: u64) -> bool {
-        let is_it = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
+        let is_same_request = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
         self.requests.iter().any(|request| {
-            is_it(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset)
+            is_same_request(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset)
         })
     }
 

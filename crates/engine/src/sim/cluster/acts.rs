@@ -1,4 +1,8 @@
-//! Validates and executes user actions.
+//! Validates and executes the user's [actions](Action), such as crashing a node or dropping a message.
+//!
+//! [`Sim::perform`] first checks that the action is possible in the current state, so a rejected action changes
+//! nothing. An accepted action is one [step](super::step) of the simulation. The step usually also runs the tasks that
+//! are then due on the affected node, such as handling a submitted request.
 
 use super::{Member, Sim};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
@@ -13,31 +17,32 @@ use crate::sim::trace::TraceEventKind;
 use crate::sim::work::LossCause;
 
 impl Sim {
-    /// A copy of the cluster in which `to` has just received and handled `message`. The copy's network is fault-free,
-    /// so every response is in flight.
+    /// Shows how `to` would react to `message`: returns a copy of the cluster in which it has just handled the message.
+    /// The copy has no network faults and no slow disks, so all responses can be found among its in-flight messages.
     #[must_use]
     pub fn hearing(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
-        let mut then = self.clone();
-        then.stop_timing();
-        then.execute(Command::Heal);
-        then.execute(Command::SetLink { link: None, conditions: LinkConditions::default() });
-        then.receive(from, to, message);
-        while then.run_task(to, None) {}
-        then
+        let mut copy = self.clone();
+        copy.stop_timing();
+        copy.execute(Command::Heal);
+        copy.execute(Command::SetLink { link: None, conditions: LinkConditions::default() });
+        copy.receive(from, to, message);
+        while copy.run_task(to, None) {}
+        copy
     }
 
-    /// Executes a command at its time.
+    /// Like [`perform`](Self::perform), for a [`Command`].
     ///
     /// # Errors
-    /// [`CommandError`] if it is not possible now; then nothing has changed.
+    /// [`CommandError`] if the command is not possible now. The cluster is then unchanged.
     pub fn apply(&mut self, placed: Placed) -> Result<(), CommandError> {
         self.perform(placed.into())
     }
 
-    /// Performs an action at its time.
+    /// Advances the clock to `placed.at_us` and performs the action as one step. That time must be between the present
+    /// and the next pending event.
     ///
     /// # Errors
-    /// [`CommandError`] if it is not possible now; then nothing has changed.
+    /// [`CommandError`] if the action is not possible now. The cluster is then unchanged.
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let Placed { at_us, command: action, .. } = placed;
         self.check(at_us, &action)?;
@@ -46,8 +51,8 @@ impl Sim {
             Action::Command(command) => self.trace(ReplicaId(0), TraceEventKind::Command(command)),
             _ => self.trace_extended(action.place(), Extended::Action(action)),
         }
-        // The node whose due tasks belong to this step.
-        let touched = match action {
+        // The node, if any, whose due tasks run as part of this step.
+        let affected = match action {
             Action::Command(command) => self.execute(command),
             Action::SetSyncInterval { replica, interval_us } => {
                 self.set_sync_interval(replica, interval_us);
@@ -86,13 +91,14 @@ impl Sim {
                 None
             }
         };
-        match touched {
-            Some(touched) => self.finish(touched),
+        match affected {
+            Some(affected) => self.finish(affected),
             None => self.close(),
         }
         Ok(())
     }
 
+    /// Checks whether an action could be performed at `at_us`, without changing anything.
     pub(in crate::sim) fn check(&self, at_us: u64, action: &Action) -> Result<(), CommandError> {
         let (now_us, next_us) = (self.now_us(), self.next_due_us());
         if at_us < now_us || at_us > next_us || at_us == NEVER {
@@ -101,7 +107,7 @@ impl Sim {
         match *action {
             Action::Command(ref command) => self.check_command(at_us, command),
             Action::Reseed { .. } => Ok(()),
-            // Any task that can be cancelled can fail.
+            // The precondition is the same as for cancelling the task.
             Action::FailTask { replica, number } => self.check_command(at_us, &Command::Cancel { replica, number }),
             Action::SetSyncInterval { replica, .. }
             | Action::SetDurations { replica, .. }
@@ -114,7 +120,8 @@ impl Sim {
         }
     }
 
-    /// Injects a fault that the driver finds after the task has run. A busy node cannot run a task out of order.
+    /// Runs a queued task now, and makes it end with a fatal error that stops the node. If the node is busy with slow
+    /// work such as a disk sync, this only adds a note to the trace.
     fn fail_task(&mut self, id: ReplicaId, number: u64) {
         if let Some(work) = self.busy(id) {
             return self.note(id, ExtendedNote::NodeBusy { work: work.kind });
@@ -131,16 +138,16 @@ impl Sim {
     fn check_command(&self, at_us: u64, command: &Command) -> Result<(), CommandError> {
         let exists = |id: ReplicaId| self.node_exists(id);
         // An endpoint of a link may be a client.
-        let is_end = |id: ReplicaId| match client_number(id) {
+        let endpoint_exists = |id: ReplicaId| match client_number(id) {
             Some(client) => self.client_exists(client),
             None => exists(id),
         };
-        let is_link = |from: ReplicaId, to: ReplicaId| {
+        let link_exists = |from: ReplicaId, to: ReplicaId| {
             if from.0.min(to.0) >= self.replicas() {
                 return Err(CommandError::NoSuchReplica(to));
             }
-            is_end(from)?;
-            is_end(to)
+            endpoint_exists(from)?;
+            endpoint_exists(to)
         };
         let running_client = |replica: ReplicaId| {
             exists(replica)?;
@@ -182,7 +189,7 @@ impl Sim {
                 running_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
             }
             Command::NumberEntries => {
-                (self.steps == 0 && self.open.is_none() && at_us == 0).then_some(()).ok_or(CommandError::InvalidEdit)
+                (self.steps == 0 && self.open_step.is_none() && at_us == 0).then_some(()).ok_or(CommandError::InvalidEdit)
             }
             Command::SpaceTimers { .. } => {
                 if self.election_timers().len() < 2 {
@@ -191,7 +198,7 @@ impl Sim {
                     Ok(())
                 }
             }
-            Command::Partition { groups } => groups.apart().try_for_each(|(id, _)| is_end(id)),
+            Command::Partition { groups } => groups.apart().try_for_each(|(id, _)| endpoint_exists(id)),
             Command::Heal => {
                 if self.is_whole() {
                     Err(CommandError::NothingToHeal)
@@ -203,8 +210,8 @@ impl Sim {
                 if options.writes != Writes::Set && !self.settings.protocol.answers_clients() {
                     return Err(CommandError::NotInThisProtocol);
                 }
-                let is_room = self.clients.len() < usize::from(CLIENTS_MAX);
-                if is_room { Ok(()) } else { Err(CommandError::TooManyClients) }
+                let has_room = self.clients.len() < usize::from(CLIENTS_MAX);
+                if has_room { Ok(()) } else { Err(CommandError::TooManyClients) }
             }
             Command::ClientRead { .. } if !self.settings.protocol.answers_clients() => {
                 Err(CommandError::NotInThisProtocol)
@@ -235,7 +242,7 @@ impl Sim {
                     return Err(CommandError::NoSuchEvent);
                 }
                 let mut waking = client.waking();
-                let found = waking.any(|(awake, timer_state)| awake == timer && timer_state.number == number);
+                let found = waking.any(|(armed, timer_state)| armed == timer && timer_state.number == number);
                 if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
@@ -246,19 +253,19 @@ impl Sim {
                 client.executor().find(number.into()).map(|_| ()).ok_or(CommandError::NoSuchEvent)
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-                is_link(from, to)?;
+                link_exists(from, to)?;
                 if self.is_paused(to) {
                     return Err(CommandError::IsPaused(to));
                 }
                 self.in_flight(from, to, number, is_copy)
             }
             Command::Drop { from, to, number, is_copy } | Command::Delay { from, to, number, is_copy, .. } => {
-                is_link(from, to)?;
+                link_exists(from, to)?;
                 self.in_flight(from, to, number, is_copy)
             }
             Command::Swap { one, other } => {
-                is_link(one.0, one.1)?;
-                is_link(other.0, other.1)?;
+                link_exists(one.0, one.1)?;
+                link_exists(other.0, other.1)?;
                 self.in_flight(one.0, one.1, one.2, one.3)?;
                 self.in_flight(other.0, other.1, other.2, other.3)?;
                 let has_arrival_time = |name| self.network.arrives_us(name).is_some();
@@ -269,7 +276,7 @@ impl Sim {
                 }
             }
             Command::Duplicate { from, to, number, .. } => {
-                is_link(from, to)?;
+                link_exists(from, to)?;
                 self.in_flight(from, to, number, false)?;
                 if !self.network.can_hold((from, to, number, false), true) {
                     return Err(CommandError::IsHeld);
@@ -280,21 +287,22 @@ impl Sim {
                 }
             }
             Command::SetHeld { from, to, number, is_copy, is_held } => {
-                is_link(from, to)?;
+                link_exists(from, to)?;
                 self.in_flight(from, to, number, is_copy)?;
-                let can = self.network.can_hold((from, to, number, is_copy), is_held);
-                match (can, is_held) {
+                let can_change = self.network.can_hold((from, to, number, is_copy), is_held);
+                match (can_change, is_held) {
                     (true, _) => Ok(()),
                     (false, true) => Err(CommandError::IsHeld),
                     (false, false) => Err(CommandError::IsNotHeld),
                 }
             }
-            Command::SetCut { from, to, .. } | Command::SetLink { link: Some((from, to)), .. } => is_link(from, to),
+            Command::SetCut { from, to, .. } | Command::SetLink { link: Some((from, to)), .. } => link_exists(from, to),
             Command::SetLink { link: None, .. } => Ok(()),
         }
     }
 
-    /// Whether a task's number names the next end of a node's work.
+    /// Whether the task event with this number is really the end of slow work, such as a disk sync. That event is named
+    /// after the task that caused the work, which has already left the queue.
     pub(super) fn is_work(&self, replica: ReplicaId, number: u32) -> bool {
         self.work_event(replica) == Some(EventName::Task { replica, number })
     }
@@ -303,7 +311,8 @@ impl Sim {
         if usize::from(client) < self.clients.len() { Ok(()) } else { Err(CommandError::NoSuchClient) }
     }
 
-    /// The election timers of the running voters, with their global deadlines, earliest first.
+    /// The election timers of the voters that are running and not paused, earliest first. Each comes with its deadline
+    /// in global microseconds and its node.
     pub(super) fn election_timers(&self) -> Vec<(u64, ReplicaId, Timer)> {
         let timer = |id: ReplicaId| {
             let client = self.raft_client(id).filter(|_| !self.is_paused(id))?;
@@ -315,6 +324,8 @@ impl Sim {
         timers
     }
 
+    /// Checks that a message is in flight. `number` is its sequence number on the link, and `is_copy` selects its
+    /// duplicate.
     pub(super) fn in_flight(
         &self,
         from: ReplicaId,
@@ -327,9 +338,9 @@ impl Sim {
         if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
     }
 
-    /// Executes a validated command. Returns the replica whose due tasks belong to the same step, if any.
+    /// Executes a validated command. Returns the node, if any, whose due tasks the caller must run in the same step.
     pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
-        let touched = match command {
+        let affected = match command {
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
                 self.finish_work_now(replica, number.into());
                 replica
@@ -337,7 +348,7 @@ impl Sim {
             Command::RunNow { event: EventName::Task { replica, number } } => {
                 // Running a timer's task fires the timer, so its deadline moves to the present.
                 let kind = self.raft_client(replica).and_then(|client| {
-                    client.queue().into_iter().find(|&(_, n, _)| n == u64::from(number)).map(|(.., kind)| kind)
+                    client.queue().into_iter().find(|&(_, queued, _)| queued == u64::from(number)).map(|(.., kind)| kind)
                 });
                 if let Some(TaskKind::Timer(timer)) = kind {
                     self.fire_timer_now(replica, timer);
@@ -409,8 +420,8 @@ impl Sim {
                 replica
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-                // A state poll precedes a message of the same instant, so run the due tasks first.
-                while self.open.is_none() && self.run_task(to, None) {}
+                // A normal delivery follows the node's state poll of the same instant, so run the due tasks first.
+                while self.open_step.is_none() && self.run_task(to, None) {}
                 if let Some((key, flight)) = self.network.take(from, to, number, is_copy) {
                     self.deliver(key, flight, false);
                 }
@@ -434,10 +445,10 @@ impl Sim {
                 return None;
             }
             Command::SpaceTimers { apart_us } => {
-                let all = self.election_timers();
-                let first_us = all.first().map_or(0, |&(at_us, ..)| at_us);
-                for (place, (_, id, timer)) in (0..).zip(all) {
-                    let at_us = self.clock(id).local_us(first_us + place * u64::from(apart_us));
+                let by_deadline = self.election_timers();
+                let first_us = by_deadline.first().map_or(0, |&(at_us, ..)| at_us);
+                for (rank, (_, id, timer)) in (0..).zip(by_deadline) {
+                    let at_us = self.clock(id).local_us(first_us + rank * u64::from(apart_us));
                     self.move_timers(id, |timers| timers.set_deadline(timer, at_us));
                 }
                 return None;
@@ -462,8 +473,10 @@ impl Sim {
                 return None;
             }
             Command::Resume { replica } => {
-                // Fire the timers that expired during the pause now; each message that waited is a step of its own.
+                // Timers that expired during the pause fire in this step. Each message that arrived during the pause is
+                // delivered in a later step.
                 self.network.set_paused(replica, false);
+                // The empty call advances the executor's clock and refreshes the time of the node's next event.
                 self.with_raft_client(replica, |_, _| {});
                 if self.is_timed() {
                     self.advance_work(replica);
@@ -538,9 +551,10 @@ impl Sim {
                 return None;
             }
         };
-        Some(touched)
+        Some(affected)
     }
 
+    /// Makes a timer expire now. If the node is busy with slow work, it handles the timer once that work has ended.
     fn fire_timer_now(&mut self, replica: ReplicaId, timer: Timer) {
         if let Some(work) = self.busy(replica) {
             let now_us = self.clock(replica).local_us(self.now_us());

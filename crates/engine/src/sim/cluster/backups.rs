@@ -1,4 +1,6 @@
-//! Restarts from a disk that has lost part of its content: an earlier backup, or a log with a damaged entry.
+//! Restarts a node from a disk that has lost data: an earlier backup, or a log that is cut off at a damaged entry.
+//!
+//! Raft assumes that stable storage never loses data. These user actions show what happens when it does.
 
 use super::{Backup, Sim};
 use crate::raft::ReplicaId;
@@ -11,12 +13,14 @@ impl Sim {
         self.backups.iter().find(|backup| backup.replica == id)
     }
 
+    /// Saves a copy of a node's disk, which replaces its previous backup.
     pub(super) fn take_backup(&mut self, replica: ReplicaId) {
         let backup = Backup { replica, taken_us: self.now_us(), disk: Arc::new(self.written(replica)) };
         self.backups.retain(|other| other.replica != replica);
         self.backups.insert(self.backups.partition_point(|other| other.replica.0 < replica.0), backup);
     }
 
+    /// Restores a stopped node's backup and restarts the node. Without a backup, the node stays down.
     pub(super) fn restart_from_backup(&mut self, id: ReplicaId) {
         let Some(Backup { taken_us, disk, .. }) = self.backup(id).cloned() else {
             return self.note(id, ExtendedNote::NoBackup);
@@ -31,6 +35,8 @@ impl Sim {
         self.restart(id);
     }
 
+    /// Restarts a stopped node without the entry at `offset`, the rest of that entry's batch and all later entries. If
+    /// its log has no such entry after its latest snapshot, the node stays down.
     pub(super) fn restart_truncated(&mut self, id: ReplicaId, offset: u64) {
         let mut disk = self.written(id);
         let Some(lost) = disk.truncate_at(offset).then(|| self.revert_disk(id, &disk)).flatten() else {

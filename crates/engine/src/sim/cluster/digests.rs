@@ -1,12 +1,16 @@
-//! The state, protocol and run digests. Stored links depend on their byte layout.
+//! Computes the *digests* of a simulation: hashes that show whether a replay has reproduced a run exactly.
+//!
+//! A user shares a run as a URL that holds its settings, its actions and parts of these hashes. Opening the URL replays
+//! the run and compares them. Existing URLs therefore depend on the exact bytes that are hashed here, and on their
+//! order.
 
-use super::{Member, Sim};
+use super::{Member, OpenStep, Sim};
 use crate::raft::{Encoder, Replica, ReplicaId};
 
-/// The three digests of a run at a position.
+/// Three hashes of a run up to its current point. Equal runs have equal digests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digests {
-    /// Computed from all state that affects later steps.
+    /// A hash of all current state that affects later steps.
     pub state: u64,
     /// A rolling hash of the replicas' status changes and of all messages sent.
     pub protocol: u64,
@@ -15,14 +19,14 @@ pub struct Digests {
 }
 
 impl Sim {
-    /// Adds a replica's new status to the protocol digest.
+    /// Adds a replica's new role, persistent state and commit index to the input of the protocol digest.
     pub(super) fn encode_status(&mut self, id: ReplicaId) {
         let Member::Up(driver) = &self.members[id.index()] else {
             return;
         };
         let replica = driver.client().replica();
         let status = replica.status();
-        let out = &mut self.scratch.encoder;
+        let out = &mut self.scratch.protocol_encoder;
         out.u8(0);
         out.u64(self.time.now_us());
         out.u8(id.0);
@@ -32,22 +36,24 @@ impl Sim {
         out.option(status.committed);
     }
 
-    /// Folds the data that this step collected into the rolling digests.
+    /// Hashes the bytes collected during the current step into the protocol and run digests.
     pub(super) fn roll_digests(&mut self) {
-        self.protocol_digest = self.scratch.encoder.digest(self.protocol_digest);
+        self.protocol_digest = self.scratch.protocol_encoder.digest(self.protocol_digest);
         self.scratch.run_encoder.u64(self.protocol_digest);
         self.run_digest = self.scratch.run_encoder.digest(self.run_digest);
-        self.scratch.encoder.clear();
+        self.scratch.protocol_encoder.clear();
         self.scratch.run_encoder.clear();
     }
 
-    /// The top byte of the run digest. A shared link stores it after each command.
+    /// The top byte of the [run digest](Digests::run). A shared URL stores it after each action, so that a replay can
+    /// tell where it diverges.
     #[must_use]
     pub const fn check_byte(&self) -> u8 {
         self.run_digest.to_be_bytes()[0]
     }
 
-    /// The upper half of the state digest. A shared link stores it for its position.
+    /// The upper 32 bits of the [state digest](Self::state_digest). A shared URL stores them for the point in the run
+    /// at which it opens.
     #[must_use]
     pub fn short_digest(&self) -> u32 {
         (self.state_digest() >> 32) as u32
@@ -56,7 +62,7 @@ impl Sim {
     /// A hash of all state that affects later steps.
     #[must_use]
     pub fn state_digest(&self) -> u64 {
-        let mut out = Encoder::new(self.scratch.encoder.is_preview);
+        let mut out = Encoder::new(self.scratch.protocol_encoder.is_preview);
         self.encode(&mut out);
         out.digest(0)
     }
@@ -65,9 +71,9 @@ impl Sim {
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.time.now_us());
         out.u64(self.steps);
-        if let Some((replica, tasks)) = self.open {
+        if let Some(OpenStep { replica, tasks_run }) = self.open_step {
             out.u8(replica.0);
-            out.u32(tasks);
+            out.u32(tasks_run);
         }
         for (member, random) in self.members.iter().zip(&self.random) {
             random.encode(out);
@@ -97,8 +103,8 @@ impl Sim {
             client.encode(out);
         }
         self.pending_requests.encode(out);
-        out.later(1, self.syncs.len() as u64, 0);
-        for sync in &self.syncs {
+        out.later(1, self.periodic_syncs.len() as u64, 0);
+        for sync in &self.periodic_syncs {
             sync.encode(out);
         }
         out.later(2, self.workloads.len() as u64, 0);

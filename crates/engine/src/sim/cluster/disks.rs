@@ -1,7 +1,16 @@
-//! What a disk holds after a crash, and periodic syncs.
+//! Decides which of a node's writes survive a crash.
 //!
-//! A periodic sync is not an event. It is performed at the start of the first step after its due time, when the disk's
-//! content is still the same as at that time.
+//! A write is durable only once the disk has been *synced* (fsync). By default every write is synced at once, as Raft
+//! assumes. Two settings leave writes unsynced, so that a crash reverts the disk to its last sync:
+//!
+//! - With a *sync interval*, the node acknowledges writes without waiting, and the disk is synced periodically. A crash
+//!   can then lose acknowledged data, which violates Raft's assumptions and is recorded as a [`DiskLoss`].
+//! - With a *sync duration*, each sync takes time, and the node acknowledges a write only afterwards. A crash then
+//!   loses only unacknowledged data. See [`durations`](super::durations).
+//!
+//! A periodic sync is not scheduled as an event. It is performed late, just before the simulation processes the first
+//! event or user action at or after its due time. The result is the same, because nothing can write to the disk in
+//! between.
 
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
@@ -11,6 +20,7 @@ use crate::sim::work::{DiskLoss, LossCause};
 use std::ops::Range;
 use std::sync::Arc;
 
+/// A hash of a disk's contents, for comparing two disks.
 fn digest(disk: &AnyDisk) -> u64 {
     let mut out = Encoder::default();
     disk.encode(&mut out);
@@ -18,25 +28,28 @@ fn digest(disk: &AnyDisk) -> u64 {
 }
 
 impl Sim {
-    /// A node's [sync interval](crate::sim::DiskSettings::sync_interval_us).
+    /// The time between the [periodic syncs](crate::sim::DiskSettings::sync_interval_us) of a node's disk; 0 if it
+    /// syncs every write.
     #[must_use]
     pub fn sync_interval_us(&self, id: ReplicaId) -> u32 {
-        self.syncs.iter().find(|sync| sync.replica == id).map_or(0, |sync| sync.interval_us)
+        self.periodic_syncs.iter().find(|sync| sync.replica == id).map_or(0, |sync| sync.interval_us)
     }
 
-    /// The first loss of each kind on each node's disk, in order. A run with any is outside Raft's assumptions.
+    /// The occasions on which a disk lost data that Raft assumes to be durable, oldest first. Only the first one for
+    /// each node and cause is listed. If there are any, Raft no longer guarantees safety in this run.
     #[must_use]
     pub fn disk_losses(&self) -> &[DiskLoss] {
         &self.disk_losses
     }
 
+    /// Adds to [`disk_losses`](Self::disk_losses), unless this node has already lost data for the same cause.
     pub(super) fn record_loss(&mut self, replica: ReplicaId, cause: LossCause) {
         if !self.disk_losses.iter().any(|loss| (loss.replica, loss.cause) == (replica, cause)) {
             self.disk_losses.push(DiskLoss { replica, cause, step: self.steps + 1 });
         }
     }
 
-    /// What a node has written to its disk, synced or not.
+    /// A copy of a node's disk with everything that the node has written to it, synced or not.
     pub(super) fn written(&self, id: ReplicaId) -> AnyDisk {
         match &self.members[id.index()] {
             Member::Up(driver) => driver.client().replica().clone().stop(false),
@@ -45,59 +58,62 @@ impl Sim {
         }
     }
 
-    /// Syncs a disk now, and sets its interval.
+    /// Sets the time between a disk's periodic syncs, and counts its current contents as synced. 0 turns periodic syncs
+    /// off.
     pub(super) fn set_sync_interval(&mut self, replica: ReplicaId, interval_us: u32) {
-        self.syncs.retain(|sync| sync.replica != replica);
+        self.periodic_syncs.retain(|sync| sync.replica != replica);
         if interval_us > 0 {
             let sync =
                 PeriodicSync { replica, interval_us, synced_us: self.now_us(), disk: Arc::new(self.written(replica)) };
-            self.syncs.insert(self.syncs.partition_point(|other| other.replica.0 < replica.0), sync);
+            self.periodic_syncs.insert(self.periodic_syncs.partition_point(|other| other.replica.0 < replica.0), sync);
         }
     }
 
+    /// Performs each periodic sync that has become due, by saving a copy of the disk for a crash to revert to.
     #[cold]
     pub(super) fn make_due_syncs(&mut self) {
-        for index in 0..self.syncs.len() {
-            if let Some(due_us) = self.due_sync_us(&self.syncs[index], self.now_us()) {
-                self.syncs[index].disk = Arc::new(self.written(self.syncs[index].replica));
-                self.syncs[index].synced_us = due_us;
+        for index in 0..self.periodic_syncs.len() {
+            if let Some(due_us) = self.due_sync_us(&self.periodic_syncs[index], self.now_us()) {
+                self.periodic_syncs[index].disk = Arc::new(self.written(self.periodic_syncs[index].replica));
+                self.periodic_syncs[index].synced_us = due_us;
             }
         }
     }
 
-    /// The time of the periodic sync that is due by `now_us`. A stalled disk skips its syncs.
+    /// The scheduled time of the latest periodic sync up to `now_us`. `None` if that sync has been performed already,
+    /// or is skipped because the user had stalled the disk at that time.
     pub(super) fn due_sync_us(&self, sync: &PeriodicSync, now_us: u64) -> Option<u64> {
         sync.due_us(now_us).filter(|&due_us| self.stalled_until_us(sync.replica, due_us).is_none())
     }
 
-    /// Stops a node. Unless `keep_unflushed`, its disk is left as it was at its last sync.
+    /// Crashes a node, and reverts its disk to the last sync. With `keep_unflushed`, all writes survive instead.
     pub(super) fn crash(&mut self, id: ReplicaId, keep_unflushed: bool) {
-        let load = self.workloads.get(id.index()).filter(|load| !load.is_synced());
-        let synced = load.map(|load| Arc::clone(&load.synced.disk));
+        let workload = self.workloads.get(id.index()).filter(|workload| !workload.is_synced());
+        let synced_disk = workload.map(|workload| Arc::clone(&workload.synced.disk));
         self.stop_member(id, keep_unflushed, None);
         if keep_unflushed {
             return;
         }
-        let periodic = self.syncs.iter().find(|sync| sync.replica == id).cloned();
+        let periodic = self.periodic_syncs.iter().find(|sync| sync.replica == id).cloned();
         if let Some(PeriodicSync { synced_us, disk, .. }) = periodic {
             if let Some(lost) = self.revert_disk(id, &disk) {
                 self.record_loss(id, LossCause::Unsynced);
                 self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
-        } else if let Some(lost) = synced.and_then(|disk| self.revert_disk(id, &disk)) {
+        } else if let Some(lost) = synced_disk.and_then(|disk| self.revert_disk(id, &disk)) {
             self.checker.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
             self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
         }
     }
 
-    /// Starts a node that is down. Its start includes a sync.
+    /// Restarts a node that is down. Whatever is on its disk at that point counts as synced.
     pub(super) fn restart(&mut self, id: ReplicaId) {
         self.set_sync_interval(id, self.sync_interval_us(id));
         self.start_member(id);
     }
 
-    /// Reverts the disk of a stopped node to an earlier content. Returns the offsets of the lost entries, or `None` if
-    /// nothing changes.
+    /// Replaces the disk of a stopped node with an `earlier` copy. Returns the offsets of the log entries that this
+    /// loses, or `None` if the node is running or the two disks are equal.
     pub(super) fn revert_disk(&mut self, id: ReplicaId, earlier: &AnyDisk) -> Option<Range<u64>> {
         let Member::Down { disk, status, .. } = &mut self.members[id.index()] else { return None };
         let reverted = disk.reverted_to(earlier);
@@ -105,13 +121,14 @@ impl Sim {
             return None;
         }
         let lost = disk.log().shared_end(reverted.log())..disk.log().end_offset();
-        let (before, kept) = (*status, reverted.status_after_crash(*status));
-        *status = kept;
-        status.leader = before.leader.filter(|_| kept.epoch == before.epoch);
-        status.committed = before.committed.map(|end| end.min(kept.end_offset));
+        let (before, after) = (*status, reverted.status_after_crash(*status));
+        *status = after;
+        status.leader = before.leader.filter(|_| after.epoch == before.epoch);
+        status.committed = before.committed.map(|end| end.min(after.end_offset));
         *disk = reverted;
-        // The loss is deliberate, so only its consequences count as violations.
-        self.checker.lower_epoch(id, kept.epoch);
+        // The node's epoch (term) may have decreased. The user caused that, so the safety checks must not report it as
+        // a violation; they still report any harm that follows.
+        self.checker.lower_epoch(id, after.epoch);
         Some(lost)
     }
 }

@@ -1,11 +1,22 @@
-//! Work that takes time.
+//! Simulates slow nodes, on which syncing the disk, applying entries and writing snapshots take time.
 //!
-//! A task changes its replica at one instant. What it wrote, applied or put into a snapshot then becomes work, in that
-//! order, and the end of each piece of work is an event. A run has [workloads](Workload) only once it has had a
-//! duration or a stall, so that other runs pay nothing for them.
+//! These three operations are called *work*. By default they take no simulated time, and this module does nothing. A
+//! run becomes *timed* once the user sets [`Durations`] or *stalls* a disk, which blocks its syncs and snapshots for a
+//! while. Each node then gets a [`Workload`], which tracks its work in progress.
 //!
-//! A replica learns only how much of its log is synced. `withholding` delays the messages that depend on the work, and
-//! each of those is then a step of its own.
+//! The protocol code still runs instantly, as *tasks* on the node's executor (its task queue). The time is charged
+//! afterwards:
+//!
+//! - [`Sim::begin_work`] compares the replica before and after a task, and derives the work: first a sync of what the
+//!   task wrote, then the entries that it applied, then a snapshot.
+//! - While work runs, the node is *busy* and its other tasks wait. The exception is a sync in
+//!   [background mode](crate::sim::SyncMode::Background).
+//! - The end of each piece of work is a simulation event, at which [`Sim::advance_work`] starts the next piece.
+//! - [`withholding`](super::withholding) delays the outgoing messages that must wait for the work, such as the
+//!   acknowledgement of an unsynced entry.
+//!
+//! The replica is told only how much of its log is synced, so that a leader does not count its own unsynced entries
+//! towards a majority.
 
 use super::workload::{Image, Workload};
 use super::{Member, Sim};
@@ -16,12 +27,13 @@ use crate::sim::settings::Durations;
 use crate::sim::work::{Work, WorkKind};
 
 impl Sim {
+    /// Whether work can take time in this run, because a duration or a disk stall has been set.
     #[inline(always)]
     pub(super) const fn is_timed(&self) -> bool {
         !self.workloads.is_empty()
     }
 
-    /// Gives every node a workload, with the initial durations.
+    /// Makes the run timed, unless it is already. Each node starts with the durations from the run's initial settings.
     pub(super) fn start_timing(&mut self) {
         if !self.is_timed() {
             let ids = (0..self.capacity()).map(ReplicaId);
@@ -31,7 +43,8 @@ impl Sim {
         }
     }
 
-    /// Ends all work at once, and lets later work take no time.
+    /// Makes the run untimed again. Work in progress and the messages that wait for it are discarded, and every log
+    /// counts as synced.
     pub(super) fn stop_timing(&mut self) {
         for id in self.ids().take(self.workloads.len()) {
             self.with_raft_client(id, |client, _| client.replica_mut().0.set_sync_limit(u64::MAX, false));
@@ -40,13 +53,15 @@ impl Sim {
         self.ids().for_each(|id| self.update_due(id));
     }
 
-    /// Treats the writes that need no sync of their own, such as those of a start or an edit, as synced.
+    /// Counts a node's current disk contents as durable without simulating a sync. This is for changes that the node
+    /// does not wait for, such as those made at startup or by the user's edit. Does nothing while an earlier write is
+    /// unsynced.
     pub(super) fn assume_synced(&mut self, id: ReplicaId) {
         let Some(replica) = self.replica(id) else { return };
-        if let Some(load) = self.workloads.get(id.index()).filter(|load| load.is_synced()) {
-            let (seen, synced) = (replica.writes(), Image::new(self.written(id), load.write));
-            let load = &mut self.workloads[id.index()];
-            (load.seen, load.synced) = (seen, synced);
+        if let Some(workload) = self.workloads.get(id.index()).filter(|workload| workload.is_synced()) {
+            let (last_seen, synced) = (replica.writes(), Image::new(self.written(id), workload.last_write));
+            let workload = &mut self.workloads[id.index()];
+            (workload.last_seen, workload.synced) = (last_seen, synced);
             self.update_sync_limit(id);
         }
     }
@@ -57,97 +72,108 @@ impl Sim {
         self.reschedule_work(id);
     }
 
+    /// Prevents a node's syncs and snapshots from completing for the next `duration_us`.
     pub(super) fn stall_disk(&mut self, id: ReplicaId, duration_us: u32) {
         self.start_timing();
         self.workloads[id.index()].stalled_until_us = self.now_us() + u64::from(duration_us);
         self.reschedule_work(id);
     }
 
-    /// Applies changed settings to the work in progress.
+    /// Recomputes when a node's work in progress ends, after a change to its durations, its stall or its sync interval.
     pub(super) fn reschedule_work(&mut self, id: ReplicaId) {
         let (now_us, is_periodic) = (self.now_us(), self.sync_interval_us(id) > 0);
-        let Some(load) = self.workloads.get_mut(id.index()) else { return };
-        load.move_ends(|load, work| load.end_us(work, is_periodic, now_us));
-        load.freed_us = now_us;
+        let Some(workload) = self.workloads.get_mut(id.index()) else { return };
+        workload.move_ends(|workload, work| workload.end_us(work, is_periodic, now_us));
+        workload.last_work_end_us = now_us;
         self.advance_work(id);
     }
 
-    /// Ends the work of a task now.
+    /// Completes immediately the work in progress that the task with this number caused.
     pub(super) fn finish_work_now(&mut self, id: ReplicaId, task: u64) {
         let now_us = self.now_us();
         self.workloads[id.index()].move_ends(|_, work| if work.task == task { now_us } else { work.end_us });
         self.advance_work(id);
     }
 
-    /// The work that blocks a node's executor.
+    /// The sync, apply or snapshot that currently prevents a node from running tasks, if any.
     #[must_use]
     pub fn busy(&self, id: ReplicaId) -> Option<Work> {
         self.workloads.get(id.index())?.busy()
     }
 
-    /// The time and the task of the next end of a node's work.
+    /// When a node's work next needs attention, and the number of the task that caused that work. See
+    /// [`Workload::next_event`].
     pub(super) fn next_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.workloads.get(id.index())?.next_event()
     }
 
-    /// When a node's next task can run.
+    /// When a node's first queued task is due; [`NEVER`] if it has none, or if the node is down or busy.
     pub(super) fn next_task_us(&self, id: ReplicaId) -> u64 {
         self.raft_client(id).filter(|_| self.busy(id).is_none()).map_or(NEVER, |client| client.next_due_us())
     }
 
-    /// [`next_work_event`](Self::next_work_event), unless one of the node's tasks is due before it.
+    /// The node's [next work event](Self::next_work_event), if it is due no later than the node's next task.
     pub(super) fn leading_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.next_work_event(id).filter(|&(at_us, _)| at_us <= self.next_task_us(id))
     }
 
-    /// Whether a node's next task belongs to a later step. Each message, request or timer that has waited for work is a
-    /// step of its own.
+    /// Whether the current [step](super::step) must end before the node's next task.
+    ///
+    /// That is the case if the node is busy, or if the task handles a message, request or timer that had to wait for
+    /// work. Each of those gets a step of its own, as it would have without the wait.
     pub(super) fn ends_step(&self, id: ReplicaId) -> bool {
-        let Some(load) = self.workloads.get(id.index()) else { return false };
+        let Some(workload) = self.workloads.get(id.index()) else { return false };
         let first = self.raft_client(id).and_then(|client| client.executor().first());
-        load.busy().is_some()
-            || load.has_backlog
+        workload.busy().is_some()
+            || workload.has_backlog
             || first.is_some_and(|(due_us, _, task)| {
-                due_us < load.freed_us && !matches!(task, Task::PollState | Task::PollListeners)
+                due_us < workload.last_work_end_us && !matches!(task, Task::PollState | Task::PollListeners)
             })
     }
 
-    /// Turns what a task did into work. This precedes its effects, because its messages may have to wait.
+    /// Starts the work that a completed task has caused, by comparing the replica with its state after the previous
+    /// task.
+    ///
+    /// This must run before the task's messages are sent, because they may have to wait for the work.
     #[cold]
     pub(super) fn begin_work(&mut self, id: ReplicaId, completed: CompletedTask) {
         let Member::Up(driver) = &self.members[id.index()] else { return };
-        let (replica, load) = (driver.client().replica(), &mut self.workloads[id.index()]);
-        load.has_backlog &= driver.client().inbox_len() > 0;
+        let (replica, workload) = (driver.client().replica(), &mut self.workloads[id.index()]);
+        workload.has_backlog &= driver.client().inbox_len() > 0;
         let after = replica.writes();
-        let before = std::mem::replace(&mut load.seen, after);
+        let before = std::mem::replace(&mut workload.last_seen, after);
         let has_installed = self.scratch.effects.notes.iter().any(AnyNote::installs_snapshot);
+        // A barrier is a write of the epoch, the vote, the leader or an installed snapshot. The node may send no
+        // message at all until it is synced.
         let is_barrier = has_installed || after.election != before.election;
         let (has_new_log, has_new_snapshot) = (after.log != before.log, after.snapshot_end != before.snapshot_end);
+        // If the log was truncated, the removed entries no longer count as synced or as being synced.
         if has_new_log {
-            for image in load.sync.iter_mut().map(|(_, image)| image).chain([&mut load.synced]) {
-                image.end = image.end.min(replica.log().shared_end(image.disk.log()));
+            for image in workload.sync.iter_mut().map(|(_, image)| image).chain([&mut workload.synced]) {
+                image.matching_end = image.matching_end.min(replica.log().shared_end(image.disk.log()));
             }
         }
-        load.has_just_written = is_barrier || has_new_log && after.syncs_log;
-        if load.has_just_written {
-            (load.write, load.writer) = (load.write + 1, (completed.number, completed.kind));
+        workload.has_just_written = is_barrier || has_new_log && after.syncs_log;
+        if workload.has_just_written {
+            (workload.last_write, workload.last_writer) = (workload.last_write + 1, (completed.number, completed.kind));
         }
         if is_barrier {
-            load.barrier = load.write;
+            workload.barrier_write = workload.last_write;
         }
-        // The entries in a snapshot that was loaded are not applied one by one.
-        let loaded = if has_installed { after.snapshot_end } else { before.snapshot_end };
-        let applied = after.applied.saturating_sub(before.applied.max(loaded));
+        // Entries that an installed snapshot covers are not applied one by one, so they cost no apply time.
+        let snapshot_end = if has_installed { after.snapshot_end } else { before.snapshot_end };
+        let applied = after.applied.saturating_sub(before.applied.max(snapshot_end));
         let work = |kind, entries| unstarted(kind, (completed.number, completed.kind), entries);
-        load.remaining.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
-        load.remaining.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
+        workload.remaining.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
+        workload.remaining.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
         if has_new_log || has_new_snapshot {
             self.assume_synced(id);
         }
         self.advance_work(id);
     }
 
-    /// Ends the work that is due, starts what follows it, and sends the messages that no longer wait.
+    /// Completes a node's work that is due, starts its next work, and sends the messages that were waiting for the
+    /// completed work.
     pub(super) fn advance_work(&mut self, id: ReplicaId) {
         if self.raft_client(id).is_some() && !self.is_paused(id) {
             while self.finish_due_work(id) || self.start_sync(id) || self.start_remaining(id) {}
@@ -156,61 +182,66 @@ impl Sim {
         self.update_sync_limit(id);
     }
 
+    /// Completes one piece of work whose end time has been reached. Returns false if there is none.
     fn finish_due_work(&mut self, id: ReplicaId) -> bool {
         let now_us = self.now_us();
-        let load = &mut self.workloads[id.index()];
-        let work = if let Some((work, image)) = load.sync.take_if(|(work, _)| work.end_us <= now_us) {
-            load.synced = image;
+        let workload = &mut self.workloads[id.index()];
+        let work = if let Some((work, image)) = workload.sync.take_if(|(work, _)| work.end_us <= now_us) {
+            workload.synced = image;
             self.assume_synced(id);
             work
-        } else if let Some(work) = load.running.take_if(|work| work.end_us <= now_us) {
+        } else if let Some(work) = workload.running.take_if(|work| work.end_us <= now_us) {
             work
         } else {
             return false;
         };
-        self.workloads[id.index()].freed_us = now_us;
+        self.workloads[id.index()].last_work_end_us = now_us;
         self.note(id, ExtendedNote::WorkFinished { work: work.kind, duration_us: now_us - work.start_us });
         true
     }
 
-    /// Starts work now and computes its end. Returns `None` if it takes no time.
+    /// Returns `work` with its start set to now and its end computed, and traces its start. Returns `None` if it takes
+    /// no time.
     fn start_work(&mut self, id: ReplicaId, work: Work) -> Option<Work> {
-        let (now_us, load) = (self.now_us(), &self.workloads[id.index()]);
+        let (now_us, workload) = (self.now_us(), &self.workloads[id.index()]);
         let work = Work { start_us: now_us, ..work };
-        let end_us = Some(load.end_us(&work, self.sync_interval_us(id) > 0, now_us)).filter(|&it| it > now_us)?;
-        let is_blocking = work.kind != WorkKind::Sync || !load.is_background();
+        let end_us = Some(workload.end_us(&work, self.sync_interval_us(id) > 0, now_us)).filter(|&end_us| end_us > now_us)?;
+        let is_blocking = work.kind != WorkKind::Sync || !workload.is_background();
         let (entries, duration_us) = (work.entries, end_us - now_us);
         self.note(id, ExtendedNote::WorkStarted { work: work.kind, entries, duration_us, is_blocking });
         Some(Work { end_us, ..work })
     }
 
+    /// Starts a sync of all writes so far. Returns false if they are synced already, or if a sync is in progress.
     fn start_sync(&mut self, id: ReplicaId) -> bool {
-        let load = &self.workloads[id.index()];
-        if load.is_synced() || load.sync.is_some() {
+        let workload = &self.workloads[id.index()];
+        if workload.is_synced() || workload.sync.is_some() {
             return false;
         }
-        let image = Image::new(self.written(id), load.write);
-        let entries = image.end.saturating_sub(load.synced.end.max(image.disk.log().start().end_offset));
-        match self.start_work(id, unstarted(WorkKind::Sync, load.writer, entries)) {
+        let image = Image::new(self.written(id), workload.last_write);
+        let entries = image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
+        match self.start_work(id, unstarted(WorkKind::Sync, workload.last_writer, entries)) {
             Some(work) => self.workloads[id.index()].sync = Some((work, image)),
             None => self.workloads[id.index()].synced = image,
         }
         true
     }
 
+    /// Starts the next queued apply or snapshot. Returns false if there is none, or if the node is busy.
     fn start_remaining(&mut self, id: ReplicaId) -> bool {
-        let load = &mut self.workloads[id.index()];
-        let Some(work) = load.busy().is_none().then(|| load.remaining.pop_front()).flatten() else { return false };
+        let workload = &mut self.workloads[id.index()];
+        let Some(work) = workload.busy().is_none().then(|| workload.remaining.pop_front()).flatten() else { return false };
         self.workloads[id.index()].running = self.start_work(id, work);
         true
     }
 
-    /// Tells the replica how much of its log is synced. There is no limit while its syncs take no time.
+    /// Tells the replica up to which offset its log is synced. A leader counts its own copy of an entry towards a
+    /// majority only below this limit. The limit is `u64::MAX` while the node need not wait for syncs.
     fn update_sync_limit(&mut self, id: ReplicaId) {
-        let load = &self.workloads[id.index()];
-        let is_slow = load.durations.sync_us > 0 || load.stalled_until_us > self.now_us();
-        let is_limited = !load.is_synced() || is_slow && self.sync_interval_us(id) == 0;
-        let (end, is_background) = (if is_limited { load.synced.end } else { u64::MAX }, load.is_background());
+        let workload = &self.workloads[id.index()];
+        let is_slow = workload.durations.sync_us > 0 || workload.stalled_until_us > self.now_us();
+        let is_limited = !workload.is_synced() || is_slow && self.sync_interval_us(id) == 0;
+        let (end, is_background) = (if is_limited { workload.synced.matching_end } else { u64::MAX }, workload.is_background());
         self.with_raft_client(id, |client, env| {
             if client.replica_mut().0.set_sync_limit(end, is_background) {
                 client.queue_poll(env);
@@ -219,6 +250,7 @@ impl Sim {
     }
 }
 
+/// Work whose start and end times are not known yet. [`Sim::start_work`] sets them.
 const fn unstarted(kind: WorkKind, (task, task_kind): (u64, TaskKind), entries: u64) -> Work {
     Work { kind, task, task_kind, entries, start_us: 0, end_us: 0 }
 }

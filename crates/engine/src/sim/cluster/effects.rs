@@ -1,4 +1,8 @@
-//! The work after each task: safety checks, trace events, outgoing messages and client responses.
+//! Processes the outcome of each task that a node runs.
+//!
+//! A *task* is one call into a node's protocol code, such as handling a message or a timer. That code performs no I/O.
+//! It writes its *effects*, such as messages to send, to a [buffer](crate::raft::Effects). After each task, this module
+//! checks the safety properties, records what happened in the trace, sends the messages and responds to clients.
 
 use super::{Member, Scratch, Sim};
 use crate::raft::{CompletedTask, DriverState, Replica, ReplicaId, Status, TaskError, TaskKind};
@@ -7,12 +11,14 @@ use crate::sim::invariants::ChangedReplica;
 use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
-    /// Checks the safety properties after a task and executes its effects. `is_quiet` means that the task was a state
-    /// poll that found nothing to do.
+    /// Checks the safety properties after a task and executes its effects.
+    ///
+    /// `is_quiet` means that the task was a [state poll](crate::raft::Task::PollState) that found nothing to do. Such a
+    /// task changes nothing, so it is only recorded.
     #[inline(always)]
     pub(super) fn after_task(&mut self, id: ReplicaId, completed: CompletedTask, is_quiet: bool) {
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
-        self.dues_us[id.index()] = driver.client().next_due_us();
+        self.due_times_us[id.index()] = driver.client().next_due_us();
         if is_quiet {
             self.trace(
                 id,
@@ -61,7 +67,7 @@ impl Sim {
             self.statuses[id.index()] = after;
             self.encode_status(id);
         }
-        // Only these tasks feed a state machine.
+        // Only these two kinds of task apply entries to the state machine.
         if matches!(kind, TaskKind::PollListeners | TaskKind::Poll) {
             self.check_state_machine(id, after);
         }
@@ -84,7 +90,7 @@ impl Sim {
         }
     }
 
-    /// Checks the safety properties for a node whose status has changed.
+    /// Checks the safety properties for a node whose status or persistent state has changed.
     pub(super) fn check_member(&mut self, id: ReplicaId, before: Status, status: Status) {
         let Self { settings, members, checker, statuses, steps, scratch, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
@@ -107,7 +113,8 @@ impl Sim {
         });
     }
 
-    /// Checks a node's state machine, unless comparing logs already covers it.
+    /// Checks a node's state machine if it has client sessions or was loaded from a snapshot. Otherwise its state
+    /// follows from its log, which [`check_member`](Self::check_member) checks.
     fn check_state_machine(&mut self, id: ReplicaId, status: Status) {
         let Self { members, checker, steps, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
@@ -117,7 +124,8 @@ impl Sim {
         }
     }
 
-    /// Traces and executes a task's effects. The `RaftClient` has already handled timers and listeners.
+    /// Executes and clears the buffered effects of a task: traces its notes, sends its responses and messages, and
+    /// stops the node after a fatal error. The `RaftClient` has already scheduled the timers and state machine updates.
     pub(super) fn execute_effects(&mut self, id: ReplicaId) {
         if std::mem::take(&mut self.scratch.effects.persisted) {
             self.trace(id, TraceEventKind::Persisted);

@@ -1,7 +1,15 @@
-//! The pending events and their order.
+//! Finds the simulation's next event, and lists all pending ones.
 //!
-//! Events are ordered by time, node, class and number. The classes are the end of work, timers, deliveries and
-//! standalone executor tasks, in that order, so a state poll precedes a message of the same instant.
+//! There is no single event queue. Events come from the network, from each node's executor (its task queue) and from
+//! the clients' timers. They are ordered by time, then by node, then by class, then by sequence number. The classes
+//! are, in order:
+//!
+//! 1. The end of [slow work](super::durations), such as a disk sync.
+//! 2. A timer fires.
+//! 3. A message arrives.
+//! 4. A queued task that does not belong to a timer becomes due.
+//!
+//! A node thus acts on an expired timer before it sees a message that arrives at the same instant.
 
 use super::{Client, NextEvent, Sim};
 use crate::executor::NEVER;
@@ -11,36 +19,36 @@ use crate::sim::command::EventName;
 use crate::sim::network::DeliveryKey;
 
 impl Sim {
-    /// The next event's time and node, and whether it is a delivery.
+    /// The next event as (global time, node or client, whether it is a message delivery).
     #[inline(always)]
     pub(super) fn next_key(&self) -> Option<(u64, ReplicaId, bool)> {
-        let mut best = (NEVER, ReplicaId(0), false);
-        for (replica, &at_us) in (0..).zip(&self.dues_us) {
-            if at_us < best.0 {
-                best = (at_us, ReplicaId(replica), false);
+        let mut earliest = (NEVER, ReplicaId(0), false);
+        for (replica, &at_us) in (0..).zip(&self.due_times_us) {
+            if at_us < earliest.0 {
+                earliest = (at_us, ReplicaId(replica), false);
             }
         }
         for (client, state) in (0..).zip(&self.clients) {
             let (at_us, _) = state.first_timer();
-            if at_us < best.0 {
-                best = (at_us, client_id(client), false);
+            if at_us < earliest.0 {
+                earliest = (at_us, client_id(client), false);
             }
         }
         if let Some(key) = self.network.first() {
-            let comes_first = match (key.at_us, key.to).cmp(&(best.0, best.1)) {
+            let comes_first = match (key.at_us, key.to).cmp(&(earliest.0, earliest.1)) {
                 std::cmp::Ordering::Less => true,
                 // At the same time and replica, the order is timers, deliveries, tasks.
                 std::cmp::Ordering::Equal => {
-                    matches!(self.raft_client(best.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
-                        && self.leading_work_event(best.1).is_none()
+                    matches!(self.raft_client(earliest.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
+                        && self.leading_work_event(earliest.1).is_none()
                 }
                 std::cmp::Ordering::Greater => false,
             };
             if comes_first {
-                best = (key.at_us, key.to, true);
+                earliest = (key.at_us, key.to, true);
             }
         }
-        (best.0 != NEVER).then_some(best)
+        (earliest.0 != NEVER).then_some(earliest)
     }
 
     /// When the next event is due, in global microseconds; [`NEVER`] if nothing is pending.
@@ -49,9 +57,10 @@ impl Sim {
         let delivery_us = self.network.first().map_or(NEVER, |key| key.at_us);
         let timers_us = self.clients.iter().map(|client| client.first_timer().0);
         // Events that waited for a paused replica may be overdue.
-        self.dues_us.iter().copied().chain(timers_us).fold(delivery_us, u64::min).max(self.now_us())
+        self.due_times_us.iter().copied().chain(timers_us).fold(delivery_us, u64::min).max(self.now_us())
     }
 
+    /// The next event of one node or client, other than a message delivery.
     pub(super) fn executor_event(&self, replica: ReplicaId) -> Option<NextEvent> {
         if let Some(client) = client_number(replica) {
             let state = self.clients.get(usize::from(client))?;
@@ -72,7 +81,7 @@ impl Sim {
         Some(NextEvent { at_us, replica, name })
     }
 
-    /// The event that the next step runs, unless an action comes first.
+    /// The event that the next call to [`step`](Self::step) starts, if the user does not intervene first.
     #[must_use]
     pub fn next_event(&self) -> Option<NextEvent> {
         let (at_us, replica, is_delivery) = self.next_key()?;
@@ -86,9 +95,9 @@ impl Sim {
     /// All pending events, in the order in which they would run.
     #[must_use]
     pub fn pending(&self) -> Vec<NextEvent> {
-        let mut all = Vec::new();
+        let mut events = Vec::new();
         for (client, state) in (0..).zip(&self.clients) {
-            all.extend(state.alarms().map(|(at_us, alarm, number)| NextEvent {
+            events.extend(state.alarms().map(|(at_us, alarm, number)| NextEvent {
                 at_us,
                 replica: client_id(client),
                 name: EventName::Client { client, alarm, number },
@@ -96,35 +105,36 @@ impl Sim {
         }
         for id in self.ids().filter(|&id| !self.is_paused(id)) {
             if let Some((at_us, task)) = self.next_work_event(id) {
-                all.push(NextEvent { at_us, replica: id, name: task_name(id, task) });
+                events.push(NextEvent { at_us, replica: id, name: task_name(id, task) });
             }
-            let free_us = self.busy(id).map_or(0, |work| work.end_us);
+            let busy_until_us = self.busy(id).map_or(0, |work| work.end_us);
             if let Some(client) = self.raft_client(id) {
-                all.extend(client.waking().map(|(timer, timer_state)| NextEvent {
-                    at_us: client.clock().global_us(timer_state.at_us).max(free_us),
+                events.extend(client.waking().map(|(timer, timer_state)| NextEvent {
+                    at_us: client.clock().global_us(timer_state.at_us).max(busy_until_us),
                     replica: id,
                     name: timer_name(id, timer, timer_state),
                 }));
-                // Only standalone tasks are listed, because a timer's task already appears as that timer.
+                // Leave out the tasks that handle timers, because those timers are listed above.
                 let has_timer = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
-                let is_alone = |kind: TaskKind| match kind {
+                let is_standalone = |kind: TaskKind| match kind {
                     TaskKind::Timer(_) => false,
                     TaskKind::Poll => !has_timer,
                     _ => true,
                 };
-                let tasks = client.queue().into_iter().filter(|&(_, _, kind)| is_alone(kind));
-                all.extend(tasks.map(|(at_us, number, _)| NextEvent {
-                    at_us: at_us.max(free_us),
+                let tasks = client.queue().into_iter().filter(|&(_, _, kind)| is_standalone(kind));
+                events.extend(tasks.map(|(at_us, number, _)| NextEvent {
+                    at_us: at_us.max(busy_until_us),
                     replica: id,
                     name: task_name(id, number),
                 }));
             }
         }
         let flights = self.network.flights();
-        all.extend(flights.map(|(key, _)| NextEvent { at_us: key.at_us, replica: key.to, name: delivery_name(key) }));
-        // Tasks that have waited for work keep the order of their deadlines.
+        events.extend(flights.map(|(key, _)| NextEvent { at_us: key.at_us, replica: key.to, name: delivery_name(key) }));
+        // Overdue events normally all count as due now. With slow work, tasks that have had to wait keep the order of
+        // their original due times.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
-        all.sort_by_key(|event| {
+        events.sort_by_key(|event| {
             let [class, a, b, c] = match event.name {
                 EventName::Timer { timer, number, .. } => {
                     [1, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
@@ -136,10 +146,10 @@ impl Sim {
             };
             (event.at_us.max(earliest_us), event.replica, class, a, b, c)
         });
-        for event in &mut all {
+        for event in &mut events {
             event.at_us = event.at_us.max(self.now_us());
         }
-        all
+        events
     }
 }
 
@@ -151,7 +161,7 @@ const fn timer_name(replica: ReplicaId, timer: Timer, timer_state: TimerState) -
     EventName::Timer { replica, timer, number: timer_state.number }
 }
 
-/// A million steps run some ten million tasks; numbers fit 32 bits.
+/// The event name of a task. Its number fits 32 bits in practice: a million steps run about ten million tasks.
 fn task_name(replica: ReplicaId, number: u64) -> EventName {
     EventName::Task { replica, number: u32::try_from(number).unwrap_or(u32::MAX) }
 }

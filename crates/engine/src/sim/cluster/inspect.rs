@@ -1,4 +1,11 @@
-//! Read access to the cluster's nodes, links, clients and safety checks.
+//! Getters for the state of a simulated cluster: its nodes, network links, clients and safety violations.
+//!
+//! The user interface, the analyses and the tests read a [`Sim`] through these methods. The main terms are:
+//!
+//! - A *replica* is the protocol state of a running node. An *epoch* is Raft's term, and an *offset* is a log index
+//!   counted from 0.
+//! - A *step* is one event, such as a message delivery, together with the *tasks* that it causes on one node's executor
+//!   (its task queue). The [`sim`](crate::sim#terms) module has the full definitions.
 
 use super::stopped::StoppedExecutor;
 use super::{Client, Member, Sim};
@@ -21,45 +28,52 @@ impl Sim {
         &self.settings
     }
 
-    /// The settings that [`settings`](Self::settings) cannot hold.
+    /// The additional initial settings, for disks and for nodes that can be added later.
     #[must_use]
     pub const fn extensions(&self) -> &Extensions {
         &self.extensions
     }
 
-    /// The number of replicas, excluding reserve nodes that have not been started.
+    /// The number of nodes, running or not. A [reserve node](Extensions::reserve_nodes) counts only once it has been
+    /// started.
     #[must_use]
     pub fn replicas(&self) -> u8 {
         self.settings.replicas
     }
 
-    /// The configuration according to the leader, or else to the running replica with the most up-to-date log.
+    /// The cluster's current configuration, that is, its voting members.
+    ///
+    /// Nodes can disagree during a membership change, so this is the leader's view. Without a leader it is the view of
+    /// the running replica with the most up-to-date log, and failing that the initial configuration.
     #[must_use]
     pub fn voters(&self) -> Voters {
         let known = self.best_informed().map(|replica| replica.votes().voters);
         known.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
     }
 
-    /// The [voters](Self::voters), with the quorum that commits an entry.
+    /// The [voters](Self::voters), with the quorum size that is needed to commit an entry. That is a majority, unless
+    /// the run sets separate quorum sizes for elections and commits.
     #[doc(hidden)]
     #[must_use]
     pub fn committers(&self) -> Voters {
         self.settings.protocol.committers(self.voters())
     }
 
-    /// Whether a node is one of the [voters](Self::voters) and still has the disk that it is listed with.
+    /// Whether a node is one of the [voters](Self::voters). KRaft can identify a voter by its [disk](Self::directory)
+    /// as well, so a node whose disk was replaced may no longer count.
     #[must_use]
     pub fn is_voter(&self, id: ReplicaId) -> bool {
-        self.best_informed().map_or_else(|| self.voters().contains(id), |it| it.counts_as_voter(id, self.directory(id)))
+        self.best_informed().map_or_else(|| self.voters().contains(id), |replica| replica.counts_as_voter(id, self.directory(id)))
     }
 
-    /// The leader, or else the running replica with the most up-to-date log that knows any voters.
+    /// The replica whose view of the configuration is reported: the leader, or else the running replica with the most
+    /// up-to-date log among those that know a configuration.
     fn best_informed(&self) -> Option<&AnyReplica> {
-        let informed = self.ids().filter_map(|id| self.replica(id)).filter(|it| !it.votes().voters.all().is_empty());
-        self.leader().and_then(|(id, _)| self.replica(id)).or_else(|| informed.max_by_key(|it| it.log().last()))
+        let informed = self.ids().filter_map(|id| self.replica(id)).filter(|replica| !replica.votes().voters.all().is_empty());
+        self.leader().and_then(|(id, _)| self.replica(id)).or_else(|| informed.max_by_key(|replica| replica.log().last()))
     }
 
-    /// The directory id of a node's disk; 0 if the protocol has no such ids.
+    /// The id with which KRaft tells a node's disk from a replacement (the directory id of KIP-853). Always 0 in Raft.
     #[must_use]
     pub fn directory(&self, id: ReplicaId) -> u16 {
         match self.members.get(id.index()) {
@@ -80,13 +94,14 @@ impl Sim {
         self.time.now_us()
     }
 
-    /// How many steps have been taken.
+    /// The number of completed [steps](crate::sim#terms), one for each event or user action so far.
     #[must_use]
     pub const fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// The timer event on which a replica would start an election; `None` if it has no election timer.
+    /// The event in which a replica's election timer fires; `None` if it has no such timer. Pass it to
+    /// [`Command::RunNow`](crate::sim::Command::RunNow) to force an election.
     #[must_use]
     pub fn campaign(&self, replica: ReplicaId) -> Option<EventName> {
         let timer = self.replica(replica)?.campaigns_on()?;
@@ -94,31 +109,33 @@ impl Sim {
         Some(EventName::Timer { replica, timer, number: timers.get(timer).number })
     }
 
-    /// The number of messages sent so far, by traffic category.
+    /// The number of messages sent so far, indexed by [`Traffic`](crate::raft::Traffic) category.
     #[must_use]
     pub const fn sent(&self) -> &[u32; TRAFFIC_PARTS] {
         &self.sent
     }
 
-    /// How many executor tasks of the next step have run already.
+    /// How many tasks of an unfinished step [`step_task`](Self::step_task) has run; 0 between steps.
     #[must_use]
     pub fn tasks_into(&self) -> u32 {
-        self.open.map_or(0, |(_, tasks)| tasks)
+        self.open_step.map_or(0, |step| step.tasks_run)
     }
 
-    /// The replica whose step is open.
+    /// The node on which [`step_task`](Self::step_task) has left a step unfinished; `None` between steps.
     #[must_use]
     pub fn open_on(&self) -> Option<ReplicaId> {
-        self.open.map(|(replica, _)| replica)
+        self.open_step.map(|step| step.replica)
     }
 
-    /// What happened in the last step, or so far in the open one.
+    /// The trace of the most recent step: the tasks that ran, the messages sent, and so on. If the step is unfinished,
+    /// this is its trace so far.
     #[must_use]
     pub fn last_step(&self) -> &[TraceEvent] {
         &self.scratch.trace
     }
 
-    /// Like [`last_step`](Self::last_step), with the extended events.
+    /// Like [`last_step`](Self::last_step), but also includes the entries that [`TraceEvent`] cannot represent, such as
+    /// those about slow disks and backups.
     #[doc(hidden)]
     #[must_use]
     pub fn last_trace(&self) -> StepTrace<'_> {
@@ -131,20 +148,21 @@ impl Sim {
         self.checker.violations()
     }
 
-    /// The first step in which a node discarded a committed entry and left it on too few voters.
+    /// The first step in which a node removed a committed entry from its log, so that fewer than a quorum of voters
+    /// still had it.
     #[doc(hidden)]
     #[must_use]
     pub const fn first_discard_of_committed(&self) -> Option<u64> {
         self.checker.first_discard()
     }
 
-    /// The entry that any replica has ever committed at an offset, even if no replica has it now.
+    /// The entry that was first committed at an offset, on any replica. It is remembered even if no replica has it now.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {
         self.checker.ever_committed(offset)
     }
 
-    /// All entries that any replica has ever committed.
+    /// The log of all entries that have been committed on any replica, as recorded by the safety checks.
     #[must_use]
     pub const fn committed_log(&self) -> &Log {
         self.checker.committed_log()
@@ -161,7 +179,7 @@ impl Sim {
         self.raft_client(id).map(RaftClient::replica)
     }
 
-    /// The `RaftClient` of a running replica.
+    /// A running node's [`RaftClient`], which holds its replica and its executor.
     #[must_use]
     pub fn raft_client(&self, id: ReplicaId) -> Option<&Client> {
         match self.members.get(id.index()) {
@@ -179,7 +197,7 @@ impl Sim {
         }
     }
 
-    /// A replica's status. For a stopped replica, this is its last status.
+    /// A node's role, epoch, vote and log offsets. For a stopped node, this is its last status.
     #[must_use]
     pub fn status(&self, id: ReplicaId) -> Option<Status> {
         match self.members.get(id.index())? {
@@ -231,7 +249,7 @@ impl Sim {
         }
     }
 
-    /// A running replica's timers, and the local clock of their deadlines.
+    /// A running replica's timers, and the node's local clock, on which their deadlines are measured.
     #[must_use]
     pub fn timers(&self, id: ReplicaId) -> Option<(&TimerTable, LocalClock)> {
         self.raft_client(id).map(|client| (client.replica().timers(), client.clock()))
@@ -246,7 +264,7 @@ impl Sim {
         }
     }
 
-    /// The history of the executor of a node that is down.
+    /// A summary of a stopped node's executor: how many tasks it ran, and which were still queued.
     #[doc(hidden)]
     #[must_use]
     pub fn stopped_executor(&self, id: ReplicaId) -> Option<&StoppedExecutor> {
@@ -256,7 +274,7 @@ impl Sim {
         }
     }
 
-    /// Whether there are any [disk losses](Self::disk_losses).
+    /// Whether any disk has [lost data](Self::disk_losses) that Raft assumes to be durable.
     #[doc(hidden)]
     #[must_use]
     pub const fn has_lost_a_disk(&self) -> bool {
@@ -272,12 +290,13 @@ impl Sim {
         }
     }
 
-    /// All in-flight messages, in no particular order.
+    /// All messages that have been sent and have not yet arrived or been dropped, in no particular order.
     pub fn flights(&self) -> impl Iterator<Item = (DeliveryKey, &Flight)> {
         self.network.flights()
     }
 
-    /// Whether the link is cut individually, regardless of any partition.
+    /// Whether the user has cut the link from `from` to `to` with [`Command::SetCut`](crate::sim::Command::SetCut).
+    /// Unlike [`is_blocked`](Self::is_blocked), this ignores partitions.
     #[must_use]
     pub fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.network.is_cut(from, to)
@@ -289,7 +308,7 @@ impl Sim {
         self.network.is_blocked(from, to)
     }
 
-    /// The partition group of each replica and client.
+    /// The side of the network partition that each node and client is on.
     #[must_use]
     pub const fn groups(&self) -> &Groups {
         self.network.groups()
@@ -301,17 +320,19 @@ impl Sim {
         self.network.is_whole()
     }
 
+    /// Whether the user has [paused](crate::sim::Command::Pause) the node.
     #[must_use]
     pub fn is_paused(&self, id: ReplicaId) -> bool {
         self.network.paused().contains(id)
     }
 
+    /// A node's local clock, which may run faster or slower than the simulation's.
     #[must_use]
     pub fn clock(&self, id: ReplicaId) -> LocalClock {
         self.clocks.get(id.index()).copied().unwrap_or_default()
     }
 
-    /// The clients of the cluster, by their number.
+    /// The simulated clients that send requests to the cluster, in the order in which they were added.
     #[must_use]
     pub fn clients(&self) -> &[ClientState] {
         &self.clients
@@ -321,7 +342,7 @@ impl Sim {
         &self.pending_requests
     }
 
-    /// Whether the link currently exists.
+    /// Whether there is a network link from `from` to `to`. Links connect two nodes, or a node and an existing client.
     #[must_use]
     pub fn has_link(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.network.has_link(from, to)
@@ -333,7 +354,7 @@ impl Sim {
         self.network.conditions(from, to)
     }
 
-    /// A link's random stream, at its current position.
+    /// The random number generator that decides the latency and faults of a link's next messages.
     #[must_use]
     pub fn link_random(&self, from: ReplicaId, to: ReplicaId) -> &crate::sim::random::Stream {
         self.network.random(from, to)

@@ -1,4 +1,14 @@
-//! Sends and delivers messages, both between replicas and between replicas and clients.
+//! Connects the nodes and the simulated clients to the [network](crate::sim::network): sends their messages, and passes
+//! each arriving message to its receiver.
+//!
+//! It also serves client requests, in one of two ways:
+//!
+//! - A plain write (`Set`) is submitted as an append. The simulation watches the node's commit index, and responds on
+//!   the node's behalf.
+//! - Any other request is answered by the replica itself. The request carries a *ticket*, a unique number that the
+//!   replica repeats in its response.
+//!
+//! A `RaftClient` is Kafka's name for a node's replica with its task queue. It is unrelated to the simulated clients.
 
 use super::{NextEvent, Sim};
 use crate::raft::{Answer, AnyMessage, Ask as RaftAsk, Replica, ReplicaId, RequestError, UserRequest};
@@ -10,6 +20,8 @@ use crate::sim::network::{DeliveryKey, Flight};
 use crate::sim::trace::TraceEventKind;
 
 impl Sim {
+    /// Passes an arriving message to its receiver. A node that is down discards it. With `may_skip_queue`, a message
+    /// from another node may take the [fast path](Self::handle_now).
     pub(super) fn deliver(&mut self, key: DeliveryKey, flight: Flight, may_skip_queue: bool) {
         let summary = flight.message.summary();
         let is_wasted = client_number(key.to).is_none() && self.raft_client(key.to).is_none();
@@ -36,11 +48,12 @@ impl Sim {
         }
     }
 
+    /// Queues a message from another node on the receiver's executor, if the receiver is running.
     pub(super) fn receive(&mut self, from: ReplicaId, to: ReplicaId, message: AnyMessage) {
         self.with_raft_client(to, |client, env| client.receive(from, message, env));
     }
 
-    /// Runs a closure on a client, then sends its requests and traces its notes.
+    /// Calls `update` on a simulated client, and then sends the requests and traces the notes that it has produced.
     pub(super) fn with_cluster_client(
         &mut self,
         client: u8,
@@ -70,17 +83,18 @@ impl Sim {
         self.with_cluster_client(client, |state, effects| state.on_timer(timer, client, replicas, now_us, effects));
     }
 
-    /// Submits a client request to a node's `RaftClient`. A `Set` becomes an append in the node's current epoch.
+    /// Submits a client's request to the node at which it has arrived, and records it as pending. A `Set` becomes an
+    /// append in the node's current epoch (term).
     pub(super) fn take_request(&mut self, from: ReplicaId, to: ReplicaId, ask: Ask) {
         let (Some(client), Some(epoch)) =
-            (client_number(from), self.raft_client(to).map(|it| it.replica().status().epoch))
+            (client_number(from), self.raft_client(to).map(|raft_client| raft_client.replica().status().epoch))
         else {
             return;
         };
         let Ask { number, attempt, want, key, value } = ask;
         let call = Call { client, number, attempt };
         let by = u8::try_from(value).unwrap_or(u8::MAX);
-        let asked = match want {
+        let request = match want {
             ClientOperation::Set => {
                 if let Some(task) = self.submit(to, UserRequest::Append { epoch, key, value, count: 1 }) {
                     self.pending_requests.add_append(to, call, task);
@@ -91,7 +105,7 @@ impl Sim {
             ClientOperation::Read => RaftAsk::Read { key },
             ClientOperation::Register => RaftAsk::Register,
         };
-        if let Some(ticket) = self.ask(to, asked) {
+        if let Some(ticket) = self.ask(to, request) {
             self.pending_requests.add_ticket(to, call, ticket);
         }
     }
@@ -106,7 +120,8 @@ impl Sim {
         Some(ticket)
     }
 
-    /// Checks a replica's response, and sends it to the client that holds the ticket, if any.
+    /// Forwards a replica's response to the client whose request has this ticket, if there is one. The response to a
+    /// read is also checked for linearizability.
     pub(super) fn take_answer(&mut self, replica: ReplicaId, ticket: u32, answer: Answer) {
         let epoch = self.statuses[replica.index()].epoch;
         if let Answer::Done { offset, .. } = answer {
@@ -124,7 +139,8 @@ impl Sim {
         self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
-    /// Handles the result of a client's append task.
+    /// Handles the result of a task that tried to append a client's write: records the entry's offset, or sends the
+    /// rejection. Does nothing if the task did not come from a simulated client.
     pub(super) fn note_request(&mut self, replica: ReplicaId, task: u64, result: Result<Option<u64>, RequestError>) {
         let Some(status) = self.status(replica) else { return };
         let completed = self.pending_requests.complete_append(replica, task, status.epoch, result, status.leader);
@@ -142,20 +158,22 @@ impl Sim {
         }
     }
 
+    /// Sends a node's response to a plain write, and traces it.
     pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, status: ReplyStatus) {
         let Call { client, number, attempt } = call;
         let note = match status {
             ReplyStatus::Committed { offset } => ClientNote::Committed { client, number, offset },
             ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
             ReplyStatus::Full => ClientNote::Full { client, number },
-            // Only `NoLonger` remains: the replica's own responses go through `take_answer`.
+            // Only `NoLonger` remains. The other statuses belong to requests that the replica answers itself.
             _ => ClientNote::NoLonger { client, number },
         };
         self.trace(replica, TraceEventKind::Call(note));
         self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
-    /// Responds to the appends that a node has committed or can no longer commit.
+    /// Responds to each pending write that a node has committed, or whose outcome it cannot tell because it has lost
+    /// leadership.
     pub(super) fn answer_requests(&mut self, replica: ReplicaId) {
         let status = self.statuses[replica.index()];
         for (call, reply_status) in self.pending_requests.answers(replica, &status) {
@@ -163,16 +181,19 @@ impl Sim {
         }
     }
 
+    /// Sends a message. If the sender has slow work in progress, such as a disk sync, the message may be
+    /// [withheld](super::withholding) until that ends.
     #[inline]
     pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
         if self.is_timed() { self.send_after_work(from, to, message) } else { self.transmit(from, to, message) }
     }
 
+    /// Hands a message to the network now, and records it in the statistics, the protocol digest and the trace.
     pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
         let now_us = self.time.now_us();
         let summary = message.summary();
         self.sent[summary.traffic() as usize] += 1;
-        let out = &mut self.scratch.encoder;
+        let out = &mut self.scratch.protocol_encoder;
         out.bytes([1, from.0, to.0]);
         out.u64(now_us);
         message.encode(out);
@@ -183,7 +204,8 @@ impl Sim {
         );
     }
 
-    /// Submits a request to a running `RaftClient`, and returns the number of its task.
+    /// Queues a request on a node's executor, and returns the number of its task. Returns `None` if the node is down,
+    /// or is busy and has a full queue.
     pub(super) fn submit(&mut self, replica: ReplicaId, request: UserRequest) -> Option<u64> {
         if self.is_timed() && !self.admits(replica, None) {
             return None;

@@ -1,4 +1,7 @@
-//! The state of a simulated cluster. Each submodule adds one group of methods to [`Sim`].
+//! Defines and constructs [`Sim`], the complete state of a simulated cluster.
+//!
+//! Each submodule adds one group of methods. Start with `step`, the main loop. The [`sim`](crate::sim#terms) module
+//! defines the terms, such as step, event and task.
 
 mod acts;
 mod backups;
@@ -40,11 +43,14 @@ use crate::raft::{
 };
 use std::sync::Arc;
 
+/// A node's task queue, which runs on simulated time.
 type Executor = MockEventExecutor<Task>;
+/// A node's replica together with its executor. The name is Kafka's; this is not a client of the cluster.
 type Client = RaftClient<Executor>;
+/// Runs the tasks of a [`Client`], and handles its fatal errors and its shutdown.
 type Driver = RaftClientDriver<Executor>;
 
-/// A pending event.
+/// An event that has not run yet: a message delivery, a timer, a task, or the end of a slow operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NextEvent {
     /// When it is due, in global microseconds.
@@ -54,25 +60,39 @@ pub struct NextEvent {
     pub name: EventName,
 }
 
+/// A node of the cluster, running or stopped.
 #[derive(Clone, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a member is nearly always up")]
 enum Member {
     Up(Driver),
     Down {
         disk: AnyDisk,
+        /// The fatal error that stopped the node, if any.
         failure: Option<Failure>,
+        /// How its graceful shutdown ended, if that is what stopped it.
         ended: Option<ShutdownOutcome>,
+        /// Its last status.
         status: Status,
-        /// The timer and task counters, which continue after a restart so that event names stay unique.
+        /// How many times each timer has been armed. The counts continue after a restart, so that each
+        /// [`EventName`] stays unique.
         timers: TimerTable,
+        /// The number that its next task will get, which continues for the same reason.
         tasks: u64,
+        /// A summary of its executor, for display; `None` if it has never run.
         executor: Option<Arc<stopped::StoppedExecutor>>,
     },
-    /// Only while a member is being replaced.
+    /// A placeholder while `start_member` or `stop_member` has moved the real value out. No other code sees it.
     Moving,
 }
 
-/// A copy of a node's disk.
+/// A step that [`Sim::step_task`] has begun and not finished.
+#[derive(Clone, Copy, Debug)]
+struct OpenStep {
+    replica: ReplicaId,
+    tasks_run: u32,
+}
+
+/// A copy of a node's disk, from which the user can restart the node later.
 #[derive(Clone, Debug)]
 struct Backup {
     replica: ReplicaId,
@@ -80,25 +100,35 @@ struct Backup {
     disk: Arc<AnyDisk>,
 }
 
-/// Reusable buffers. A clone keeps only the two encoders.
+/// Buffers that every step reuses, to avoid allocation.
 #[derive(Debug, Default)]
 struct Scratch {
+    /// The outputs of the current task, such as messages to send.
     effects: Effects,
+    /// What has happened in the current or last step.
     trace: Vec<TraceEvent>,
+    /// The part of that trace that [`TraceEvent`] cannot represent.
     extended: Vec<ExtendedEvent>,
-    encoder: Encoder,
+    /// The bytes that the current step adds to the [protocol digest](Digests::protocol).
+    protocol_encoder: Encoder,
+    /// The bytes that the current step adds to the [run digest](Digests::run).
     run_encoder: Encoder,
+    /// The fatal error of the current task, if any.
     failure: Option<Failure>,
 }
 
 impl Clone for Scratch {
-    /// The digest input that an open step has collected is part of the run's state.
+    /// Copies only the two encoders. In the middle of a step they hold bytes that have not been hashed yet, and a clone
+    /// needs those to compute the same digests.
     fn clone(&self) -> Self {
-        Self { encoder: self.encoder.clone(), run_encoder: self.run_encoder.clone(), ..Self::default() }
+        Self { protocol_encoder: self.protocol_encoder.clone(), run_encoder: self.run_encoder.clone(), ..Self::default() }
     }
 }
 
-/// A cluster, its network and its clock.
+/// A simulated cluster: its nodes, its clients, its network and its clock.
+///
+/// [`step`](Self::step) runs the next event, and [`perform`](Self::perform) applies a user's action. See the
+/// [terms](crate::sim#terms).
 #[derive(Clone, Debug)]
 pub struct Sim {
     settings: Arc<SimSettings>,
@@ -107,8 +137,9 @@ pub struct Sim {
     members: Vec<Member>,
     /// Each replica's status after its last task.
     statuses: Vec<Status>,
-    /// When each executor's first task is due, in global microseconds.
-    dues_us: Vec<u64>,
+    /// For each node, the global time of its next timer, task or end of work; [`NEVER`] if there is none. This is a
+    /// cache, which is refreshed after every change to the node.
+    due_times_us: Vec<u64>,
     random: Vec<ReplicaRandom>,
     network: Network,
     /// Each replica's local clock, which survives restarts.
@@ -118,17 +149,17 @@ pub struct Sim {
     steps: u64,
     /// The number of messages sent, by traffic category.
     sent: [u32; TRAFFIC_PARTS],
-    /// The replica whose step is open, and how many of its tasks have run.
-    open: Option<(ReplicaId, u32)>,
+    /// Set while only some tasks of a step have run.
+    open_step: Option<OpenStep>,
     protocol_digest: u64,
     run_digest: u64,
     checker: InvariantChecker,
     disk_losses: Vec<DiskLoss>,
-    /// One for each node that has a sync interval, in the order of the nodes.
-    syncs: Vec<periodic_sync::PeriodicSync>,
-    /// One for each node, or none while no work has ever taken time.
+    /// One for each node whose disk is synced at intervals, ordered by node id.
+    periodic_syncs: Vec<periodic_sync::PeriodicSync>,
+    /// Each node's slow operations in progress. Empty until a duration or a disk stall is configured.
     workloads: Vec<workload::Workload>,
-    /// At most one for each node, in the order of the nodes.
+    /// At most one for each node, ordered by node id.
     backups: Vec<Backup>,
     scratch: Scratch,
 }
@@ -143,7 +174,7 @@ impl Sim {
         Self::with_extensions(settings, Extensions::default())
     }
 
-    /// Like [`new`](Self::new), with the settings that [`SimSettings`] cannot hold.
+    /// Like [`new`](Self::new), with additional settings for disks and for nodes that are added later.
     ///
     /// # Panics
     /// If the number of replicas is not 1 to 25.
@@ -152,8 +183,10 @@ impl Sim {
         Self::start(settings, extensions, false)
     }
 
-    /// A cluster that follows the current rules, but numbers its timers and tasks and computes its digests as the
-    /// preview release did. `None` if that release lacked one of the settings.
+    /// A cluster for replaying a run saved by the preview release, which preceded version 1.0.
+    ///
+    /// It follows the current protocol rules, but numbers its timers and tasks and computes its digests as that release
+    /// did. Returns `None` if the settings use a feature that the preview release lacked.
     #[doc(hidden)]
     #[must_use]
     pub fn with_preview_names(settings: SimSettings) -> Option<Self> {
@@ -186,7 +219,7 @@ impl Sim {
         let mut sim = Self {
             time: MockTime::at(0),
             statuses: vec![status; usize::from(replicas)],
-            dues_us: vec![NEVER; usize::from(replicas)],
+            due_times_us: vec![NEVER; usize::from(replicas)],
             members: disks
                 .into_iter()
                 .map(|disk| {
@@ -201,16 +234,16 @@ impl Sim {
             pending_requests: PendingRequests::default(),
             steps: 0,
             sent: [0; TRAFFIC_PARTS],
-            open: None,
+            open_step: None,
             protocol_digest: 0,
             run_digest: 0,
             checker: InvariantChecker::new(replicas),
             disk_losses: Vec::new(),
-            syncs: Vec::new(),
+            periodic_syncs: Vec::new(),
             workloads: Vec::new(),
             backups: Vec::new(),
             extensions,
-            scratch: Scratch { encoder: Encoder::new(is_preview), ..Scratch::default() },
+            scratch: Scratch { protocol_encoder: Encoder::new(is_preview), ..Scratch::default() },
             settings: Arc::new(settings),
         };
         sim.trace(ReplicaId(0), TraceEventKind::Began);

@@ -1,4 +1,8 @@
-//! Read access to the disks and the work of nodes.
+//! Getters that show how slow a node is: its disk settings, its unsynced entries, its queued tasks and its work in
+//! progress.
+//!
+//! *Work* is a disk sync, the application of entries or a snapshot, each of which can be given a duration. A *stall* is
+//! a period in which a disk completes no sync or snapshot. See [`durations`](super::durations).
 
 use super::Sim;
 use super::workload::Workload;
@@ -12,46 +16,47 @@ impl Sim {
     /// The current settings of a node's disk.
     #[must_use]
     pub fn disk_settings(&self, id: ReplicaId) -> DiskSettings {
-        let durations = self.workloads.get(id.index()).map(|load| load.durations).unwrap_or_default();
+        let durations = self.workloads.get(id.index()).map(|workload| workload.durations).unwrap_or_default();
         DiskSettings { sync_interval_us: self.sync_interval_us(id), durations }
     }
 
     /// When a node's disk stall ends, if that is after `now_us`. Both are global microseconds.
     #[must_use]
     pub fn stalled_until_us(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
-        self.workloads.get(id.index()).map(|load| load.stalled_until_us).filter(|&until_us| until_us > now_us)
+        self.workloads.get(id.index()).map(|workload| workload.stalled_until_us).filter(|&until_us| until_us > now_us)
     }
 
     /// The offset of the first entry that a running node would lose in a power failure at `now_us`.
     #[must_use]
     pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
         let replica = self.replica(id)?;
-        let periodic = self.syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
+        let periodic = self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
         let end = match (periodic, self.workloads.get(id.index())) {
             (Some(sync), _) => replica.log().shared_end(sync.disk.log()),
-            (None, Some(load)) if !load.is_synced() => replica.log().shared_end(load.synced.disk.log()),
+            (None, Some(workload)) if !workload.is_synced() => replica.log().shared_end(workload.synced.disk.log()),
             (None, _) => return None,
         };
         (end < replica.log().end_offset()).then_some(end)
     }
 
-    /// The next end of a node's work. [`RunNow`](crate::sim::Command::RunNow) ends that work at once.
+    /// The pending event in which a node's current sync, apply or snapshot ends. Pass it to
+    /// [`RunNow`](crate::sim::Command::RunNow) to complete that work at once.
     #[must_use]
     pub fn work_event(&self, replica: ReplicaId) -> Option<EventName> {
         let (_, task) = self.next_work_event(replica)?;
         Some(EventName::Task { replica, number: task.try_into().ok()? })
     }
 
-    /// Whether a node has work in progress, or tasks that have waited for some.
+    /// Whether a node has a sync, apply or snapshot in progress, or still has to run tasks that waited for one.
     #[must_use]
     pub fn has_unfinished_work(&self, id: ReplicaId) -> bool {
         self.next_work_event(id).is_some() || self.is_timed() && self.next_task_us(id) <= self.now_us()
     }
 
-    /// A node's disk and executor at `now_us`, which is between the last event and the next one.
+    /// The state of a node's disk and task queue at `now_us`, which must be between the last event and the next one.
     #[must_use]
     pub fn node_work(&self, id: ReplicaId, now_us: u64) -> NodeWork {
-        let (load, client) = (self.workloads.get(id.index()), self.raft_client(id));
+        let (workload, client) = (self.workloads.get(id.index()), self.raft_client(id));
         let queue = client.map(|client| client.queue()).unwrap_or_default();
         let tasks = queue.into_iter().map(|(due_us, number, kind)| WaitingTask { number, kind, due_us });
         let (ready, scheduled) = tasks.partition(|task| task.due_us <= now_us);
@@ -59,18 +64,19 @@ impl Sim {
             disk: self.disk_settings(id),
             stalled_until_us: self.stalled_until_us(id, now_us),
             busy: self.busy(id),
-            background_sync: load.and_then(|load| load.sync_work().filter(|&work| Some(work) != load.busy())),
+            background_sync: workload.and_then(|workload| workload.sync_work().filter(|&work| Some(work) != workload.busy())),
             ready,
             scheduled,
             inbox: client.map_or(0, |client| client.inbox_len()),
-            withheld: load.map_or(0, |load| load.withheld.len()),
-            fetch_due_us: load.and_then(Workload::fallback_us),
+            withheld: workload.map_or(0, |workload| workload.withheld.len()),
+            fetch_due_us: workload.and_then(Workload::fallback_us),
             first_unsynced: self.first_unsynced(id, now_us),
             backup_us: self.backup(id).map(|backup| backup.taken_us),
         }
     }
 
-    /// The actions that give a new cluster with the same [extensions](Self::extensions) their current values.
+    /// The actions that reproduce each node's current disk settings and stall in a new cluster that starts with the
+    /// same [`extensions`](Self::extensions).
     #[doc(hidden)]
     #[must_use]
     pub fn extension_changes(&self) -> Vec<Action> {
@@ -81,7 +87,7 @@ impl Sim {
             [
                 (interval_us != initial.sync_interval_us).then_some(Action::SetSyncInterval { replica, interval_us }),
                 (durations != initial.durations).then_some(Action::SetDurations { replica, durations }),
-                stall_us.and_then(|it| Some(Action::StallDisk { replica, duration_us: it.try_into().ok()? })),
+                stall_us.and_then(|left_us| Some(Action::StallDisk { replica, duration_us: left_us.try_into().ok()? })),
             ]
         };
         self.ids().flat_map(changes).flatten().collect()

@@ -1,4 +1,11 @@
-//! Starts and stops nodes, and gives access to their drivers.
+//! Starts and stops the nodes of the simulated cluster, and lets the other modules call into a running node.
+//!
+//! A node ([`Member`]) is either up or down. A node that is down keeps its disk. A node that is up has these layers:
+//!
+//! - The *replica* is the protocol state: term, vote, log and role.
+//! - The [`RaftClient`] holds the replica and its *executor*, the queue of its tasks. The name is Kafka's; it is not a
+//!   client of the cluster.
+//! - The [`RaftClientDriver`] runs those tasks, and handles fatal errors and shutdown.
 
 use super::stopped::StoppedExecutor;
 use super::{Client, Driver, Member, Sim};
@@ -10,6 +17,7 @@ use crate::sim::clients::client_number;
 use crate::sim::trace::TraceEventKind;
 
 impl Sim {
+    /// Starts a node from the contents of its disk. Does nothing if it is already running.
     pub(super) fn start_member(&mut self, id: ReplicaId) {
         self.admit(id);
         let (replicas, settings) = (self.capacity(), self.settings.client);
@@ -37,19 +45,26 @@ impl Sim {
         }
     }
 
+    /// Stops a running node, which loses its volatile state and its unanswered client requests.
+    ///
+    /// With `keep_unflushed`, log entries that it has not flushed survive too. `failure` is the fatal error that
+    /// stopped it, if any.
     pub(super) fn stop_member(&mut self, id: ReplicaId, keep_unflushed: bool, failure: Option<Failure>) {
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
                 let mut status = driver.client().replica().status();
                 let ended = driver.client().ended();
-                let (timers, tasks) = if self.scratch.encoder.is_preview {
+                // Timer and task numbers continue after a restart. The preview release started them from 0 again, and a
+                // replay of one of its runs must do the same.
+                let (timers, tasks) = if self.scratch.protocol_encoder.is_preview {
                     (TimerTable::new(self.replicas()), 0)
                 } else {
                     (driver.client().replica().timers().stopped(), driver.client().executor().counters().0)
                 };
                 let executor = Some(StoppedExecutor::of(&driver).into());
                 let disk = driver.stop(keep_unflushed);
-                // Under a variant that persists less, the loss is deliberate, so only its consequences are violations.
+                // A deliberately flawed variant of Raft may not persist its term, for example. The safety checks must
+                // then accept a lower term after the restart, and report only the harm that follows from it.
                 if self.settings.protocol.variants().next().is_some() {
                     status = disk.status_after_crash(status);
                     self.checker.lower_epoch(id, status.epoch);
@@ -57,8 +72,8 @@ impl Sim {
                 self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
                 self.checker.stopped(id);
                 self.pending_requests.forget(id);
-                if let Some(load) = self.workloads.get_mut(id.index()) {
-                    load.abandon();
+                if let Some(workload) = self.workloads.get_mut(id.index()) {
+                    workload.abandon();
                 }
             }
             other => self.members[id.index()] = other,
@@ -76,7 +91,10 @@ impl Sim {
         self.stop_member(id, true, None);
     }
 
-    /// Updates a running `RaftClient`'s time, runs a closure on it, and refreshes its due time.
+    /// Calls `f` on a node's [`RaftClient`]; `None` if the node is down.
+    ///
+    /// It first advances the executor's clock to the present. Afterwards it refreshes the time of the node's next
+    /// event, because `f` may have queued or removed tasks.
     pub(super) fn with_raft_client<T>(
         &mut self,
         id: ReplicaId,
@@ -97,13 +115,14 @@ impl Sim {
         result
     }
 
-    /// Refreshes the cached time of a node's next event. It must be called after every change to an executor.
+    /// Recomputes the cached time of a node's next event, from which the main loop chooses the next step. It must be
+    /// called after every change to the node's executor. Does nothing if `id` is a client of the cluster.
     pub(super) fn update_due(&mut self, id: ReplicaId) {
         if client_number(id).is_some() {
             return;
         }
         let is_paused = self.is_paused(id);
-        self.dues_us[id.index()] = match &self.members[id.index()] {
+        self.due_times_us[id.index()] = match &self.members[id.index()] {
             Member::Up(_) if !is_paused && self.is_timed() => {
                 self.next_work_event(id).map_or(NEVER, |(at_us, _)| at_us).min(self.next_task_us(id))
             }
@@ -112,7 +131,9 @@ impl Sim {
         };
     }
 
-    /// Runs a closure on a node's driver; `None` if the node is down.
+    /// Calls `f` on a node's driver; `None` if the node is down. The last argument of `f` receives any fatal error.
+    ///
+    /// Unlike [`with_raft_client`](Self::with_raft_client), this does not refresh the time of the node's next event.
     #[inline(always)]
     pub(super) fn with_driver<T>(
         &mut self,

@@ -1,4 +1,7 @@
-//! A disk that is synced at intervals instead of before each acknowledgement.
+//! The state of a disk that is synced (fsync) at fixed intervals, instead of before each acknowledgement as Raft
+//! requires.
+//!
+//! [`disks`](super::disks) performs these syncs, and reverts the disk to the last one when its node crashes.
 
 use crate::raft::{AnyDisk, Encoder, ReplicaId};
 use std::sync::Arc;
@@ -8,17 +11,20 @@ pub(super) struct PeriodicSync {
     pub replica: ReplicaId,
     /// At least 1.
     pub interval_us: u32,
-    /// The time of the last sync, and what the disk held then.
+    /// The time of the last sync, in global microseconds.
     pub synced_us: u64,
+    /// The contents of the disk at the last sync.
     pub disk: Arc<AnyDisk>,
 }
 
 impl PeriodicSync {
-    /// The last multiple of the interval up to `now_us`, if that sync has not been made yet.
+    /// The time of the latest sync scheduled up to `now_us`; `None` if it has been performed already. Syncs are
+    /// scheduled at the multiples of the interval.
     pub fn due_us(&self, now_us: u64) -> Option<u64> {
         Some(now_us - now_us % u64::from(self.interval_us)).filter(|&due_us| due_us > self.synced_us)
     }
 
+    /// Encodes this state for the cluster's state hash.
     pub fn encode(&self, out: &mut Encoder) {
         out.u8(self.replica.0);
         out.u32(self.interval_us);

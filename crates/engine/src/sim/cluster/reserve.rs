@@ -1,5 +1,7 @@
-//! [Reserve nodes](Extensions::reserve_nodes). Their tables and links exist from the start, but [`Sim::ids`] and
-//! [`Sim::replicas`] count a reserve node only once it has been started, so nothing else can notice it.
+//! [Reserve nodes](Extensions::reserve_nodes): spare nodes that the user can start during a run, to grow the cluster.
+//!
+//! Their state and their network links are allocated from the start. [`Sim::ids`] and [`Sim::replicas`] include a
+//! reserve node only once it has been started, so until then it is invisible to the rest of the program.
 
 use super::Sim;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -7,7 +9,7 @@ use crate::sim::settings::{Extensions, SimSettings};
 use std::sync::Arc;
 
 impl Sim {
-    /// Excludes the reserve from the initial voters, and returns the number of nodes including it.
+    /// Marks the reserve nodes as non-voters in `settings`. Returns the total number of nodes, including them.
     pub(super) fn set_aside_reserve(settings: &mut SimSettings, extensions: &Extensions) -> u8 {
         let capacity = extensions.capacity(settings.replicas);
         if capacity > settings.replicas {
@@ -17,13 +19,14 @@ impl Sim {
         capacity
     }
 
-    /// The number of nodes, including the reserve.
+    /// The number of nodes, including the [reserve nodes](Extensions::reserve_nodes) that have not been started.
     #[must_use]
     pub fn capacity(&self) -> u8 {
         u8::try_from(self.members.len()).unwrap_or(u8::MAX)
     }
 
-    /// The reserve node that can be started next.
+    /// The lowest id of a [reserve node](Extensions::reserve_nodes) that has not been started. Only that one can be
+    /// started next.
     #[must_use]
     pub fn next_reserve(&self) -> Option<ReplicaId> {
         (self.replicas() < self.capacity()).then(|| ReplicaId(self.replicas()))

@@ -1,4 +1,7 @@
-//! The commands that set up a custom state.
+//! The commands that put a cluster into a state chosen by the user, such as a figure from the Raft paper.
+//!
+//! Terms, votes and logs come from the initial disks in the settings. These commands set the volatile state, such as
+//! the role, and give the initial log entries distinguishable values.
 
 use super::Sim;
 use crate::raft::{Log, Payload, ReplicaId, StateEdit, TaskKind};
@@ -6,7 +9,10 @@ use crate::sim::settings::SimSettings;
 use std::collections::BTreeSet;
 
 impl Sim {
-    /// Applies an edit. A new leader's first heartbeat stays pending, so that further edits can precede it.
+    /// Changes a node's volatile state directly, and checks the safety properties.
+    ///
+    /// Of the tasks that this queues, only the state machine update runs now. A new leader therefore sends no heartbeat
+    /// yet, and further edits can first set its nextIndex and matchIndex.
     pub(super) fn edit(&mut self, id: ReplicaId, edit: StateEdit) {
         self.with_raft_client(id, |client, env| client.edit(edit, env));
         self.assume_synced(id);
@@ -21,16 +27,19 @@ impl Sim {
         }
     }
 
-    /// Starts the cluster again, with its initial entries numbered by term and then by offset.
+    /// Gives each distinct entry of the initial logs its own value, and recreates the cluster with those logs.
+    ///
+    /// The values are 1, 2, 3 and so on, in order of term and then offset. Entries that conflict at an offset thus also
+    /// differ in their values.
     pub(super) fn number_entries(&mut self) {
         let entries = |log: &Log| -> Vec<(u32, u64)> {
             (0..log.end_offset()).filter_map(|offset| Some((log.get(offset)?.epoch, offset))).collect()
         };
         let mut settings = SimSettings::clone(&self.settings);
-        let all = Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
+        let distinct = Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
         for disk in &mut settings.disks {
             for entry in entries(&std::mem::take(disk.log_mut())) {
-                let value = all.partition_point(|&other| other <= entry) as u64;
+                let value = distinct.partition_point(|&other| other <= entry) as u64;
                 disk.log_mut().append_batch(entry.0, &[Payload::Set { key: 0, value }]);
             }
         }

@@ -1,10 +1,14 @@
-//! Copies a cluster with changed rules, so that a caller can ask what a node would do under the standard ones.
+//! Answers the question "what would this node have done under the correct protocol?".
+//!
+//! To show why Raft needs a rule, a user can disable it or choose a flawed variant. [`Sim::with_standard_rules`] copies
+//! such a cluster and restores the unmodified protocol on one node. The caller can then run the same event on both
+//! clusters and compare the results.
 
 use super::{Member, Sim};
 use crate::raft::{AnyDisk, AnyReplica, Replica, ReplicaId};
 use std::sync::Arc;
 
-/// The protocol state of one node.
+/// A saved copy of one node's protocol state: its replica if it is running, or else its disk.
 #[derive(Clone, Debug)]
 pub struct NodeState(State);
 
@@ -25,8 +29,8 @@ impl Sim {
         }
     }
 
-    /// A copy in which a node follows the standard rules, from `state` or else from its own. The node keeps its
-    /// timers, so the same event comes next.
+    /// A copy of the cluster in which node `id` follows the unmodified protocol. If `state` is given, it replaces the
+    /// node's protocol state. The node keeps its timers, so the copy has the same next event.
     #[doc(hidden)]
     #[must_use]
     pub fn with_standard_rules(&self, id: ReplicaId, state: Option<&NodeState>) -> Self {

@@ -1,19 +1,26 @@
-//! Runs the next step or executor task.
+//! The simulation's main loop: advances the clock to the next event and runs it.
 //!
-//! A step is one protocol event (a command, a delivery or a timer) and the executor tasks that it causes on that node
-//! at that instant. The clock advances only to events and commands.
+//! Each node has an *executor*, a queue of *tasks* such as "handle this message" or "apply the committed entries". A
+//! *step* is one event (a message arrives, a timer fires) or one user action, together with all tasks that it causes on
+//! that node at that instant. For example, one step delivers an AppendEntries request, handles it and applies the newly
+//! committed entries. The clock jumps from one step to the next.
 //!
-//! [`Sim::step_task`] runs a step one task at a time. The step is *open* while some of its tasks are pending. A command
-//! closes an open step, and the remaining tasks become separate events.
+//! [`Sim::step`] runs a whole step. [`Sim::step_task`] runs a single task, so that a user can inspect the state between
+//! two tasks. A step that has been run only in part is *open*. If the user acts during an open step, the step ends
+//! there, and its remaining tasks become events of their own.
+//!
+//! Tasks normally take no simulated time. In a *timed* run ([`Sim::is_timed`]), a task can start slow *work*, such as a
+//! disk sync, which delays the node's later tasks. See [`durations`](super::durations).
 
-use super::{Client, NextEvent, Sim};
+use super::{Client, NextEvent, OpenStep, Sim};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
 use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
 use crate::sim::trace::{TraceEvent, TraceEventKind};
 
 impl Sim {
-    /// Runs the next step, or the rest of an open one. Returns false if nothing is pending.
+    /// Runs the next event and the tasks that it causes, or the remaining tasks of a [step](crate::sim#terms) that
+    /// [`step_task`](Self::step_task) has begun. Returns false if no event is pending.
     pub fn step(&mut self) -> bool {
         if self.is_timed() {
             return self.step_task_by_task();
@@ -25,42 +32,48 @@ impl Sim {
         true
     }
 
-    /// Runs a step one task at a time, because any task can end its step when work takes time.
+    /// Runs a step in a timed run. Any task may start work that blocks the node and so ends the step, which must
+    /// therefore be checked after each task.
     #[cold]
     fn step_task_by_task(&mut self) -> bool {
         let has_stepped = self.step_task();
-        while self.open.is_some() && self.step_task() {}
+        while self.open_step.is_some() && self.step_task() {}
         has_stepped
     }
 
-    /// Runs only the next executor task. The step stays open while it has further tasks. Returns false if nothing is
-    /// pending.
+    /// Runs a single executor task, starting the next [step](crate::sim#terms) if necessary. If the step has further
+    /// tasks, it stays open and the next call continues it. Returns false if no event is pending.
     pub fn step_task(&mut self) -> bool {
-        let starts_with_task = self.open.is_some()
+        // The only event that is not itself a task is the end of slow work. The tasks that have waited for that work
+        // may belong to later steps.
+        let starts_with_task = self.open_step.is_some()
             || !self.is_timed()
             || self.next_key().is_some_and(|(_, id, is_delivery)| is_delivery || self.leading_work_event(id).is_none());
-        let (replica, tasks) = match self.open {
-            Some(open) => open,
+        let OpenStep { replica, tasks_run } = match self.open_step {
+            Some(step) => step,
             None => match self.begin_event(false) {
-                Some(replica) => (replica, 0),
+                Some(replica) => OpenStep { replica, tasks_run: 0 },
                 None => return false,
             },
         };
         if starts_with_task || !self.ends_step(replica) {
             self.run_task(replica, None);
         }
-        let is_more = !self.is_paused(replica)
+        let has_more_tasks = !self.is_paused(replica)
             && !self.ends_step(replica)
             && self.raft_client(replica).is_some_and(|client| client.next_due_us() <= self.now_us());
-        if is_more {
-            self.open = Some((replica, tasks + 1));
+        if has_more_tasks {
+            self.open_step = Some(OpenStep { replica, tasks_run: tasks_run + 1 });
         } else {
             self.close();
         }
         true
     }
 
-    /// Starts the next event. Its tasks run later, except that a message may be handled right here if `may_skip_queue`.
+    /// Starts a step with the earliest pending event, and returns the node or client at which it occurs.
+    ///
+    /// The caller runs the node's tasks afterwards. With `may_skip_queue`, however, an arriving message may be handled
+    /// at once by [`handle_now`](Self::handle_now).
     fn begin_event(&mut self, may_skip_queue: bool) -> Option<ReplicaId> {
         let (at_us, replica, is_delivery) = self.next_key()?;
         self.begin(at_us);
@@ -79,43 +92,53 @@ impl Sim {
         Some(replica)
     }
 
+    /// Starts a step at `at_us`: clears the previous step's trace, advances the clock, and performs the periodic disk
+    /// syncs that have become due.
     pub(super) fn begin(&mut self, at_us: u64) {
         self.scratch.trace.clear();
         self.scratch.extended.clear();
         self.time.set_us(at_us.max(self.now_us()));
         self.scratch.run_encoder.u64(at_us);
-        if !self.syncs.is_empty() {
+        if !self.periodic_syncs.is_empty() {
             self.make_due_syncs();
         }
     }
 
+    /// Runs the remaining tasks of the current step on the node `id`, and then ends the step.
     #[inline(always)]
-    pub(super) fn finish(&mut self, touched: ReplicaId) {
-        let is_due = |sim: &Self| sim.dues_us.get(touched.index()).is_some_and(|&due_us| due_us <= sim.time.now_us());
-        while is_due(self) && !(self.is_timed() && self.ends_step(touched)) && self.run_task(touched, None) {}
+    pub(super) fn finish(&mut self, id: ReplicaId) {
+        let is_due = |sim: &Self| sim.due_times_us.get(id.index()).is_some_and(|&due_us| due_us <= sim.time.now_us());
+        while is_due(self) && !(self.is_timed() && self.ends_step(id)) && self.run_task(id, None) {}
         self.close();
     }
 
+    /// Ends the current step: counts it and updates the digests.
     pub(super) fn close(&mut self) {
-        self.open = None;
+        self.open_step = None;
         self.steps += 1;
         self.roll_digests();
     }
 
+    /// Adds an entry to the trace, the list of what has happened in the current step.
     #[inline(always)]
     pub(super) fn trace(&mut self, replica: ReplicaId, what: TraceEventKind) {
         self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what });
     }
 
+    /// Like [`trace`](Self::trace), for the kinds of entry that [`TraceEventKind`] cannot represent.
     pub(super) fn trace_extended(&mut self, replica: ReplicaId, what: Extended) {
         self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what });
     }
 
+    /// Adds a note about a node's disk or slow work to the trace.
     pub(super) fn note(&mut self, replica: ReplicaId, note: ExtendedNote) {
         self.trace_extended(replica, Extended::Note(note));
     }
 
-    /// Runs one task of `id`: the one with that number, or the first if it is due. False if there was none.
+    /// Runs one task on a node's executor, and executes its effects.
+    ///
+    /// With a `number`, it runs that task, even out of order. Otherwise it runs the first task, if that is due. Returns
+    /// false if there is no such task, or if the node is down, paused or blocked by slow work.
     pub(super) fn run_task(&mut self, id: ReplicaId, number: Option<u64>) -> bool {
         if self.is_paused(id) || self.is_timed() && self.busy(id).is_some() {
             return false;
@@ -134,37 +157,42 @@ impl Sim {
         true
     }
 
-    /// Handles a message, with a state poll before and after, without using the executor's queue. Nearly every step is
-    /// of this kind, and the queue would double its cost. The tasks get the numbers that the queue would have given
-    /// them, so running the step task by task has the same result.
+    /// The fast path for a delivery: handles the message directly, without queueing any task.
+    ///
+    /// The queue would run up to three tasks: a state poll if the last one is too old, the message, and another state
+    /// poll. (In a state poll, the replica does whatever is due, such as sending heartbeats.) This function runs the
+    /// same tasks under the same numbers, so the result is identical. Nearly every step is a delivery, and the queue
+    /// would double its cost.
     ///
     /// # Errors
-    /// The message, if it must be queued: the member is paused or busy.
+    /// Returns the message if the caller must queue it instead, for example because the node is paused or has other
+    /// tasks due.
     pub(super) fn handle_now(&mut self, from: ReplicaId, id: ReplicaId, message: AnyMessage) -> Result<(), AnyMessage> {
-        // Only the queued task makes up for a cancelled poll. Stored runs rely on that while a request is pending.
+        // If the user has cancelled the state poll after the previous message, a queued message runs that poll first,
+        // whereas this path does not. Saved runs depend on the queued behaviour while a client request is pending.
         let owes_poll = !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(Client::owes_poll);
         if owes_poll || self.is_paused(id) {
             return Err(message);
         }
         let reserved = self.with_driver(id, |driver, time, _, _| driver.reserve_for_message(time)).flatten();
-        let Some((polls_first, first)) = reserved else { return Err(message) };
+        let Some((polls_first, first_number)) = reserved else { return Err(message) };
         if polls_first {
-            let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first, env, faults));
+            let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first_number, env, faults));
             let Some((completed, is_quiet)) = polled else { return Err(message) };
             if !is_quiet {
                 // The poll may have queued new tasks, which must run before the message.
-                self.with_driver(id, |driver, _, _, _| driver.queue_first(first + 1, from, message));
+                self.with_driver(id, |driver, _, _, _| driver.queue_first(first_number + 1, from, message));
                 self.after_task(id, completed, false);
                 return Ok(());
             }
             self.after_task(id, completed, true);
         }
-        let number = first + u64::from(polls_first);
+        let number = first_number + u64::from(polls_first);
         let handled =
             self.with_driver(id, |driver, _, env, faults| driver.handle_now(number, from, message, env, faults));
-        let Some((completed, next)) = handled else { return Ok(()) };
+        let Some((completed, poll_number)) = handled else { return Ok(()) };
         self.after_task(id, completed, false);
-        let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(next, env, faults));
+        let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(poll_number, env, faults));
         if let Some((completed, is_quiet)) = polled {
             self.after_task(id, completed, is_quiet);
         }

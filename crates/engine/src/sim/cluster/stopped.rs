@@ -1,4 +1,7 @@
-//! The record of a stopped node's executor. It does not affect the run and is not part of any digest.
+//! A summary of a node's executor (its task queue) at the moment when the node stopped.
+//!
+//! It is kept only so that the user interface can show what the node was doing. It does not affect the simulation or
+//! its state hashes.
 
 use crate::executor::MockEventExecutor;
 use crate::raft::{CompletedTask, Form, RaftClientDriver, Task, TaskKind};
@@ -6,9 +9,11 @@ use crate::raft::{CompletedTask, Form, RaftClientDriver, Task, TaskKind};
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct StoppedExecutor {
-    /// The number of tasks that it ran, and of the polls among them that found nothing to do.
+    /// The number of tasks that it ran.
     pub count: u64,
+    /// How many of those were polls that found nothing to do.
     pub idle: u64,
+    /// The last task that it ran.
     pub last: Option<CompletedTask>,
     /// The tasks that never ran: deadline in global microseconds, number (0 if unknown) and kind.
     pub dropped: Vec<(u64, u64, TaskKind)>,
@@ -18,10 +23,11 @@ impl StoppedExecutor {
     pub(super) fn of(driver: &RaftClientDriver<MockEventExecutor<Task>>) -> Self {
         let client = driver.client();
         let mut dropped = client.queue();
-        // A graceful shutdown has emptied the queue already, but the client still lists the timers that had tasks.
+        // A graceful shutdown has already emptied the queue. The dropped timer tasks can still be recovered from the
+        // armed timers, but their numbers cannot.
         if client.ended().is_some() && client.settings().form == Form::SeparateEvents {
             let timers =
-                client.waking().map(|(timer, it)| (client.clock().global_us(it.at_us), 0, TaskKind::Timer(timer)));
+                client.waking().map(|(timer, state)| (client.clock().global_us(state.at_us), 0, TaskKind::Timer(timer)));
             dropped.extend(timers);
         }
         Self { count: client.executor().counters().1, idle: client.empty_polls(), last: driver.last_ran(), dropped }

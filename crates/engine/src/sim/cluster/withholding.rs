@@ -1,18 +1,24 @@
-//! The messages that wait for a node's work: incoming ones that it cannot handle yet, and outgoing ones that it may not
-//! send yet.
+//! Delays a node's messages while it has [slow work](super::durations) in progress, such as a disk sync.
+//!
+//! The protocol code produces its messages instantly, but Raft requires state to be durable before a node responds.
+//! This module therefore *withholds* an outgoing message until the work that it depends on has ended. The first
+//! matching row applies:
 //!
 //! | Outgoing message | Sent |
 //! |---|---|
-//! | Any, while an epoch, a vote or an installed snapshot is unsynced | After the sync |
-//! | The records that a KRaft leader serves as it appends them | At once, as in Kafka |
-//! | Any other, from a task that blocks the executor | When the task's work ends |
+//! | Any, while a new epoch (term), vote or installed snapshot is unsynced | After the sync |
+//! | A KRaft leader's Fetch response with records that it has just appended | At once, as in Kafka |
 //! | An acknowledgement of unsynced entries | After the sync |
+//! | Any other, from a task whose work blocks the node | When that work ends |
 //!
-//! To stay in contact with the leader during a background sync, a follower acknowledges only its synced entries. It
-//! does so when it responds to a heartbeat, or when its Fetch request has been withheld for the request's maximum wait.
+//! During a long background sync, a silent follower would lose contact with its leader. It therefore falls back to
+//! acknowledging only its synced entries. It does so when it responds to a heartbeat, or when its Fetch request has
+//! been withheld for the request's maximum wait.
+//!
+//! Incoming messages wait in the node's task queue while it is blocked. [`QUEUE_MAX`] limits both directions.
 
 use super::Sim;
-use super::workload::Withheld;
+use super::workload::{Fallback, Withheld};
 use crate::executor::EventExecutor;
 use crate::raft::{Form, ReplicaId};
 use crate::sim::clients::NetworkMessage;
@@ -20,7 +26,8 @@ use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
-    /// Whether a node can accept a message, or a request if `from` is `None`. Traces any queueing or drop.
+    /// Whether a node has room for a message from `from`, or for a request if that is `None`. Only a node that is
+    /// blocked by work can run out of room. For such a node, the trace records whether the input is queued or dropped.
     #[cold]
     pub(super) fn admits(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
@@ -32,24 +39,24 @@ impl Sim {
         has_room
     }
 
-    /// Sends a message now, or withholds it.
+    /// Sends a message now, or withholds it according to the table in the module documentation.
     #[cold]
     pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
-        let Some(load) = self.workloads.get(from.index()) else { return self.transmit(from, to, message) };
-        let (awaits_task, synced) = (load.busy().is_some(), &load.synced);
-        let mut withheld = Withheld { to, message, write: 0, awaits_task, fallback: None };
+        let Some(workload) = self.workloads.get(from.index()) else { return self.transmit(from, to, message) };
+        let (awaits_task, synced) = (workload.busy().is_some(), &workload.synced);
+        let mut withheld = Withheld { to, message, awaited_write: 0, awaits_task, fallback: None };
         match &withheld.message {
-            _ if load.barrier > synced.write => withheld.write = load.write,
-            NetworkMessage::Peer(message) if message.serves_records() && load.has_just_written => {
+            _ if workload.barrier_write > synced.write => withheld.awaited_write = workload.last_write,
+            NetworkMessage::Peer(message) if message.serves_records() && workload.has_just_written => {
                 withheld.awaits_task = false;
             }
-            NetworkMessage::Peer(message) if !load.is_synced() && message.acknowledged_end() > synced.end => {
-                let wait_us = message.max_wait_us().or((!load.has_just_written).then_some(0));
-                let partial = message.acknowledging(synced.disk.log(), synced.end).filter(|_| load.is_background());
-                withheld.write = load.write;
+            NetworkMessage::Peer(message) if !workload.is_synced() && message.acknowledged_end() > synced.matching_end => {
+                let wait_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
+                let partial = message.acknowledging(synced.disk.log(), synced.matching_end).filter(|_| workload.is_background());
+                withheld.awaited_write = workload.last_write;
                 withheld.fallback = wait_us
                     .zip(partial)
-                    .map(|(wait_us, it)| (self.now_us() + wait_us, synced.end, NetworkMessage::Peer(it)));
+                    .map(|(wait_us, partial)| Fallback { at_us: self.now_us() + wait_us, end_offset: synced.matching_end, message: NetworkMessage::Peer(partial) });
             }
             NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
         }
@@ -65,31 +72,33 @@ impl Sim {
         self.update_due(from);
     }
 
-    /// Sends a message, or returns it if it still has to wait.
+    /// Sends a message if the work that it depends on has ended, and otherwise returns it. Once its fallback is due,
+    /// the partial acknowledgement takes its place.
     fn send_if_free(&mut self, from: ReplicaId, mut withheld: Withheld) -> Option<Withheld> {
-        let (now_us, load) = (self.now_us(), &self.workloads[from.index()]);
-        let synced_write = load.synced.write;
-        withheld.awaits_task &= load.busy().is_some();
-        if let Some((_, end_offset, partial)) = withheld.fallback.take_if(|&mut (at_us, ..)| at_us <= now_us)
-            && withheld.write > synced_write
+        let (now_us, workload) = (self.now_us(), &self.workloads[from.index()]);
+        let synced_write = workload.synced.write;
+        withheld.awaits_task &= workload.busy().is_some();
+        if let Some(Fallback { end_offset, message: partial, .. }) = withheld.fallback.take_if(|fallback| fallback.at_us <= now_us)
+            && withheld.awaited_write > synced_write
         {
-            (withheld.message, withheld.write) = (partial, 0);
+            (withheld.message, withheld.awaited_write) = (partial, 0);
             self.note(from, ExtendedNote::AcknowledgedSynced { end_offset });
         }
-        if withheld.awaits_task || withheld.write > synced_write {
+        if withheld.awaits_task || withheld.awaited_write > synced_write {
             return Some(withheld);
         }
         self.transmit(from, withheld.to, withheld.message);
         None
     }
 
+    /// Sends those of a node's withheld messages that no longer have to wait.
     pub(super) fn release_withheld(&mut self, id: ReplicaId) {
         let all = std::mem::take(&mut self.workloads[id.index()].withheld);
         let count = all.len();
-        let rest: Vec<Withheld> = all.into_iter().filter_map(|it| self.send_if_free(id, it)).collect();
-        if let Ok(messages @ 1..) = u32::try_from(count - rest.len()) {
+        let still_waiting: Vec<Withheld> = all.into_iter().filter_map(|withheld| self.send_if_free(id, withheld)).collect();
+        if let Ok(messages @ 1..) = u32::try_from(count - still_waiting.len()) {
             self.note(id, ExtendedNote::MessagesReleased { messages });
         }
-        self.workloads[id.index()].withheld = rest;
+        self.workloads[id.index()].withheld = still_waiting;
     }
 }

@@ -1,6 +1,11 @@
-//! The unfinished work of one node: its unsynced writes, what blocks its executor, and the messages that wait for both.
+//! The bookkeeping for one slow node: its unsynced writes, its work in progress and the messages that wait for them.
 //!
-//! Writes are numbered. One sync runs at a time, and covers all writes that were made before it began.
+//! *Work* is a disk sync, the application of entries or a snapshot. [`durations`](super::durations) starts and ends it,
+//! and [`withholding`](super::withholding) decides which messages wait. All times are global microseconds.
+//!
+//! Each task that writes something that must be synced gets the next *write number*. One sync runs at a time, and
+//! covers all writes that were made before it began. A write is thus durable once the last completed sync has reached
+//! its number.
 
 use crate::executor::NEVER;
 use crate::raft::{AnyDisk, Encoder, ReplicaId, TaskKind, Writes};
@@ -10,63 +15,82 @@ use crate::sim::work::{Work, WorkKind};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The content of a disk after a write.
+/// A copy of a node's disk, taken for a sync.
 #[derive(Clone, Debug)]
 pub(super) struct Image {
     pub disk: Arc<AnyDisk>,
-    /// The number of that write.
+    /// The number of the last write that it includes.
     pub write: u64,
-    /// The end of the entries that the node's log has shared with this image ever since.
-    pub end: u64,
+    /// The offset up to which the node's log still matches this copy, exclusive. Truncating the log lowers it for good.
+    pub matching_end: u64,
 }
 
 impl Image {
     pub fn new(disk: AnyDisk, write: u64) -> Self {
-        Self { end: disk.log().end_offset(), disk: Arc::new(disk), write }
+        Self { matching_end: disk.log().end_offset(), disk: Arc::new(disk), write }
     }
 
     fn encode(&self, out: &mut Encoder) {
         self.disk.encode(out);
         out.u64(self.write);
-        out.u64(self.end);
+        out.u64(self.matching_end);
     }
 }
 
+/// An outgoing message that waits for work to end.
 #[derive(Clone, Debug)]
 pub(super) struct Withheld {
     pub to: ReplicaId,
     pub message: NetworkMessage,
-    /// The write that must be synced first.
-    pub write: u64,
-    /// Whether it waits for the work of the task that sent it.
+    /// The number of the write that must be synced before it is sent; 0 for none.
+    pub awaited_write: u64,
+    /// Whether it waits until the node is no longer blocked by the work of the task that produced it.
     pub awaits_task: bool,
-    /// The time at which it is replaced by a partial acknowledgement, that acknowledgement's end offset, and the
-    /// message.
-    pub fallback: Option<(u64, u64, NetworkMessage)>,
+    /// What to send instead if the sync takes too long.
+    pub fallback: Option<Fallback>,
 }
 
+/// An acknowledgement of only the entries that are already synced. It replaces a withheld acknowledgement of more
+/// entries, so that the leader still hears from a follower with a slow disk.
+#[derive(Clone, Debug)]
+pub(super) struct Fallback {
+    /// When it is sent, unless the sync has completed by then.
+    pub at_us: u64,
+    /// The offset after the last entry that it acknowledges.
+    pub end_offset: u64,
+    pub message: NetworkMessage,
+}
+
+/// A node's work in progress, and the state of its disk syncs.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
     pub durations: Durations,
+    /// No sync or snapshot completes before this time.
     pub stalled_until_us: u64,
-    /// When work last ended. The tasks that were due before then have been waiting for it.
-    pub freed_us: u64,
-    /// Whether a message that arrived while the node was busy is still in the inbox of `Form::OnePoll`.
+    /// When work last ended or was rescheduled. A task that was due before then has had to wait for work.
+    pub last_work_end_us: u64,
+    /// Whether messages that arrived while the node was blocked are still unhandled. This is needed only with
+    /// [`Form::OnePoll`](crate::raft::Form::OnePoll), where messages wait in an inbox instead of being tasks.
     pub has_backlog: bool,
-    /// What the replica had written after its last task.
-    pub seen: Writes,
-    /// The number of the last write, and of the last one of an epoch, a vote or an installed snapshot.
-    pub write: u64,
-    pub barrier: u64,
-    /// The task that made the last write, and whether it was the last task.
-    pub writer: (u64, TaskKind),
+    /// A summary of the replica's persistent and applied state after its last task, to detect what the next task
+    /// changes.
+    pub last_seen: Writes,
+    /// The number of the latest write.
+    pub last_write: u64,
+    /// The number of the latest write of an epoch (term), vote, leader or installed snapshot. No message is sent until
+    /// it is synced.
+    pub barrier_write: u64,
+    /// The number and kind of the task that made the latest write.
+    pub last_writer: (u64, TaskKind),
+    /// Whether the most recent task made a write.
     pub has_just_written: bool,
     /// The content that would survive a power failure.
     pub synced: Image,
     /// The sync in progress, and the content that it makes durable.
     pub sync: Option<(Work, Image)>,
-    /// The work on the executor other than a sync, and the work that will follow it.
+    /// The apply or snapshot in progress.
     pub running: Option<Work>,
+    /// The applies and snapshots that have not started yet, in order.
     pub remaining: VecDeque<Work>,
     pub withheld: Vec<Withheld>,
 }
@@ -76,12 +100,12 @@ impl Workload {
         Self {
             durations,
             stalled_until_us: 0,
-            freed_us: 0,
+            last_work_end_us: 0,
             has_backlog: false,
-            seen: Writes::default(),
-            write: 0,
-            barrier: 0,
-            writer: (0, TaskKind::Poll),
+            last_seen: Writes::default(),
+            last_write: 0,
+            barrier_write: 0,
+            last_writer: (0, TaskKind::Poll),
             has_just_written: false,
             synced: Image::new(disk, 0),
             sync: None,
@@ -91,10 +115,12 @@ impl Workload {
         }
     }
 
+    /// Whether all writes are durable.
     pub const fn is_synced(&self) -> bool {
-        self.synced.write == self.write
+        self.synced.write == self.last_write
     }
 
+    /// Whether the node keeps running tasks during a sync.
     pub fn is_background(&self) -> bool {
         self.durations.sync_mode == SyncMode::Background
     }
@@ -103,12 +129,13 @@ impl Workload {
         self.sync.as_ref().map(|&(work, _)| work)
     }
 
-    /// The work that blocks the executor.
+    /// The work that currently prevents the node from running tasks, if any.
     pub fn busy(&self) -> Option<Work> {
         self.running.or(self.sync_work().filter(|_| !self.is_background()))
     }
 
-    /// When work would end under the current durations, but not before `now_us`.
+    /// When `work` ends under the current durations and stall, but not before `now_us`. `is_periodic` means that the
+    /// disk is synced at intervals, in which case the node does not wait for syncs.
     pub fn end_us(&self, work: &Work, is_periodic: bool, now_us: u64) -> u64 {
         let Durations { sync_us, apply_us, snapshot_us, .. } = self.durations;
         let end_us = match work.kind {
@@ -120,7 +147,7 @@ impl Workload {
         end_us.max(now_us)
     }
 
-    /// Changes the end of each piece of work in progress.
+    /// Sets the end time of each piece of work in progress to the result of `end_us`.
     pub fn move_ends(&mut self, end_us: impl Fn(&Self, &Work) -> u64) {
         self.running = self.running.map(|work| Work { end_us: end_us(self, &work), ..work });
         let moved = self.sync_work().map(|work| end_us(self, &work));
@@ -129,11 +156,13 @@ impl Workload {
         }
     }
 
+    /// The earliest time at which a withheld message is replaced by its [`Fallback`].
     pub fn fallback_us(&self) -> Option<u64> {
-        self.withheld.iter().filter_map(|it| Some(it.fallback.as_ref()?.0)).min()
+        self.withheld.iter().filter_map(|withheld| Some(withheld.fallback.as_ref()?.at_us)).min()
     }
 
-    /// The time of the next work event, and the number of the task that identifies it.
+    /// The next time at which work ends or a [`Fallback`] is due. It comes with the number of the task that caused the
+    /// work, which serves as the name of that event.
     pub fn next_event(&self) -> Option<(u64, u64)> {
         let fallback_us = self.fallback_us().unwrap_or(NEVER);
         let sync = self.sync_work().map(|work| (work.end_us.min(fallback_us), work.task));
@@ -142,7 +171,7 @@ impl Workload {
 
     /// Abandons all work, because the node has stopped.
     pub fn abandon(&mut self) {
-        (self.sync, self.running, self.synced.write) = (None, None, self.write);
+        (self.sync, self.running, self.synced.write) = (None, None, self.last_write);
         self.has_backlog = false;
         self.remaining.clear();
         self.withheld.clear();
@@ -155,7 +184,7 @@ impl Workload {
         }
         out.bool(self.is_background());
         out.bool(self.has_backlog);
-        for number in [self.stalled_until_us, self.freed_us, self.write, self.barrier, self.writer.0] {
+        for number in [self.stalled_until_us, self.last_work_end_us, self.last_write, self.barrier_write, self.last_writer.0] {
             out.u64(number);
         }
         self.synced.encode(out);
@@ -170,13 +199,13 @@ impl Workload {
             }
         }
         out.u64(self.withheld.len() as u64);
-        for Withheld { to, message, write, awaits_task, fallback } in &self.withheld {
+        for Withheld { to, message, awaited_write, awaits_task, fallback } in &self.withheld {
             out.u8(to.0);
             message.encode(out);
-            out.u64(*write);
+            out.u64(*awaited_write);
             out.bool(*awaits_task);
-            out.option(fallback.as_ref().map(|&(at_us, ..)| at_us));
-            out.option(fallback.as_ref().map(|&(_, end, _)| end));
+            out.option(fallback.as_ref().map(|fallback| fallback.at_us));
+            out.option(fallback.as_ref().map(|fallback| fallback.end_offset));
         }
     }
 }

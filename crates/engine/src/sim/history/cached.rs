@@ -1,9 +1,12 @@
-//! A list of actions, with a cache of its commands for the released calls that return a slice.
+//! A list together with a second list that is derived from it on demand and cached.
+//!
+//! [`History`](super::History) stores `Action`s, but its older public methods return a borrowed slice of only those
+//! that are `Command`s. The cache owns that slice.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::OnceLock;
 
-/// Mutable access clears the cache.
+/// Dereferences to the list. Mutable access clears the cache.
 #[derive(Debug)]
 pub(super) struct Cached<List, Item> {
     list: List,
@@ -11,6 +14,7 @@ pub(super) struct Cached<List, Item> {
 }
 
 impl<List, Item> Cached<List, Item> {
+    /// The derived list. `compute` is called only if it is not cached.
     pub fn view(&self, compute: impl FnOnce(&List) -> Vec<Item>) -> &[Item] {
         self.cache.get_or_init(|| compute(&self.list))
     }

@@ -1,16 +1,21 @@
-//! Records a run, so that any earlier position can be restored.
+//! Records a simulation run, so that the user can rewind it and continue from any earlier point.
 //!
-//! A history stores the run's actions and checkpoints, which are clones of the simulation. A seek restores the nearest
-//! earlier checkpoint and replays from there. A checkpoint is taken every [`SPACING`] steps. When there are more than
-//! [`CHECKPOINTS_MAX`], every second one is dropped and the spacing doubles. Checkpoints are shared, so cloning a
-//! history to start a branch is cheap.
+//! A run advances in *steps*, each of which is one event or one user action. A *position* is a number of completed
+//! steps, plus the number of [tasks](crate::sim#terms) that have run in an unfinished step.
 //!
-//! A recorded action has a position. A *plan* is an action that is scheduled for a time; it is recorded when it runs.
+//! The simulation is deterministic, so a history stores only the user's actions and occasional *checkpoints*, which are
+//! clones of the simulation. To *seek* to a position, it restores the nearest earlier checkpoint and replays from
+//! there. A checkpoint is taken every [`SPACING`] steps. When there are more than [`CHECKPOINTS_MAX`], every second one
+//! is dropped and the spacing doubles. Checkpoints are shared, so cloning a history to start a branch is cheap.
 //!
-//! A plan that the cluster rejects is skipped and takes no step. A saved run lists skipped and waiting plans together,
-//! so a replay tests each plan at its own time and skips it again.
+//! An action is in one of three lists:
 //!
-//! Timeline marks cover the whole run, but event traces are kept only near the current position.
+//! - A *recorded* action has a position, at which every replay performs it.
+//! - A *plan* is an action that is scheduled for a time. It waits until then, and is recorded when it runs.
+//! - A plan is *skipped* if it is impossible at its time, such as crashing a node that is already down. This takes no
+//!   step. A saved run lists skipped and waiting plans together, so a replay tries each one and skips it again.
+//!
+//! The history also collects the [`Mark`]s, the notable events that the timeline shows for the whole run.
 //!
 //! # Invariants
 //!
@@ -31,9 +36,11 @@ use std::sync::Arc;
 const SPACING: u64 = 512;
 const CHECKPOINTS_MAX: usize = 2_000;
 
-/// A simulation with its recorded actions and checkpoints.
+/// A simulation that can be rewound to any earlier [position](crate::sim#terms). It records the user's actions, and
+/// replays them from periodic copies of the simulation.
 #[derive(Clone, Debug)]
 pub struct History {
+    /// The simulation at the current position.
     now: Sim,
     /// Ordered by step. The first is the initial state.
     checkpoints: Vec<Arc<Sim>>,
@@ -41,21 +48,22 @@ pub struct History {
     spacing: u64,
     /// The state one step before the target of the last seek, so that callers can see what that step changed.
     before: Option<Arc<Sim>>,
-    commands: Cached<Vec<Placed<Action>>, Placed>,
-    /// How many of `commands` have been executed.
-    done: usize,
-    /// Ordered by time.
+    /// The recorded actions, ordered by position.
+    actions: Cached<Vec<Placed<Action>>, Placed>,
+    /// How many of `actions` have been performed at the current position.
+    performed: usize,
+    /// The plans that have not run or been skipped yet, ordered by time.
     plans: Cached<VecDeque<Plan<Action>>, Plan>,
     /// The skipped plans, each with the position at which it was rejected and the reason.
-    missed: Vec<(u64, Plan<Action>, CommandError)>,
+    skipped: Vec<(u64, Plan<Action>, CommandError)>,
     /// The furthest position reached since the last new action, and its time in global microseconds.
     end: u64,
     end_us: u64,
     marks: Vec<Mark>,
-    /// The furthest position whose marks are kept.
-    marked: u64,
-    /// The end of the committed entries at `marked`, exclusive.
-    committed: u64,
+    /// The last step whose marks are in `marks`. A replay of that step or an earlier one adds none.
+    marked_step: u64,
+    /// The offset after the last committed entry, as of `marked_step`. Only a higher commit gets a new mark.
+    committed_end: u64,
 }
 
 /// Why the cluster would reject a due plan; `None` if it would accept it.
@@ -64,7 +72,8 @@ fn rejection(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
 }
 
 impl History {
-    /// The history of a new cluster, with actions that are performed when their positions are reached.
+    /// A history that starts with the new cluster `now`. As it advances, it performs each of `commands` at its position
+    /// and each of `plans` at its time.
     #[must_use]
     pub fn starting_from(now: Sim, commands: Vec<Placed<Action>>, mut plans: Vec<Plan<Action>>) -> Self {
         plans.sort_by_key(|plan| plan.at_us);
@@ -73,15 +82,15 @@ impl History {
             spacing: SPACING,
             before: None,
             now,
-            commands: commands.into(),
-            done: 0,
+            actions: commands.into(),
+            performed: 0,
             plans: VecDeque::from(plans).into(),
-            missed: Vec::new(),
+            skipped: Vec::new(),
             end: 0,
             end_us: 0,
             marks: Vec::new(),
-            marked: 0,
-            committed: 0,
+            marked_step: 0,
+            committed_end: 0,
         }
     }
 
@@ -91,13 +100,13 @@ impl History {
         &self.now
     }
 
-    /// The actions, performed or still to come.
+    /// The recorded actions, including those after the current position.
     #[must_use]
     pub fn actions(&self) -> &[Placed<Action>] {
-        &self.commands
+        &self.actions
     }
 
-    /// The scheduled actions, ordered by time.
+    /// The scheduled actions that have not run or been skipped yet, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan<Action>] {
         // The deque is only built from a `Vec` or made contiguous after a push, so it never wraps.
@@ -109,34 +118,35 @@ impl History {
     /// The scheduled actions that the cluster has rejected so far, with the reasons.
     pub fn skipped(&self) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let here = self.now.steps();
-        self.missed.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
+        self.skipped.iter().filter(move |&&(step, ..)| step <= here).map(|&(_, plan, why)| (plan, why))
     }
 
-    /// The first waiting plans that are due by `at_us` and that the next step will skip, and why.
+    /// The scheduled actions up to `at_us` that the next step will skip because they are impossible, with the reasons.
+    /// The list ends before the first action that is possible.
     pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
-        let is_free = self.done == self.commands.len();
-        let due = self.plans.iter().take_while(move |plan| is_free && plan.at_us <= at_us);
+        let is_replay_finished = self.performed == self.actions.len();
+        let due = self.plans.iter().take_while(move |plan| is_replay_finished && plan.at_us <= at_us);
         due.map_while(|plan| Some((*plan, rejection(&self.now, plan)?)))
     }
 
-    /// The skipped and the waiting plans, ordered by time, for saving the run.
+    /// The scheduled actions to store when the run is saved: both skipped and waiting ones, ordered by time.
     ///
-    /// A replay runs plans of the last command's instant after that command. A plan that was skipped just before the
-    /// command and would succeed after it is therefore omitted.
+    /// A skipped action is omitted if a replay would wrongly perform it. That can happen if it has the same time as the
+    /// last recorded action: it was rejected before that action, but a replay would try it afterwards.
     #[must_use]
     pub fn all_scheduled(&self) -> Vec<Plan<Action>> {
-        let mut missed = self.missed.clone();
-        if let Some(last) = self.commands.last() {
+        let mut skipped = self.skipped.clone();
+        if let Some(last) = self.actions.last() {
             let is_tied =
                 |&(step, plan, _): &(u64, Plan<Action>, CommandError)| step <= last.step && plan.at_us >= last.at_us;
-            if missed.iter().any(is_tied) {
+            if skipped.iter().any(is_tied) {
                 self.visit(last.step + 1, last.step + 1, |after, _| {
-                    missed.retain(|it| !is_tied(it) || rejection(after, &it.1).is_some());
+                    skipped.retain(|entry @ (_, plan, _)| !is_tied(entry) || rejection(after, plan).is_some());
                 });
             }
         }
         let mut plans: Vec<Plan<Action>> =
-            missed.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
+            skipped.iter().map(|&(_, plan, _)| plan).chain(self.plans.iter().copied()).collect();
         plans.sort_by_key(|plan| plan.at_us);
         plans
     }
@@ -163,19 +173,19 @@ impl History {
     #[must_use]
     pub fn next_action(&self) -> Option<Placed<Action>> {
         let here = (self.now.steps(), self.now.tasks_into());
-        self.commands.get(self.done).copied().filter(|placed| (placed.step, placed.tasks) == here)
+        self.actions.get(self.performed).copied().filter(|placed| (placed.step, placed.tasks) == here)
     }
 
-    /// Whether an action is recorded inside the next step, after tasks that have not run yet.
+    /// Whether a recorded action interrupts the current or next step, after tasks that have not run yet.
     fn has_command_within(&self) -> bool {
         let here = (self.now.steps(), self.now.tasks_into());
-        self.commands.get(self.done).is_some_and(|placed| placed.step == here.0 && placed.tasks > here.1)
+        self.actions.get(self.performed).is_some_and(|placed| placed.step == here.0 && placed.tasks > here.1)
     }
 
-    /// The plan that is the next step, if any. Plans that will be skipped do not count.
+    /// The scheduled action that the next step will perform, if any. Actions that will be skipped do not count.
     #[must_use]
     pub fn next_scheduled(&self) -> Option<Plan<Action>> {
-        if self.plans.is_empty() || self.done < self.commands.len() || self.now.tasks_into() > 0 {
+        if self.plans.is_empty() || self.performed < self.actions.len() || self.now.tasks_into() > 0 {
             return None;
         }
         let event_us = self.now.next_due_us();
@@ -183,9 +193,9 @@ impl History {
         due.find(|plan| rejection(&self.now, plan).is_none()).copied()
     }
 
-    /// Whether no recorded command and no plan is still to come.
+    /// Whether no recorded action and no plan is still to come.
     fn is_unscripted(&self) -> bool {
-        self.done == self.commands.len() && self.plans.is_empty()
+        self.performed == self.actions.len() && self.plans.is_empty()
     }
 
     /// When the next step is, in global microseconds.
@@ -207,9 +217,10 @@ impl History {
             return;
         }
         let end_us = self.next_due_us().saturating_add(1);
-        match self.commands[self.done..].last() {
+        match self.actions[self.performed..].last() {
             None => self.skip_rejected(0, end_us),
-            // Recorded actions remain. An overdue plan that was not rejected waits for the last of them.
+            // Recorded actions remain to be replayed. Leave overdue plans alone: they were not rejected at their time,
+            // and wait until after the last recorded action.
             Some(last) => self.skip_rejected(self.now.now_us(), end_us.min(last.at_us)),
         }
     }
@@ -217,22 +228,22 @@ impl History {
     /// Skips the plans in `start_us..end_us`, up to the first one that the cluster would accept.
     fn skip_rejected(&mut self, start_us: u64, end_us: u64) {
         let first = self.plans.partition_point(|plan| plan.at_us < start_us);
-        let (sim, known) = (&self.now, self.missed.len());
+        let (sim, skipped_before) = (&self.now, self.skipped.len());
         let due = self.plans.range(first..).take_while(|plan| plan.at_us < end_us);
-        self.missed.extend(due.map_while(|plan| {
+        self.skipped.extend(due.map_while(|plan| {
             Some((sim.steps(), Plan { at_us: plan.at_us.max(sim.now_us()), ..*plan }, rejection(sim, plan)?))
         }));
-        let skipped = self.missed.len() - known;
-        self.plans.drain(first..first + skipped);
+        let count = self.skipped.len() - skipped_before;
+        self.plans.drain(first..first + count);
     }
 
-    /// Moves the plan that is the next step, if any, to the recorded commands.
+    /// If the next step is a plan, moves it to the recorded actions.
     fn record_due_plan(&mut self) {
         self.skip_rejected_plans();
         if let Some(plan) = self.next_scheduled() {
             self.plans.pop_front();
             let placed = Placed::manual(self.now.steps(), plan.at_us.max(self.now.now_us()), plan.command);
-            self.commands.push(Placed { is_planned: true, ..placed });
+            self.actions.push(Placed { is_planned: true, ..placed });
         }
     }
 
@@ -260,12 +271,12 @@ impl History {
         }
         match self.next_action() {
             Some(placed) => {
-                let so_far = self.open_marks();
+                let interrupted_marks = self.open_marks();
                 self.now.perform(placed)?;
-                self.commands[self.done].check = Some(self.now.check_byte());
-                self.done += 1;
-                if self.now.steps() > self.marked {
-                    self.marks.extend(so_far);
+                self.actions[self.performed].check = Some(self.now.check_byte());
+                self.performed += 1;
+                if self.now.steps() > self.marked_step {
+                    self.marks.extend(interrupted_marks);
                 }
             }
             None => {
@@ -294,6 +305,7 @@ impl History {
         Ok(true)
     }
 
+    /// Updates the marks, the end of the run and the checkpoints after the simulation has advanced.
     fn note_progress(&mut self) {
         self.mark();
         self.end = self.end.max(self.now.steps());
@@ -317,12 +329,12 @@ impl History {
         }
     }
 
-    /// Discards the later manual actions, and schedules the later planned ones again.
+    /// Discards the recorded actions after the current position. Those that came from plans are scheduled again.
     fn forget_future(&mut self) {
-        // A plan that was skipped later may succeed on the new timeline.
+        // Plans that were skipped after this position are scheduled again too, because they may now succeed.
         let begun = self.now.steps() + u64::from(self.now.tasks_into() > 0);
-        let skipped = self.missed.extract_if(.., |&mut (step, ..)| step >= begun).map(|(step, plan, _)| (step, plan));
-        let planned = self.commands.drain(self.done..).filter(|placed| placed.is_planned);
+        let skipped = self.skipped.extract_if(.., |&mut (step, ..)| step >= begun).map(|(step, plan, _)| (step, plan));
+        let planned = self.actions.drain(self.performed..).filter(|placed| placed.is_planned);
         let executed = planned.map(|placed| (placed.step, Plan { at_us: placed.at_us, command: placed.command }));
         let waiting = self.plans.iter().map(|&plan| (u64::MAX, plan));
         let mut all: Vec<(u64, Plan<Action>)> = skipped.chain(executed).chain(waiting).collect();
@@ -331,7 +343,8 @@ impl History {
         *self.plans = all.into_iter().map(|(_, plan)| plan).collect();
     }
 
-    /// Schedules an action, not before the present, and forgets the later manual actions.
+    /// Schedules an action, whose time must not be in the past. The run after the current position is discarded, as by
+    /// [`forget_ahead`](Self::forget_ahead).
     pub fn schedule(&mut self, plan: Plan<Action>) {
         self.forget_ahead();
         self.plans.push_back(plan);
@@ -350,12 +363,12 @@ impl History {
         self.end = self.now.steps();
         self.end_us = self.now.now_us();
         self.marks.retain(|mark| mark.step <= here);
-        self.marked = self.marked.min(here);
+        self.marked_step = self.marked_step.min(here);
         let last = self.marks.iter().rev().find_map(|mark| match mark.what {
             MarkKind::Committed { end } => Some(end),
             _ => None,
         });
-        self.committed = last.unwrap_or(0);
+        self.committed_end = last.unwrap_or(0);
         self.checkpoints.retain(|checkpoint| checkpoint.steps() <= here);
     }
 
@@ -371,15 +384,15 @@ impl History {
     /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let placed = Placed { step: self.now.steps(), tasks: self.now.tasks_into(), ..placed };
-        let so_far = self.open_marks();
+        let interrupted_marks = self.open_marks();
         self.now.check(placed.at_us, &placed.command)?;
         self.forget_future();
         self.skip_rejected(0, placed.at_us);
         self.now.perform(placed)?;
-        self.commands.push(Placed { check: Some(self.now.check_byte()), ..placed });
-        self.done += 1;
+        self.actions.push(Placed { check: Some(self.now.check_byte()), ..placed });
+        self.performed += 1;
         self.truncate(placed.step);
-        self.marks.extend(so_far);
+        self.marks.extend(interrupted_marks);
         self.mark();
         self.checkpoint_if_due();
         Ok(())
@@ -400,7 +413,7 @@ impl History {
         if is_back || from.steps() > self.now.steps() {
             self.now = Sim::clone(from);
             let here = self.now.steps();
-            self.done = self.commands.partition_point(|placed| placed.step < here);
+            self.performed = self.actions.partition_point(|placed| placed.step < here);
             self.before = None;
         }
         // When the run stops inside a step, `before` is the state at the start of that step.
@@ -427,8 +440,8 @@ impl History {
         Ok(())
     }
 
-    /// Replays the steps `first..=last` on a copy, and passes each step's state and trace to `visit`. A step is
-    /// numbered by the position after it; 0 is the start of the run.
+    /// Replays the steps `first..=last` on a copy, and calls `visit` with the state after each step and that step's
+    /// trace. Steps are counted from 1, and step 0 is the start of the run.
     pub fn visit(&self, first: u64, last: u64, mut visit: impl FnMut(&Sim, &[TraceEvent])) {
         let after = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() < first.max(1));
         let start = &self.checkpoints[after.saturating_sub(1)];
@@ -437,15 +450,15 @@ impl History {
             checkpoints: vec![Arc::clone(start)],
             spacing: u64::MAX,
             before: None,
-            commands: self.commands.clone(),
-            done: self.commands.partition_point(|placed| placed.step < start.steps()),
+            actions: self.actions.clone(),
+            performed: self.actions.partition_point(|placed| placed.step < start.steps()),
             plans: VecDeque::new().into(),
-            missed: Vec::new(),
+            skipped: Vec::new(),
             end: self.end,
             end_us: self.end_us,
             marks: Vec::new(),
-            marked: u64::MAX,
-            committed: 0,
+            marked_step: u64::MAX,
+            committed_end: 0,
         };
         if first == 0 {
             visit(&copy.now, copy.now.last_step());
@@ -471,13 +484,13 @@ impl History {
     #[inline(always)]
     fn mark(&mut self) {
         let step = self.now.steps();
-        if step <= self.marked {
+        if step <= self.marked_step {
             return;
         }
-        self.marked = step;
+        self.marked_step = step;
         let is_routine = |event: &TraceEvent| match &event.what {
             TraceEventKind::Note(note) => {
-                note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed)
+                note.role_change().is_none() && note.commit().is_none_or(|end| end <= self.committed_end)
             }
             TraceEventKind::Failed(..) | TraceEventKind::Ended(_) | TraceEventKind::Command(_) => false,
             _ => true,
@@ -488,6 +501,7 @@ impl History {
         }
     }
 
+    /// Whether the last step was a fault action other than a [`Command`]. Those do not appear in [`Sim::last_step`].
     fn is_extended_fault(&self) -> bool {
         self.now.last_trace().action().is_some_and(|action| action.is_fault())
     }
@@ -497,23 +511,24 @@ impl History {
         let marks = self.marks_of(step);
         for mark in &marks {
             if let MarkKind::Committed { end } = mark.what {
-                self.committed = end;
+                self.committed_end = end;
             }
         }
         self.marks.extend(marks);
-        let broken = self.now.violations().iter().rev().take_while(|violation| violation.step == step);
+        let violations = self.now.violations().iter().rev().take_while(|violation| violation.step == step);
         let at_us = self.now.now_us();
-        self.marks.extend(broken.map(|it| Mark { step, at_us, replica: it.replica, what: MarkKind::Broken }));
+        self.marks.extend(violations.map(|violation| Mark { step, at_us, replica: violation.replica, what: MarkKind::Broken }));
     }
 
-    /// The marks of the open step so far. They must be collected before an action clears the trace.
+    /// The marks for the part of an unfinished step that has run. They must be collected before an action interrupts
+    /// the step, because the action clears the trace.
     fn open_marks(&self) -> Vec<Mark> {
         if self.now.tasks_into() == 0 { Vec::new() } else { self.marks_of(self.now.steps() + 1) }
     }
 
-    /// The marks for the last trace, attributed to `step`.
+    /// The marks for the simulation's current trace, labelled with `step`.
     fn marks_of(&self, step: u64) -> Vec<Mark> {
-        let mut committed = self.committed;
+        let mut committed = self.committed_end;
         let mut marks = Vec::new();
         for event in self.now.last_step() {
             let (replica, what) = match event.what {

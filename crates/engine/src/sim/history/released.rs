@@ -1,4 +1,8 @@
-//! The released calls of [`History`], which see only commands and omit other actions.
+//! The older public methods of [`History`], which are kept for backward compatibility.
+//!
+//! They predate [`Action`](crate::sim::Action) and know only its subset [`Command`](crate::sim::Command), so their
+//! results omit all other actions. Each one delegates to the newer method that it links to, which new code should call
+//! instead.
 
 #![allow(
     clippy::disallowed_types,
@@ -13,7 +17,7 @@ use crate::sim::command::{CommandError, Placed, Plan};
 use crate::sim::settings::SimSettings;
 
 impl History {
-    /// A run at its start, with commands that are applied when their positions are reached.
+    /// Like [`starting_from`](Self::starting_from), for a new cluster with these settings.
     #[must_use]
     pub fn new(settings: SimSettings, commands: Vec<Placed>, plans: Vec<Plan>) -> Self {
         let actions = commands.into_iter().map(Into::into).collect();
@@ -23,7 +27,7 @@ impl History {
     /// The commands among the [actions](Self::actions).
     #[must_use]
     pub fn commands(&self) -> &[Placed] {
-        self.commands.view(|all| all.iter().filter_map(Placed::as_command).collect())
+        self.actions.view(|all| all.iter().filter_map(Placed::as_command).collect())
     }
 
     /// The commands among the [scheduled actions](Self::scheduled).
@@ -65,7 +69,7 @@ impl History {
         self.schedule(plan.into());
     }
 
-    /// Cancels a scheduled command.
+    /// [Cancels](Self::unschedule) a scheduled command.
     pub fn unplan(&mut self, plan: Plan) {
         self.unschedule(plan.into());
     }

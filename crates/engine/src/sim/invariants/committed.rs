@@ -1,10 +1,12 @@
-//! The log of all entries that any replica has committed.
+//! The safety checks' own record of every entry that has been committed on any replica.
 //!
-//! The State Machine Safety check fills it. The Leader Completeness and Linearizable Reads checks read it.
+//! The [State Machine Safety](super::state_machine_safety) check appends to it. The
+//! [Leader Completeness](super::leader_completeness) and [Linearizable Reads](super::linearizable_reads) checks compare
+//! against it.
 
 use crate::raft::{Entry, Log};
 
-/// Whether both entries exist and have the same epoch and payload.
+/// Whether both entries exist and have the same epoch (term) and payload.
 pub(super) fn is_same(one: Option<Entry>, other: Option<Entry>) -> bool {
     match (one, other) {
         (Some(one), Some(other)) => one.epoch == other.epoch && one.payload == other.payload,

@@ -1,4 +1,5 @@
-//! Election Safety: at most one leader in an epoch (Raft §5.2, figure 3; KIP-595).
+//! Checks Election Safety: at most one leader is elected in an epoch, which is Raft's term (Raft §5.2, Figure 3;
+//! KIP-595).
 
 use super::property::{Property, Violation};
 use crate::raft::{ReplicaId, RoleKind, Status};
@@ -11,6 +12,7 @@ pub(super) struct ElectionSafety {
 }
 
 impl ElectionSafety {
+    /// Forgets that `replica` led any epoch after `epoch`.
     pub(super) fn forget_after(&mut self, replica: ReplicaId, epoch: u32) {
         self.leaders.retain(|&(leader_epoch, leader)| leader != replica || leader_epoch <= epoch);
     }

@@ -1,9 +1,9 @@
-//! The checks on a leader's high watermark (commitIndex).
+//! Checks a leader's *high watermark*, Kafka's name for commitIndex: the offset after the last committed entry.
 //!
-//! - Raft §5.3, Kafka's MajorityReachedHighWatermark: the logs of a majority of the voters, running or not, reach the
-//!   leader's high watermark.
-//! - Raft §5.4, Kafka's MonotonicHighWatermark: a leader never moves its high watermark to a value below that of an
-//!   earlier leader.
+//! - The logs of a majority of the voters, running or not, reach the leader's high watermark (Raft §5.3; Kafka's
+//!   MajorityReachedHighWatermark).
+//! - A leader never moves its high watermark to a value below that of an earlier leader (Raft §5.4; Kafka's
+//!   MonotonicHighWatermark).
 
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{RoleKind, Status, Voters};
@@ -14,10 +14,12 @@ pub(super) struct HighWatermark {
     highest: u64,
     /// The configuration under which `highest` was committed.
     voters: Voters,
-    /// The epoch of the last leader that was checked, and its configuration at that time.
+    /// The epoch (term) of the last leader that was checked. Leaders of older epochs are ignored.
     leader_epoch: u32,
+    /// That leader's configuration at its last check.
     last_voters: Voters,
-    /// The first step in which a node discarded a committed entry and left it on too few voters.
+    /// The first step in which a node removed a committed entry from its log, so that fewer than a quorum of voters
+    /// still had it.
     pub first_discard: Option<u64>,
 }
 
@@ -33,11 +35,11 @@ impl HighWatermark {
             self.leader_epoch = status.epoch;
             self.check_leader(changed, found);
         }
-        // The truncated log may have been part of the majority.
+        // This replica has truncated a committed entry, which may no longer be on a majority.
         if status.end_offset < self.highest && before.end_offset >= self.highest {
-            let known = found.len();
+            let found_before = found.len();
             self.check_majority(changed, found);
-            self.first_discard = self.first_discard.or((found.len() > known).then_some(changed.step));
+            self.first_discard = self.first_discard.or((found.len() > found_before).then_some(changed.step));
         }
     }
 
@@ -50,7 +52,8 @@ impl HighWatermark {
             found.push(changed.breaks(Property::LeaderHighWatermark, Some(committed)));
         } else if committed > self.highest {
             (self.highest, self.voters) = (committed, changed.voters);
-            // One task can commit an entry and then append a new configuration.
+            // A leader can commit an entry and then append a new configuration, both between two checks. The entry was
+            // then committed under the previous configuration.
             let has_appended =
                 changed.before.role == RoleKind::Leader && changed.before.end_offset < changed.status.end_offset;
             if has_appended && !self.is_on_majority(changed) {
@@ -61,10 +64,10 @@ impl HighWatermark {
     }
 
     fn is_on_majority(&self, changed: &ChangedReplica<'_>) -> bool {
-        let has_it = |status: &Status| status.end_offset >= self.highest;
+        let reaches_highest = |status: &Status| status.end_offset >= self.highest;
         let holders = self.voters.all().iter().filter(|id| {
             let status = if *id == changed.replica { &changed.status } else { &changed.statuses[id.index()] };
-            has_it(status)
+            reaches_highest(status)
         });
         self.voters.is_majority(holders.collect())
     }

@@ -1,38 +1,39 @@
-//! Leader Append-Only: a leader never deletes or overwrites entries of its own log (Raft §5.3, figure 3).
+//! Checks Leader Append-Only: a leader never deletes or overwrites entries of its own log (Raft §5.3, Figure 3).
 //!
-//! Only the last entry of each leader's log is stored. After a truncation, that offset is empty or holds a different
-//! entry.
+//! The check remembers only the last entry of each leader's log. That is enough, because any truncation removes or
+//! replaces that entry.
 
 use super::committed::is_same;
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{Entry, ReplicaId, RoleKind};
 
-/// For each current leader: its epoch, and the offset and content of its last entry.
+/// For each replica that is a leader: its epoch (term), and the offset and content of its last entry.
 #[derive(Clone, Debug)]
 pub(super) struct LeaderAppendOnly {
-    ends: Vec<Option<(u32, u64, Entry)>>,
+    last_entries: Vec<Option<(u32, u64, Entry)>>,
 }
 
 impl LeaderAppendOnly {
     pub(super) fn new(replicas: u8) -> Self {
-        Self { ends: vec![None; usize::from(replicas)] }
+        Self { last_entries: vec![None; usize::from(replicas)] }
     }
 
-    /// Forgets a stopped leader's log, even though a lost disk may let it lead the same epoch again.
+    /// Forgets a stopped leader's last entry. If the node loses its disk and then leads the same epoch again, its
+    /// shorter log is not reported as a violation of this property.
     pub(super) fn stopped(&mut self, replica: ReplicaId) {
-        self.ends[replica.index()] = None;
+        self.last_entries[replica.index()] = None;
     }
 
     pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
         let ChangedReplica { replica, status, log, .. } = *changed;
-        let end = &mut self.ends[replica.index()];
+        let end = &mut self.last_entries[replica.index()];
         if status.role != RoleKind::Leader {
             *end = None;
             return;
         }
         // Entries that a snapshot has replaced were committed, and can no longer be compared.
-        let has = |offset: u64| offset >= log.start().end_offset;
-        if let Some((_, offset, last)) = end.filter(|&(epoch, offset, _)| epoch == status.epoch && has(offset))
+        let is_in_log = |offset: u64| offset >= log.start().end_offset;
+        if let Some((_, offset, last)) = end.filter(|&(epoch, offset, _)| epoch == status.epoch && is_in_log(offset))
             && !is_same(log.get(offset), Some(last))
         {
             found.push(changed.breaks(Property::LeaderAppendOnly, Some(offset)));

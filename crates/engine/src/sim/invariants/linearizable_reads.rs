@@ -1,13 +1,15 @@
-//! Linearizable Reads: a read reflects every write that completed, and everything that another read returned, before
-//! the read was submitted (dissertation §6.4).
+//! Checks that reads are linearizable (dissertation §6.4). A read must reflect every write that had completed, and
+//! everything that another read had returned, before it was submitted.
 //!
-//! A write counts as complete once a leader has committed it, because the leader acknowledges it at that point.
+//! A write counts as complete once a leader has committed it, because the leader acknowledges it at that point. The
+//! check compares log offsets, not values: each response states how much of the log it reflects.
 
 use super::committed::Committed;
 use crate::raft::{Payload, ReplicaId};
 
 #[derive(Clone, Copy, Debug)]
 struct PendingRead {
+    /// The request id, which the response repeats.
     ticket: u32,
     replica: ReplicaId,
     /// The response must reflect all entries before this offset.
@@ -21,27 +23,28 @@ pub(super) struct LinearizableReads {
     observed_end: u64,
 }
 
-/// The offset after the last client write that is committed before `end`. Later entries cannot affect a read.
-fn client_writes_end(known: &Committed, end: u64) -> u64 {
-    let is_of_client = |entry: &u64| {
-        known.log.get(*entry).is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
+/// The offset after the last committed client write before `end`. The entries between there and `end`, such as no-ops,
+/// do not change what a read returns.
+fn client_writes_end(ever_committed: &Committed, end: u64) -> u64 {
+    let is_client_write = |entry: &u64| {
+        ever_committed.log.get(*entry).is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
     };
-    (0..end).rev().find(is_of_client).map_or(0, |last| last + 1)
+    (0..end).rev().find(is_client_write).map_or(0, |last| last + 1)
 }
 
 impl LinearizableReads {
     /// Records a read that was submitted when all entries before `committed_end` were committed.
-    pub(super) fn on_submitted(&mut self, ticket: u32, replica: ReplicaId, committed_end: u64, known: &Committed) {
-        let required_end = client_writes_end(known, committed_end).max(self.observed_end);
+    pub(super) fn on_submitted(&mut self, ticket: u32, replica: ReplicaId, committed_end: u64, ever_committed: &Committed) {
+        let required_end = client_writes_end(ever_committed, committed_end).max(self.observed_end);
         self.pending.push(PendingRead { ticket, replica, required_end });
     }
 
     /// Records a response that reflects the entries before `offset`. For a stale read, returns the replica and the
     /// offset of the last entry that it missed.
-    pub(super) fn on_response(&mut self, ticket: u32, offset: u64, known: &Committed) -> Option<(ReplicaId, u64)> {
+    pub(super) fn on_response(&mut self, ticket: u32, offset: u64, ever_committed: &Committed) -> Option<(ReplicaId, u64)> {
         let index = self.pending.iter().position(|read| read.ticket == ticket)?;
         let PendingRead { replica, required_end, .. } = self.pending.remove(index);
-        self.observed_end = self.observed_end.max(client_writes_end(known, offset));
+        self.observed_end = self.observed_end.max(client_writes_end(ever_committed, offset));
         (offset < required_end).then(|| (replica, required_end - 1))
     }
 

@@ -1,5 +1,5 @@
-//! Log Matching: if two logs have an entry with the same offset and epoch, they are identical up to that entry (Raft
-//! §5.3, figure 3).
+//! Checks Log Matching: if two logs have an entry with the same offset (index) and epoch (term), they are identical up
+//! to that entry (Raft §5.3, Figure 3).
 //!
 //! Only the changed part of a log is checked. If another log has the same epoch at one of those offsets, the two
 //! entries must be equal, and so must the epochs of their predecessors. The property follows by induction.

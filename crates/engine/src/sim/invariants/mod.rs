@@ -1,7 +1,11 @@
-//! Checks the safety properties after every event, from outside the replicas.
+//! Checks Raft's safety properties (Figure 3 of the paper), and several related ones, while a simulation runs.
 //!
-//! Each check has its own file, which cites its source, and examines only what the event changed. A violation is
-//! recorded with its step and never causes a panic.
+//! The checks observe all replicas from outside, and run whenever one of them changes. Each has its own file, which
+//! cites its source, and examines only what has changed. A violation is recorded and never causes a panic, because
+//! users break the protocol on purpose to see the result.
+//!
+//! The checks serve both Raft and KRaft, and use Kafka's terms. An *epoch* is a term, an *offset* is a log index
+//! counted from 0, and the *high watermark* is commitIndex.
 
 mod committed;
 mod election_safety;
@@ -91,22 +95,23 @@ impl InvariantChecker {
             return;
         }
         let offset = listener.next_offset().checked_sub(1);
-        let broken = |property, other| Violation { property, step, replica, other, epoch: status.epoch, offset };
-        let is_new = |property| !self.violations.iter().any(|it| (it.property, it.replica) == (property, replica));
+        let violation = |property, other| Violation { property, step, replica, other, epoch: status.epoch, offset };
+        let is_new = |property| !self.violations.iter().any(|known| (known.property, known.replica) == (property, replica));
         if listener.has_run_twice() && is_new(Property::ExactlyOnce) {
-            self.violations.push(broken(Property::ExactlyOnce, None));
+            self.violations.push(violation(Property::ExactlyOnce, None));
         }
         if let Some(other) = self.same_state.check(replica, listener) {
-            self.violations.push(broken(Property::StateMachineSafety, Some(other)));
+            self.violations.push(violation(Property::StateMachineSafety, Some(other)));
         }
     }
 
-    /// Records that a read was submitted to a replica.
+    /// Records that a read was submitted to a replica. `ticket` is the request id that its response will carry.
     pub fn on_read_submitted(&mut self, ticket: u32, replica: ReplicaId) {
         self.linearizable_reads.on_submitted(ticket, replica, self.high_watermark.highest(), &self.committed);
     }
 
-    /// Checks the response to a read, which reflects the entries before `offset`. Other tickets are ignored.
+    /// Checks that the response to a read is not stale. The response reflects the entries before `offset`. Does nothing
+    /// if `ticket` does not belong to a read.
     pub fn on_response(&mut self, ticket: u32, offset: u64, epoch: u32, step: u64) {
         if let Some((replica, missing)) = self.linearizable_reads.on_response(ticket, offset, &self.committed) {
             let (property, offset) = (Property::LinearizableReads, Some(missing));
@@ -121,13 +126,14 @@ impl InvariantChecker {
         self.leader_append_only.stopped(replica);
     }
 
-    /// A replica is expected to restart in this epoch.
+    /// Allows a replica's epoch to fall back to `epoch` without a violation, because the simulation has deliberately
+    /// discarded part of its persistent state.
     pub(super) fn lower_epoch(&mut self, replica: ReplicaId, epoch: u32) {
         self.monotonic.lower_epoch(replica, epoch);
     }
 
-    /// A replica crashed before it had synced any epoch after this one. If it led such an epoch, as its only voter, no
-    /// other node has learned of that.
+    /// Forgets that a replica led any epoch after `epoch`, because it crashed before that epoch was synced to disk. It
+    /// can have won such an epoch only as the sole voter, and no other node has learned of it.
     pub(super) fn forget_epochs_after(&mut self, replica: ReplicaId, epoch: u32) {
         self.election_safety.forget_after(replica, epoch);
     }

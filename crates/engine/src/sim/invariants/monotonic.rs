@@ -1,8 +1,8 @@
-//! Monotonicity: a replica's epoch never decreases, even across restarts, and neither does the high watermark of a
-//! running replica (KIP-595).
+//! Checks that a replica's epoch (term) never decreases, even across restarts, and that its high watermark
+//! (commitIndex) never decreases while it runs (KIP-595).
 //!
-//! A replica deliberately clears its high watermark when it becomes leader or resigns. The next value may be lower, so
-//! the check restarts there.
+//! A KRaft replica deliberately resets its high watermark to unknown when it becomes leader or resigns. The next known
+//! value may be lower than the previous one, which is not a violation.
 
 use super::property::{Property, Violation};
 use crate::raft::{ReplicaId, Status};
@@ -13,7 +13,7 @@ struct Seen {
     committed: Option<u64>,
 }
 
-/// The last status of each replica.
+/// Each replica's epoch and high watermark at its last check.
 #[derive(Clone, Debug)]
 pub(super) struct Monotonic {
     seen: Vec<Seen>,
@@ -26,24 +26,26 @@ impl Monotonic {
 
     pub(super) fn check(&mut self, step: u64, replica: ReplicaId, now: Status, found: &mut Vec<Violation>) {
         let seen = &mut self.seen[replica.index()];
-        let broken =
+        let violation =
             |property| Violation { property, step, replica, other: None, epoch: now.epoch, offset: now.committed };
         if now.epoch < seen.epoch {
-            found.push(broken(Property::MonotonicEpoch));
+            found.push(violation(Property::MonotonicEpoch));
         }
         if let (Some(before), Some(after)) = (seen.committed, now.committed)
             && after < before
         {
-            found.push(broken(Property::MonotonicCommit));
+            found.push(violation(Property::MonotonicCommit));
         }
         *seen = Seen { epoch: now.epoch, committed: now.committed };
     }
 
+    /// Allows a replica's epoch to fall back to `epoch` without a violation.
     pub(super) fn lower_epoch(&mut self, replica: ReplicaId, epoch: u32) {
         let seen = &mut self.seen[replica.index()];
         seen.epoch = seen.epoch.min(epoch);
     }
 
+    /// Forgets a stopped replica's high watermark, which is volatile state.
     pub(super) fn stopped(&mut self, replica: ReplicaId) {
         self.seen[replica.index()].committed = None;
     }

@@ -1,4 +1,7 @@
-//! The safety properties, their violations, and the input of a check.
+//! The types that all safety checks share: the [`Property`] checked, the [`ChangedReplica`] that is a check's input,
+//! and the [`Violation`] that it reports.
+//!
+//! An *epoch* is Raft's term, an *offset* is a log index counted from 0, and the *high watermark* is commitIndex.
 
 use crate::raft::{Log, ReplicaId, Status, Voters};
 
@@ -25,7 +28,7 @@ pub enum Property {
     LeaderHighWatermark,
     /// A read reflects every operation that completed before it was submitted.
     LinearizableReads,
-    /// A command of a session changes the state machine at most once.
+    /// A command sent in a client session is applied at most once, even if the client retries it.
     ExactlyOnce,
 }
 
@@ -50,7 +53,7 @@ impl Property {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub property: Property,
-    /// The position after the step that caused it.
+    /// The [step](crate::sim#terms) in which it happened, counted from 1.
     pub step: u64,
     pub replica: ReplicaId,
     /// The second replica, if the violation involves two.
@@ -69,7 +72,8 @@ pub struct ChangedReplica<'a> {
     /// The status after the event.
     pub status: Status,
     pub log: &'a Log,
-    /// The log before any compaction by this event.
+    /// The log before this event replaced any entries with a snapshot. It still has the entries that the event
+    /// committed.
     pub committed_log: &'a Log,
     /// The replica's current configuration.
     pub voters: Voters,
@@ -77,7 +81,7 @@ pub struct ChangedReplica<'a> {
     pub statuses: &'a [Status],
     /// Looks up a replica's log, on its disk if it is down.
     pub logs: &'a dyn Fn(ReplicaId) -> Option<&'a Log>,
-    /// The position after the current step.
+    /// The number of the current step, counted from 1.
     pub step: u64,
 }
 

@@ -1,21 +1,24 @@
-//! Replicas that have applied the log up to the same offset have the same state, including sessions (Raft §5.4.3).
+//! Checks that replicas which have applied the same number of entries have identical state machines, including their
+//! client sessions (Raft §5.4.3).
 //!
-//! The State Machine Safety check compares logs, which is enough if the state depends only on the log. This check
-//! covers state machines that have sessions or were loaded from a snapshot.
+//! The [State Machine Safety](super::state_machine_safety) check compares logs, which is enough if the state depends
+//! only on the log. This check covers state machines that have sessions or were loaded from a snapshot, by comparing
+//! hashes of their state.
 
 use crate::raft::{Encoder, Listener, ReplicaId};
 
-/// The number of offsets whose digests are kept.
+/// The number of offsets for which a hash is kept.
 const KEPT: usize = 256;
 
-/// The state digests at the highest applied offsets, in order: offset, digest and the replica that got there first.
+/// The hashes at the highest applied offsets, as (offset, hash, first replica to reach that offset), ordered by offset.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SameState {
     seen: Vec<(u64, u64, ReplicaId)>,
 }
 
 impl SameState {
-    /// Checks a state machine. Returns a replica that had a different state at the same offset, if any.
+    /// Checks a replica's state machine, `listener`. Returns a replica that had a different state at the same offset,
+    /// if any.
     pub(super) fn check(&mut self, replica: ReplicaId, listener: &Listener) -> Option<ReplicaId> {
         let mut out = Encoder::default();
         listener.encode_state(&mut out);

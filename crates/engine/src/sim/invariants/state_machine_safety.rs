@@ -1,7 +1,8 @@
-//! State Machine Safety: no two replicas commit different entries at one offset (Raft §5.4.3, figure 3; Kafka's
-//! ConsistentCommittedData).
+//! Checks State Machine Safety: no two replicas commit different entries at the same offset, or log index (Raft §5.4.3,
+//! Figure 3; Kafka's ConsistentCommittedData).
 //!
-//! An entry is compared when a replica commits it. A truncated log is compared again from its new end.
+//! The first entry that is committed at an offset is added to [`Committed`]. Whenever another replica commits that
+//! offset, its entry is compared with this one. A truncated log is compared again from its new end.
 
 use super::committed::{Committed, is_same};
 use super::property::{ChangedReplica, Property, Violation};
@@ -17,19 +18,19 @@ impl StateMachineSafety {
         Self { compared: vec![0; usize::from(replicas)] }
     }
 
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, known: &mut Committed, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, ever_committed: &mut Committed, found: &mut Vec<Violation>) {
         let ChangedReplica { replica, status, committed_log: log, .. } = *changed;
         let compared = self.compared[replica.index()].min(status.end_offset);
         let committed = status.committed.unwrap_or(0);
         // The entries before the log's start were replaced by a snapshot.
         for offset in compared.max(log.start().end_offset)..committed {
             let entry = log.get(offset);
-            let is_new = offset == known.log.end_offset();
+            let is_new = offset == ever_committed.log.end_offset();
             match entry {
-                Some(entry) if is_new && entry.epoch >= known.log.last_epoch() => {
-                    known.log.append_batch(entry.epoch, &[entry.payload]);
+                Some(entry) if is_new && entry.epoch >= ever_committed.log.last_epoch() => {
+                    ever_committed.log.append_batch(entry.epoch, &[entry.payload]);
                 }
-                _ if !is_new && is_same(entry, known.log.get(offset)) => {}
+                _ if !is_new && is_same(entry, ever_committed.log.get(offset)) => {}
                 _ => {
                     found.push(changed.breaks(Property::StateMachineSafety, Some(offset)));
                     break;

@@ -1,4 +1,4 @@
-//! The executor that runs in virtual time.
+//! The task executor for simulations and tests. It runs in virtual time, and only when its caller polls it.
 //!
 //! A *poll* reads the clock and runs at most one task. It never advances the clock. [`advance`] drives several
 //! executors as a simulation: it advances the clock to their earliest task and polls once.
@@ -19,7 +19,8 @@ const OUTCOMES_KEPT: usize = 1_024;
 #[derive(Clone, Debug)]
 pub struct MockEventExecutor<T: Work> {
     tasks: TaskQueue<T>,
-    seen_us: u64,
+    /// The latest time that a caller has passed in, in microseconds.
+    now_us: u64,
 }
 
 impl<T: Work> Default for MockEventExecutor<T> {
@@ -30,28 +31,29 @@ impl<T: Work> Default for MockEventExecutor<T> {
 }
 
 impl<T: Work> MockEventExecutor<T> {
-    /// Creates an executor that holds at most `capacity` pending tasks. As in Kafka's mock, a cancelled task stays in
-    /// the queue and uses up one poll.
+    /// Creates an executor that holds at most `capacity` pending tasks. As in the mock executor that was proposed for
+    /// Kafka (KAFKA-19830), a cancelled task stays in the queue and uses up one poll.
     #[must_use]
     #[inline]
     pub fn with_capacity_limit(capacity: usize) -> Self {
-        Self { tasks: TaskQueue::new(capacity, OUTCOMES_KEPT, true), seen_us: 0 }
+        Self { tasks: TaskQueue::new(capacity, OUTCOMES_KEPT, true), now_us: 0 }
     }
 
     /// Creates an executor for simulations, whose first task gets the number `first`.
     ///
-    /// A cancelled task is removed immediately, because its empty poll would be an event without a cause. Outcomes are
-    /// not stored, because the simulation never reads them and clones the cluster often.
+    /// A cancelled task is removed immediately, because the poll that skips it would appear to the user as an event in
+    /// which nothing happens. Outcomes are not stored, because the simulation never reads them and clones the cluster
+    /// often.
     #[must_use]
     #[inline]
     pub fn for_simulation(first: u64) -> Self {
-        Self { tasks: TaskQueue::new(usize::MAX, 0, false).numbered_from(first), seen_us: 0 }
+        Self { tasks: TaskQueue::new(usize::MAX, 0, false).numbered_from(first), now_us: 0 }
     }
 
     /// Advances the executor's time to `time`. Delays are measured from the executor's time.
     #[inline]
     pub fn see(&mut self, time: &MockTime) {
-        self.seen_us = self.seen_us.max(time.now_us());
+        self.now_us = self.now_us.max(time.now_us());
     }
 
     /// The due time of the earliest task in microseconds, or [`NEVER`] if the queue is empty.
@@ -70,11 +72,12 @@ impl<T: Work> MockEventExecutor<T> {
 
     /// Dequeues the earliest task if it is due. The caller runs it and then calls [`complete`](Self::complete).
     ///
-    /// This splits a poll in two, for a caller that owns the executor and so cannot be borrowed by `poll`'s closure.
+    /// Use this instead of [`poll`](Self::poll) if running the task needs mutable access to the executor's owner, which
+    /// `poll`'s closure cannot borrow.
     #[inline]
     pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<T>> {
         self.see(time);
-        self.tasks.take_due(self.seen_us)
+        self.tasks.take_due(self.now_us)
     }
 
     /// See [`TaskQueue::reserve`].
@@ -85,14 +88,14 @@ impl<T: Work> MockEventExecutor<T> {
 
     /// See [`TaskQueue::put_first`].
     pub fn put_first(&mut self, number: u64, task: T) {
-        self.tasks.put_first(number, task, self.seen_us);
+        self.tasks.put_first(number, task, self.now_us);
     }
 
     /// See [`TaskQueue::take_due_if`].
     #[inline]
     pub fn take_due_if(&mut self, time: &MockTime, predicate: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
         self.see(time);
-        self.tasks.take_due_if(self.seen_us, predicate)
+        self.tasks.take_due_if(self.now_us, predicate)
     }
 
     /// Like [`take_due`](Self::take_due), but dequeues the given task, whether or not it is first or due.
@@ -146,17 +149,17 @@ impl<T: Work> MockEventExecutor<T> {
 impl<T: Work> EventExecutor<T> for MockEventExecutor<T> {
     #[inline]
     fn now_us(&self) -> u64 {
-        self.seen_us
+        self.now_us
     }
 
     #[inline]
     fn submit(&mut self, task: T) -> Result<TaskId, Rejected> {
-        self.tasks.add(task, self.seen_us, self.seen_us)
+        self.tasks.add(task, self.now_us, self.now_us)
     }
 
     #[inline]
     fn schedule(&mut self, task: T, delay_us: u64) -> Result<TaskId, Rejected> {
-        self.tasks.add(task, self.seen_us, self.seen_us.saturating_add(delay_us))
+        self.tasks.add(task, self.now_us, self.now_us.saturating_add(delay_us))
     }
 
     #[inline]
@@ -166,7 +169,7 @@ impl<T: Work> EventExecutor<T> for MockEventExecutor<T> {
 
     #[inline]
     fn reschedule(&mut self, id: TaskId, task: T, delay_us: u64) -> Result<TaskId, Rejected> {
-        self.tasks.replace(id, task, self.seen_us, self.seen_us.saturating_add(delay_us))
+        self.tasks.replace(id, task, self.now_us, self.now_us.saturating_add(delay_us))
     }
 
     #[inline]
@@ -176,7 +179,7 @@ impl<T: Work> EventExecutor<T> for MockEventExecutor<T> {
 
     #[inline]
     fn shutdown(&mut self) {
-        self.tasks.shutdown(self.seen_us);
+        self.tasks.shutdown(self.now_us);
     }
 
     #[inline]

@@ -1,9 +1,10 @@
-//! Event executors, which queue a Raft client's tasks and run them one at a time.
+//! Event executors, which queue a node's tasks, such as handling a message or a timer, and run them one at a time.
 //!
 //! An [`EventExecutor`] accepts *tasks* to run immediately ([`EventExecutor::submit`]) or after a delay
 //! ([`EventExecutor::schedule`]). It runs them in order of due time, and in order of submission when due times are
 //! equal. [`EventExecutor::outcome`] reports how a task ended. A task is data rather than a closure, so a mock executor
-//! with cloneable tasks is itself `Clone`. Rewinding depends on this, because it copies the whole cluster.
+//! with cloneable tasks is itself `Clone`. The simulator depends on this, because it copies the whole cluster in order
+//! to rewind.
 //!
 //! | Executor | Clock | Tasks are run by |
 //! | --- | --- | --- |
@@ -12,7 +13,8 @@
 //! | [`DefaultEventExecutor`], browser | Monotonic | The event loop, through a message channel and a timer |
 //!
 //! All three wrap the same state machine, [`TaskQueue`]. `docs/reference/executors.md` lists how they differ from each
-//! other, and where they deliberately differ from Kafka's executors.
+//! other, and where they deliberately differ from their model, the executors that were proposed for Kafka in
+//! KAFKA-19830.
 //!
 //! This module does not depend on Raft, the network or the user interface.
 

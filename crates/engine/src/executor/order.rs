@@ -1,4 +1,5 @@
-//! A sorting function that is kept because it is part of the released API. Raftwerk itself uses the standard sorts.
+//! A sorting function that Raftwerk no longer uses. It remains because earlier releases exported it, and public items
+//! are never removed.
 
 /// The items in ascending order of their keys. Items with equal keys keep their order.
 #[must_use]

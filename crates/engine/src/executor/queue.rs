@@ -13,7 +13,7 @@ pub struct Handle {
 }
 
 impl Handle {
-    /// A handle that matches no entry of any queue.
+    /// A handle that matches no entry of any queue. It marks a task that is stored outside the heap.
     pub(super) const ELSEWHERE: Self = Self { slot: u32::MAX, generation: 0 };
 }
 

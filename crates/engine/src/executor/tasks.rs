@@ -1,7 +1,8 @@
 //! The state machine that all executors share: the pending tasks, the running task and recent outcomes.
 //!
 //! It has no clock, so callers pass in the time. A task that is already due when it is added goes to a FIFO queue, the
-//! *ready queue*. Other tasks go to a heap. Most tasks run immediately, and so avoid the cost of the heap.
+//! *ready queue*. Other tasks go to a heap. Most tasks run immediately, and so avoid the cost of the heap. Each task
+//! gets a sequence *number*. A cancelled task can leave an empty entry behind, a *placeholder*.
 //!
 //! # Invariants
 //!
@@ -46,13 +47,14 @@ pub struct DequeuedTask<T> {
 pub struct TaskQueue<T: Work> {
     /// The ready queue. Its first entry is never a placeholder, unless `keeps_cancelled` is set.
     ready: VecDeque<Ready<T>>,
-    queue: OrderedQueue<(u64, u64), Waiting<T>>,
+    /// The heap of the tasks that are not in the ready queue, keyed by (due time, number).
+    delayed: OrderedQueue<(u64, u64), Waiting<T>>,
     pending: usize,
     running: Option<u64>,
     outcomes: VecDeque<(u64, OutcomeOf<T>)>,
     outcomes_max: usize,
-    accepted: u64,
-    ran: u64,
+    next_number: u64,
+    tasks_run: u64,
     capacity: usize,
     phase: Phase,
     keeps_cancelled: bool,
@@ -67,13 +69,13 @@ impl<T: Work> TaskQueue<T> {
     pub fn new(capacity: usize, outcomes_max: usize, keeps_cancelled: bool) -> Self {
         Self {
             ready: VecDeque::new(),
-            queue: OrderedQueue::default(),
+            delayed: OrderedQueue::default(),
             pending: 0,
             running: None,
             outcomes: VecDeque::new(),
             outcomes_max,
-            accepted: 0,
-            ran: 0,
+            next_number: 0,
+            tasks_run: 0,
             capacity,
             phase: Phase::Open,
             keeps_cancelled,
@@ -83,7 +85,7 @@ impl<T: Work> TaskQueue<T> {
     /// Sets the number of the next task to `first`.
     #[must_use]
     pub const fn numbered_from(mut self, first: u64) -> Self {
-        self.accepted = first;
+        self.next_number = first;
         self
     }
 
@@ -104,14 +106,14 @@ impl<T: Work> TaskQueue<T> {
     }
 
     fn enqueue(&mut self, task: T, now_us: u64, due_us: u64) -> TaskId {
-        let number = self.accepted;
-        self.accepted += 1;
+        let number = self.next_number;
+        self.next_number += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
         let handle = if due_us <= now_us && self.ready.back().is_none_or(|last| last.due_us <= due_us) {
             self.ready.push_back(Ready { due_us, number, waiting });
             Handle::ELSEWHERE
         } else {
-            self.queue.push((due_us.min(NEVER - 1), number), waiting)
+            self.delayed.push((due_us.min(NEVER - 1), number), waiting)
         };
         TaskId { number, handle }
     }
@@ -131,7 +133,7 @@ impl<T: Work> TaskQueue<T> {
         if id.handle == Handle::ELSEWHERE {
             return self.ready_position(id).is_some();
         }
-        self.queue.get(id.handle).is_some_and(|((_, number), waiting)| number == id.number && waiting.task.is_some())
+        self.delayed.get(id.handle).is_some_and(|((_, number), waiting)| number == id.number && waiting.task.is_some())
     }
 
     /// Drops placeholders from the front of the ready queue, unless `keeps_cancelled` is set.
@@ -152,11 +154,11 @@ impl<T: Work> TaskQueue<T> {
             self.ready[position].waiting.task = None;
             self.drop_cancelled_front();
         } else if self.keeps_cancelled {
-            if let Some(waiting) = self.queue.get_mut(id.handle) {
+            if let Some(waiting) = self.delayed.get_mut(id.handle) {
                 waiting.task = None;
             }
         } else {
-            self.queue.remove(id.handle);
+            self.delayed.remove(id.handle);
         }
         self.pending -= 1;
         self.record_outcome(id.number, Outcome::Cancelled);
@@ -175,10 +177,10 @@ impl<T: Work> TaskQueue<T> {
             return self.add(task, now_us, due_us);
         }
         self.record_outcome(id.number, Outcome::Cancelled);
-        let number = self.accepted;
-        self.accepted += 1;
+        let number = self.next_number;
+        self.next_number += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
-        let handle = self.queue.replace(id.handle, (due_us.min(NEVER - 1), number), waiting);
+        let handle = self.delayed.replace(id.handle, (due_us.min(NEVER - 1), number), waiting);
         Ok(TaskId { number, handle })
     }
 
@@ -195,7 +197,7 @@ impl<T: Work> TaskQueue<T> {
                 self.drop_cancelled_front();
                 ((due_us, number), waiting)
             }
-            None => self.queue.remove(id.handle)?,
+            None => self.delayed.remove(id.handle)?,
         };
         Some(self.begin(due_us, number, waiting))
     }
@@ -206,7 +208,7 @@ impl<T: Work> TaskQueue<T> {
         if task.is_some() {
             assert!(self.running.is_none(), "one task runs at a time");
             self.pending -= 1;
-            self.ran += 1;
+            self.tasks_run += 1;
             self.running = Some(number);
         } else {
             self.finish_if_drained();
@@ -218,7 +220,7 @@ impl<T: Work> TaskQueue<T> {
     #[inline]
     fn head(&self) -> Option<(bool, (u64, u64))> {
         let fifo = self.ready.front().map(|first| (first.due_us, first.number));
-        match (fifo, self.queue.first_key()) {
+        match (fifo, self.delayed.first_key()) {
             (Some(fifo), Some(heap)) if heap < fifo => Some((false, heap)),
             (Some(fifo), _) => Some((true, fifo)),
             (None, Some(heap)) => Some((false, heap)),
@@ -230,7 +232,7 @@ impl<T: Work> TaskQueue<T> {
     #[inline]
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
-        let scheduled_us = self.queue.first_key().map_or(NEVER, |(due_us, _)| due_us);
+        let scheduled_us = self.delayed.first_key().map_or(NEVER, |(due_us, _)| due_us);
         self.ready.front().map_or(scheduled_us, |first| first.due_us.min(scheduled_us))
     }
 
@@ -240,7 +242,7 @@ impl<T: Work> TaskQueue<T> {
     #[must_use]
     pub fn first(&self) -> Option<(u64, u64, &T)> {
         let (is_ready, (due_us, number)) = self.head()?;
-        let waiting = if is_ready { &self.ready.front()?.waiting } else { self.queue.first()?.1 };
+        let waiting = if is_ready { &self.ready.front()?.waiting } else { self.delayed.first()?.1 };
         waiting.task.as_ref().map(|task| (due_us, number, task))
     }
 
@@ -256,12 +258,13 @@ impl<T: Work> TaskQueue<T> {
             self.drop_cancelled_front();
             first.waiting
         } else {
-            self.queue.pop()?.1
+            self.delayed.pop()?.1
         };
         Some(self.begin(due_us, number, waiting))
     }
 
-    /// Reserves numbers for tasks that bypass the queue, counts those tasks as run, and returns the first number.
+    /// Reserves numbers for tasks that the caller runs directly, without the cost of queueing them. Counts those tasks
+    /// as run, and returns the first number.
     ///
     /// Returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut down.
     #[inline]
@@ -269,15 +272,16 @@ impl<T: Work> TaskQueue<T> {
         if self.keeps_cancelled || self.outcomes_max > 0 || self.phase != Phase::Open {
             return None;
         }
-        let number = self.accepted;
-        self.accepted += tasks;
-        self.ran += tasks;
+        let number = self.next_number;
+        self.next_number += tasks;
+        self.tasks_run += tasks;
         Some(number)
     }
 
-    /// Adds a task with a [reserved](Self::reserve) number to the front of the queue, and no longer counts it as run.
+    /// Adds a task with a [reserved](Self::reserve) number to the front of the queue, because the caller could not run
+    /// it directly after all. The task no longer counts as run.
     pub fn put_first(&mut self, number: u64, task: T, now_us: u64) {
-        self.ran -= 1;
+        self.tasks_run -= 1;
         self.pending += 1;
         self.ready.push_front(Ready {
             due_us: now_us,
@@ -297,7 +301,7 @@ impl<T: Work> TaskQueue<T> {
         if first.due_us > now_us || self.keeps_cancelled || self.outcomes_max > 0 || self.phase != Phase::Open {
             return None;
         }
-        if self.queue.first_key().is_some_and(|key| key < (first.due_us, number))
+        if self.delayed.first_key().is_some_and(|key| key < (first.due_us, number))
             || !predicate(first.waiting.task.as_ref()?)
         {
             return None;
@@ -305,7 +309,7 @@ impl<T: Work> TaskQueue<T> {
         self.ready.pop_front();
         self.drop_cancelled_front();
         self.pending -= 1;
-        self.ran += 1;
+        self.tasks_run += 1;
         Some((number, queued_us))
     }
 
@@ -330,7 +334,7 @@ impl<T: Work> TaskQueue<T> {
 
     #[inline]
     fn finish_if_drained(&mut self) {
-        if self.phase == Phase::Draining && self.ready.is_empty() && self.queue.is_empty() && self.running.is_none() {
+        if self.phase == Phase::Draining && self.ready.is_empty() && self.delayed.is_empty() && self.running.is_none() {
             self.phase = Phase::Finished;
         }
     }
@@ -354,14 +358,14 @@ impl<T: Work> TaskQueue<T> {
         }
         self.phase = Phase::Draining;
         let mut not_due: Vec<(u64, u64, Handle)> = self
-            .queue
+            .delayed
             .iter()
             .filter(|(_, (due_us, _), _)| *due_us > now_us)
             .map(|(handle, (due_us, number), _)| (due_us, number, handle))
             .collect();
         not_due.sort_by_key(|&(due_us, number, _)| (due_us, number));
         for (_, number, handle) in not_due {
-            if let Some((_, Waiting { task: Some(_), .. })) = self.queue.remove(handle) {
+            if let Some((_, Waiting { task: Some(_), .. })) = self.delayed.remove(handle) {
                 self.pending -= 1;
                 self.record_outcome(number, Outcome::NeverRan);
             }
@@ -386,7 +390,7 @@ impl<T: Work> TaskQueue<T> {
     #[inline]
     pub fn waiting(&self) -> impl Iterator<Item = (u64, u64, &T)> {
         let fifo = self.ready.iter().map(|ready| (ready.due_us, ready.number, &ready.waiting));
-        let heap = self.queue.iter().map(|(_, (due_us, number), waiting)| (due_us, number, waiting));
+        let heap = self.delayed.iter().map(|(_, (due_us, number), waiting)| (due_us, number, waiting));
         fifo.chain(heap)
             .filter_map(|(due_us, number, waiting)| waiting.task.as_ref().map(|task| (due_us, number, task)))
     }
@@ -399,7 +403,7 @@ impl<T: Work> TaskQueue<T> {
         if self.is_pending(ready_id) {
             return Some(ready_id);
         }
-        let found = self.queue.iter().find(|(_, (_, n), waiting)| *n == number && waiting.task.is_some());
+        let found = self.delayed.iter().find(|(_, (_, queued), waiting)| *queued == number && waiting.task.is_some());
         found.map(|(handle, ..)| TaskId { number, handle })
     }
 
@@ -407,6 +411,6 @@ impl<T: Work> TaskQueue<T> {
     #[must_use]
     #[inline]
     pub const fn counters(&self) -> (u64, u64) {
-        (self.accepted, self.ran)
+        (self.next_number, self.tasks_run)
     }
 }

@@ -1,8 +1,9 @@
-//! Selects the protocol that a cluster runs.
+//! Enums that hold the settings, the disk or the replica of either protocol: the paper's Raft or Kafka's KRaft.
 //!
-//! Each protocol has its own settings, disk and replica types. This module combines them, and the settings select the
-//! protocol when a run starts. Protocol-specific code is limited to the protocol's folder, its tests and the few files
-//! that `tests/architecture.rs` lists.
+//! Each protocol has its own types for these. The simulator uses only the enums, which forward each call to the
+//! protocol that the settings select. `tests/architecture.rs` lists the few other files that may name a protocol.
+//!
+//! The [parent module](super) defines the terms, such as *replica* (a node's protocol state) and *epoch* (term).
 
 use super::classic::{self, ClassicReplica, ClassicSettings};
 use super::context::Context;
@@ -36,7 +37,7 @@ impl Family {
     pub const KAFKA: Self = Self::KRaft;
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
-    /// The protocol's rules.
+    /// The rules that the protocol's replicas report as they apply them, grouped by topic.
     #[doc(hidden)]
     #[must_use]
     pub fn rulebook(self) -> super::checks::Rulebook {
@@ -100,7 +101,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// These settings for a replay of a preview record; `None` if they use anything that the preview release lacked.
+    /// Converts these settings for replaying a run that was recorded with the preview, the release before 1.0. Returns
+    /// `None` if they use a feature that the preview lacked, because the run cannot then be from it.
     pub(crate) fn for_preview(&self) -> Option<Self> {
         let preview = match self {
             Self::KRaft(settings)
@@ -130,7 +132,8 @@ impl ProtocolSettings {
         matches!(self, Self::KRaft(_))
     }
 
-    /// Whether voters can be added and removed, or could be after an upgrade.
+    /// Whether voters can be added and removed. This includes a KRaft cluster that must first be
+    /// [upgraded](Self::is_upgradable).
     #[must_use]
     pub fn changes_voters(&self) -> bool {
         match self {
@@ -145,7 +148,7 @@ impl ProtocolSettings {
         matches!(self, Self::Classic(_))
     }
 
-    /// The names of the protocol's essential rules, as written in files.
+    /// The names of the rules that a user can disable to see what breaks, as scenario files write them.
     #[must_use]
     pub fn rules(family: Family) -> Vec<&'static str> {
         match family {
@@ -154,7 +157,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// The essential [rules](Self::rules) that are disabled.
+    /// The names of the [rules](Self::rules) that are disabled.
     #[must_use]
     pub fn switched_off(&self) -> Vec<&'static str> {
         match self {
@@ -166,7 +169,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// Enables or disables an essential [rule](Self::rules). Ignores an unknown name.
+    /// Enables or disables one of the [rules](Self::rules). Ignores an unknown name.
     pub fn switch(&mut self, rule: &str, is_on: bool) {
         match self {
             Self::KRaft(settings) => {
@@ -204,13 +207,15 @@ impl ProtocolSettings {
         matches!(self, Self::Classic(settings) if settings.reads == classic::Reads::Lease)
     }
 
-    /// Whether voters are identified by directory id, so that a node with a new disk is a different voter (KIP-853).
+    /// Whether a voter is identified by the id of its disk (its directory id) as well as its node id. A node that
+    /// replaces its disk is then no longer the same voter (KIP-853).
     #[must_use]
     pub fn knows_disks(&self) -> bool {
         matches!(self, Self::KRaft(settings) if settings.voters_from == VoterSource::Log)
     }
 
-    /// Whether a leader can upgrade a static quorum to a dynamic one, whose voters are stored in the log.
+    /// Whether a leader can upgrade a static quorum, whose voters are fixed in the configuration, to a dynamic one,
+    /// whose voters are stored in the log.
     #[must_use]
     pub fn is_upgradable(&self) -> bool {
         matches!(self, Self::KRaft(settings) if settings.voters_from == VoterSource::Upgradable)
@@ -302,7 +307,7 @@ impl ProtocolSettings {
     }
 }
 
-/// The upper bound for a timeout that is scaled up for the other protocol: one hour.
+/// The upper bound for the timeouts that [`ProtocolSettings::under`] derives: one hour.
 const LONGEST_MS: u32 = 3_600_000;
 
 /// The persistent state of a replica of any protocol.
@@ -333,6 +338,7 @@ impl AnyReplica {
         }
     }
 
+    /// Whether the edit is possible in the replica's current state. KRaft supports no edits.
     pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
         self.classic().is_some_and(|replica| replica.accepts(edit))
     }
@@ -399,7 +405,7 @@ pub struct Timing {
     pub shortest_timeout_ms: u32,
     /// The longest time for which an idle leader sends nothing to a follower.
     pub idle_interval_ms: u32,
-    /// The shortest time after which a follower gives up waiting for that message.
+    /// The shortest time after which a follower stops waiting for a message from its leader.
     pub idle_timeout_ms: u32,
     /// The width of the range of election timeouts, if it can be set.
     pub timeout_spread_ms: Option<u32>,
@@ -417,7 +423,8 @@ impl AnyDisk {
         }
     }
 
-    /// A node's last status, with the epoch, the vote and the log end offset taken from this disk.
+    /// The status to show for a crashed node: its `last` status, with the epoch, the vote and the log end offset that
+    /// survived on this disk.
     pub(crate) const fn status_after_crash(&self, last: Status) -> Status {
         match self {
             Self::KRaft(disk) => {
@@ -429,8 +436,8 @@ impl AnyDisk {
         }
     }
 
-    /// This disk with the contents of an earlier copy. Correlation ids are not reverted, because they represent
-    /// connections.
+    /// The disk after it is restored from the `earlier` copy. KRaft's counter of request ids (correlation ids) keeps
+    /// its current value, so that a response to an old request cannot match a new one.
     pub(crate) fn reverted_to(&self, earlier: &Self) -> Self {
         let mut disk = earlier.clone();
         if let (Self::KRaft(disk), Self::KRaft(current)) = (&mut disk, self) {
@@ -439,7 +446,7 @@ impl AnyDisk {
         disk
     }
 
-    /// The directory id; 0 if the protocol has no such ids.
+    /// The directory id, which identifies this disk in KRaft; 0 if the protocol has no such ids.
     pub(crate) const fn directory(&self) -> u16 {
         match self {
             Self::KRaft(disk) => disk.directory,
@@ -464,7 +471,7 @@ impl AnyDisk {
         }
     }
 
-    /// Encodes the disk for a state digest.
+    /// Encodes the disk for a [state digest](Encoder), a hash that verifies a replay.
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, disk => disk.encode(out));
     }

@@ -1,4 +1,10 @@
-//! Deviations from a protocol, by name: disabled rules, rule variants and separate quorum sizes.
+//! Reads and sets the ways in which a simulation deliberately deviates from its protocol.
+//!
+//! There are three kinds of deviation, each of which has a name in scenario files. A rule can be disabled. A rule can
+//! be replaced by a [`Variant`], such as a common implementation mistake. Elections and commits can use separate
+//! [`Quorum`] sizes instead of majorities. KRaft supports only the first kind.
+//!
+//! For membership changes, see `classic/change.rs` and `kraft/change.rs`.
 
 use super::any::{AnyReplica, Family, ProtocolSettings};
 use super::checks::ProtocolRule;
@@ -55,14 +61,16 @@ impl ProtocolSettings {
         }
     }
 
-    /// Gives a running replica the rules of these settings, which must not have separate quorum sizes.
+    /// Switches a running replica to the disabled rules and variants of these settings. The settings must not have
+    /// separate quorum sizes.
     pub(crate) const fn apply_changes_to(&self, replica: &mut AnyReplica) {
         if let (Some(options), Either::Classic(replica)) = (self.options(), replica) {
             replica.adopt_options(options);
         }
     }
 
-    /// The Raft of Figure 2 with these timeouts, sending at most `batch` entries at a time. `None` for KRaft.
+    /// Settings for Raft without any extension or deviation, which keep these timeouts and send at most `batch` entries
+    /// per AppendEntries. Returns `None` for KRaft.
     #[doc(hidden)]
     #[must_use]
     pub fn plain_raft(&self, batch: u8) -> Option<Self> {
@@ -73,6 +81,7 @@ impl ProtocolSettings {
         Some(Self::Classic(ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, batch, ..plain }))
     }
 
+    /// The separate sizes of the election and commit quorums; `None` if both are majorities.
     #[must_use]
     pub const fn quorum(&self) -> Option<Quorum> {
         match self.options() {
@@ -88,7 +97,8 @@ impl ProtocolSettings {
         true
     }
 
-    /// These voters, with the commit quorum instead of the election quorum.
+    /// Returns `voters` with the quorum size that commits an entry. They are unchanged unless the settings have
+    /// separate quorum sizes.
     #[doc(hidden)]
     #[must_use]
     #[inline]

@@ -1,7 +1,10 @@
-//! Records the rule checks that replicas make, at the point of each decision.
+//! Records which protocol rules a replica evaluated and applied, so that the user interface can explain a decision.
 //!
-//! Recording is off except inside [`record`], so a normal run pays one branch per check. Checks are not part of a run.
-//! They appear in no trace or digest, and are recovered by replaying an event.
+//! The protocol code wraps each condition in `check!`, and marks each action with `applied!`. Both name a rule from the
+//! protocol's `rulebook.rs`. The inspector lists the results under *Rules applied*.
+//!
+//! Recording is off except inside [`record`], so a normal simulation pays one branch per check. Checks are never
+//! stored. To obtain those of an event, a caller repeats the event on a copy of the cluster.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
@@ -12,10 +15,11 @@ use std::cell::{Cell, RefCell};
 /// A rule of a protocol.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ProtocolRule {
-    /// Unique across protocols. The rule's wording is the message `rule-<id>`.
+    /// Unique across protocols. The rule's text is the message `rule-<id>` in `locales/en/rules.ftl`.
     pub id: &'static str,
     pub name: RuleName,
-    /// A section of the paper (§) or of the dissertation (D §), or a KIP.
+    /// Where the rule is specified: a section of the Raft paper ("§5.2") or of Ongaro's dissertation ("D §4.1"), or a
+    /// Kafka proposal or issue ("KIP-595"). Empty for a variant's rule.
     pub source: &'static str,
     /// The setting that disables the rule, if there is one.
     pub switch: Option<&'static str>,
@@ -30,7 +34,7 @@ pub struct Check {
     pub rule: &'static ProtocolRule,
     /// Whether the rule's condition held; `None` for a rule that prescribes an action.
     pub passed: Option<bool>,
-    /// The named values involved. A group of two is a comparison.
+    /// The named values that the rule used, in groups. A group of two is displayed as a comparison.
     pub values: Vec<Vec<(&'static str, Value)>>,
 }
 
@@ -47,7 +51,8 @@ pub fn record<T>(run: impl FnOnce() -> T) -> (T, Vec<Check>) {
     (result, CHECKS.take())
 }
 
-/// Calls `run`, which evaluates a request for the second time, and omits the conditions that hold again.
+/// Calls `run`, which handles a request for the second time, such as a Fetch that the leader had put on hold. The
+/// conditions that pass are not recorded, because the first evaluation has already shown them.
 #[inline]
 pub(super) fn reevaluate<T>(run: impl FnOnce() -> T) -> T {
     let first = is_recording().then(|| CHECKS.with_borrow(Vec::len));
@@ -153,7 +158,7 @@ macro_rules! check {
     }};
 }
 
-/// Checks that `nodes`, which are shown under `name`, are a majority of each voter set.
+/// Checks that `nodes` are a quorum of `voters`, and records them under the label `name`.
 pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, nodes: ReplicaSet, voters: Voters) -> bool {
     match voters.both() {
         None if voters.has_quorum_size() => {

@@ -1,8 +1,9 @@
 //! The inputs and outputs of a call to a replica.
 //!
 //! A replica has no clock, randomness or I/O of its own. It receives a [`Context`] and records its [`Effects`] there.
-//! After the call, `RaftClient` handles the timers and listeners. `Sim` then handles the disk, and finally the notes
-//! and messages.
+//! After the call, the node's [`RaftClient`](super::RaftClient) schedules the timers and the update of the state
+//! machine (the *listener*). The simulator then performs the disk writes, and finally sends the messages and collects
+//! the *notes*, which explain the replica's decisions to the user.
 
 use super::either::{AnyMessage, AnyNote};
 use super::ids::ReplicaId;
@@ -15,7 +16,7 @@ use super::timers::{Timer, TimerTable};
 pub enum Purpose {
     /// The random part of an election timeout, in milliseconds.
     Election,
-    /// The choice of the first bootstrap server to contact.
+    /// The choice of a bootstrap server, which a KRaft replica asks in order to find the leader.
     Bootstrap,
 }
 
@@ -29,11 +30,11 @@ pub trait Random {
 /// grown.
 #[derive(Debug, Default)]
 pub struct Effects {
-    /// The election state was written durably.
+    /// The replica changed its persistent state, such as its term or its vote.
     pub persisted: bool,
     /// Timers that were armed or disarmed; their new state is in the replica's table.
     pub timers: Vec<Timer>,
-    /// The listeners must be notified.
+    /// The state machine must be updated, because entries were committed or the leader changed.
     pub notify: bool,
     /// A fatal error, which stops the replica.
     pub fault: Option<Fault>,
@@ -43,7 +44,7 @@ pub struct Effects {
     pub notes: Vec<AnyNote>,
     /// Responses to client requests, each with the ticket (request id) of its request.
     pub answers: Vec<(u32, Answer)>,
-    /// The log before compaction, so that checkers can still see the discarded entries.
+    /// The log before compaction, so that the simulator's safety checks can still see the discarded entries.
     pub forgotten: Option<Log>,
 }
 
@@ -78,7 +79,8 @@ impl<S> Context<'_, S> {
         self.effects.notes.push(note.into());
     }
 
-    /// Saves a copy of `log` before it is compacted. Only the first copy is kept.
+    /// Saves a copy of `log` for the safety checks before it is compacted. If a task compacts twice, the first copy is
+    /// kept.
     pub fn forget(&mut self, log: &Log) {
         self.effects.forgotten.get_or_insert_with(|| log.clone());
     }
@@ -89,7 +91,7 @@ impl<S> Context<'_, S> {
         self.effects.answers.push((ticket, answer));
     }
 
-    /// Records that the election state was persisted. The write completes before any message of this call is sent.
+    /// Records a write of the persistent state. The write completes before any message of this call is sent.
     #[inline]
     pub fn persist(&mut self) {
         self.effects.persisted = true;

@@ -1,21 +1,28 @@
-//! Encodes state for digests, in an explicit little-endian layout.
+//! Digests: hashes of a simulation's state and events, which verify that a replay matches the original run.
 //!
-//! A digest is the XXH64 hash of the bytes in an [`Encoder`]. It does not depend on the platform, on derived traits or
-//! on hash map order.
+//! A shared link or a saved file stores a run's inputs and parts of its digests. Opening it replays the run, and a
+//! different digest shows that the replay has diverged.
+//!
+//! A digest is the XXH64 hash of the bytes in an [`Encoder`]. Each type writes its fields in an explicit little-endian
+//! layout, so the result does not depend on the platform, on derived traits or on hash map order.
 //!
 //! # Invariants
 //!
-//! Shared links contain digests, so a layout can be extended but not changed. A new field is written under its own tag,
-//! and only if it differs from the value that it had in all older runs. See `docs/reference/link-format.md` before
-//! adding one.
+//! Existing links must keep their digests, so a layout can be extended but not changed. A new field is written under
+//! its own tag, and only if it differs from the value that it had in all older runs. See
+//! `docs/reference/link-format.md` before adding one.
 
 use xxhash_rust::xxh64::xxh64;
 
-/// Collects the bytes of a digest in a reusable buffer.
+/// Collects the bytes of a *digest*: a hash that verifies that a replay matches the original run.
+///
+/// A *state digest* covers all state that affects a simulation's future. A *protocol digest* covers the protocol's
+/// actions, regardless of how they were divided into tasks.
 #[derive(Clone, Debug, Default)]
 pub struct Encoder {
     bytes: Vec<u8>,
-    /// Whether to use the layout of the preview release, in order to verify its records.
+    /// Whether to write the older layout of the preview, the release before 1.0, in order to verify a run that was
+    /// recorded with it.
     pub(crate) is_preview: bool,
 }
 
@@ -34,7 +41,7 @@ impl Encoder {
         self.bytes.push(value);
     }
 
-    /// Appends a task's number and kind. Each step has several tasks, so both values are appended in a single write.
+    /// Appends an executor task's number and kind. This runs for every task, so it uses a single write for speed.
     #[inline]
     pub fn task(&mut self, number: u64, kind: u8) {
         let mut all = [kind; 9];

@@ -1,14 +1,19 @@
-//! Starts a Raft client, reports its fatal errors and shuts it down.
+//! Starts a Raft client, reports its fatal errors and shuts it down, like Kafka's `KafkaRaftClientDriver`.
 //!
-//! A [`RaftClientDriver`] queues the first poll, after which the client schedules its own tasks. The driver checks the
-//! client after each task. A fatal error (a [`Fault`]) is reported once and stops the client. When the client has
-//! completed a graceful shutdown, the driver shuts down its executor.
+//! As in Kafka, a [`RaftClient`] is the part of a node that runs the protocol. Its work consists of tasks on an
+//! [`EventExecutor`]. A *poll* is the task that does whatever is due, such as starting an election.
+//!
+//! A [`RaftClientDriver`] queues only the first poll, and has no polling loop. The client resubmits the poll itself:
+//! see [`RaftClient::run`], `poll_at` and `queue_poll_state` in `raft/client/scheduling.rs`.
+//!
+//! The driver checks the client after each task. A fatal error (a [`Fault`]) is reported once and stops the client.
+//! When the client has completed a graceful shutdown, the driver shuts down its executor.
 //!
 //! # Invariants
 //!
 //! A graceful shutdown never interrupts the client. The executor stays open until a leader has resigned and notified
-//! the other nodes, or the shutdown times out. Kafka's proposal shut the executor down immediately after asking the
-//! client to stop, which allowed at most one more poll; see `docs/reference/executors.md`.
+//! the other nodes, or the shutdown times out. This differs from the proposal that the design follows (KAFKA-19830),
+//! which shuts the executor down immediately and so allows at most one more poll. See `docs/reference/executors.md`.
 
 use super::any::AnyDisk;
 use super::client::{Environment, RaftClient};
@@ -74,9 +79,11 @@ pub struct CompletedTask {
 pub struct RaftClientDriver<X> {
     client: RaftClient<X>,
     state: DriverState,
-    /// The time of the last task in microseconds, and the number of tasks that ran at that time.
-    tasks_at_instant: (u64, u32),
-    /// For inspection only. It does not affect behaviour.
+    /// The time of the last task, in microseconds.
+    last_task_us: u64,
+    /// The number of tasks that ran at `last_task_us`, which detects an infinite loop.
+    tasks_at_instant: u32,
+    /// The most recent task, which is kept only for display.
     last_ran: Option<CompletedTask>,
 }
 
@@ -84,10 +91,10 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
     /// Creates a driver. The client does not poll until [`start`](Self::start) is called.
     #[must_use]
     pub const fn new(client: RaftClient<X>) -> Self {
-        Self { client, state: DriverState::Running, tasks_at_instant: (0, 0), last_ran: None }
+        Self { client, state: DriverState::Running, last_task_us: 0, tasks_at_instant: 0, last_ran: None }
     }
 
-    /// Queues the first poll, without running it.
+    /// Queues the first poll, without running it. [`RaftClient::run`] schedules all later ones.
     pub fn start(&mut self, env: &mut Environment<'_>) {
         self.client.queue_poll(env);
     }
@@ -156,9 +163,9 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         faults: &mut dyn FaultHandler,
     ) -> Result<Option<u64>, TaskError> {
         let now_us = self.client.executor().now_us();
-        self.tasks_at_instant =
-            if self.tasks_at_instant.0 == now_us { (now_us, self.tasks_at_instant.1 + 1) } else { (now_us, 1) };
-        if self.tasks_at_instant.1 > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
+        self.tasks_at_instant = if self.last_task_us == now_us { self.tasks_at_instant + 1 } else { 1 };
+        self.last_task_us = now_us;
+        if self.tasks_at_instant > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
             self.halt(kind, env, faults)?;
         }
         result
@@ -172,7 +179,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> Result<(), TaskError> {
-        if self.tasks_at_instant.1 > TASKS_AT_ONCE_MAX {
+        if self.tasks_at_instant > TASKS_AT_ONCE_MAX {
             env.effects.fault.get_or_insert(Fault::TaskLoop);
         }
         if let Some(fault) = env.effects.fault.take() {
@@ -189,7 +196,9 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
     }
 }
 
-/// Methods for simulations, which run on a mock executor.
+/// Methods for simulations, which run on a mock executor. For speed, an idle node handles a message and the polls
+/// around it without queueing them. Those tasks use reserved numbers, which equal the ones that the queue would have
+/// assigned.
 impl RaftClientDriver<MockEventExecutor<Task>> {
     /// Runs at most one due task, and returns it.
     pub fn poll(
@@ -257,7 +266,8 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         Some((completed, is_quiet && completed.result.is_ok()))
     }
 
-    /// Checks the client and records the task, for a task that needs no completion on the executor.
+    /// Finishes a task that the executor does not track: checks for a fatal error or a completed shutdown, and records
+    /// the task as the last one.
     #[inline(always)]
     fn after_unqueued(
         &mut self,
@@ -302,10 +312,10 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         self.last_ran
     }
 
-    /// Encodes all state that affects future behaviour, for a state digest.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
     pub fn encode(&self, out: &mut Encoder) {
-        out.u64(self.tasks_at_instant.0);
-        out.u32(self.tasks_at_instant.1);
+        out.u64(self.last_task_us);
+        out.u32(self.tasks_at_instant);
         self.client.encode(out);
     }
 

@@ -1,5 +1,7 @@
-//! Direct edits of a replica's volatile state, which set up an exercise. They bypass the protocol, so they can violate
-//! its safety properties.
+//! Direct edits of a replica's volatile state, such as making it the leader without an election.
+//!
+//! A simulation uses them to start from a state that the user describes. They bypass the protocol, so they can violate
+//! its safety properties. Only the paper's Raft supports them, in `classic/edit.rs`.
 
 use super::ids::ReplicaId;
 

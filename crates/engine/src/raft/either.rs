@@ -1,7 +1,7 @@
-//! Protocol-independent wrappers for messages and notes.
+//! Enums that hold a message or a note of either protocol: the paper's Raft or Kafka's KRaft.
 //!
-//! Code outside a protocol's folder uses these types. Their methods are the same for both protocols, and return each
-//! protocol's own names.
+//! A *note* records a replica's decision and its reason, for display. Code outside a protocol's folder uses only these
+//! enums. Their methods are the same for both protocols, and return each protocol's own names.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
@@ -65,7 +65,7 @@ impl From<classic::note::Note> for AnyNote {
 }
 
 impl AnyKind {
-    /// The kind that is used to draw client requests and responses.
+    /// The kind under which client requests and responses are drawn, in both protocols.
     pub const CLIENT: Self = Self::KRaft(kraft::message::MessageKind::Client);
 }
 
@@ -79,7 +79,7 @@ impl MessageSummary<AnyKind> {
 }
 
 impl AnyMessage {
-    /// Encodes the message for a digest.
+    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, message => message.encode(out));
@@ -113,7 +113,7 @@ pub enum Ballot {
     LogBehind,
     /// The node is the leader, or has heard from a leader recently.
     HasLeader,
-    /// The request names a directory id that the node no longer has.
+    /// KRaft only: the request is addressed to a disk (a directory id) that the node has since replaced.
     WrongDisk,
     /// The term is stale or already has a leader, or the node has voted in it. A later term may succeed.
     TermTaken,

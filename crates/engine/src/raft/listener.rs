@@ -1,4 +1,5 @@
-//! The replicated state machine, called a listener in Kafka (spec 3.6).
+//! The replicated state machine. Kafka calls it a *listener* (`RaftClient.Listener`), because it is notified of
+//! committed records and of leader changes.
 //!
 //! The state is a small key-value map, so an incorrect commit shows as a difference between the replicas' maps. In the
 //! paper's Raft, the state also includes client sessions (dissertation §6.3). A client gives each command a sequence
@@ -8,9 +9,10 @@
 //!
 //! - Each committed record is applied once, in log order.
 //! - The map and the sessions depend only on the log, so all replicas compute the same results.
-//! - The listener gets at most two leader notifications per epoch: first that the leader is unknown, then its id.
-//! - A leader's listener is notified of its leadership only after the first record of the epoch is applied. It gets no
-//!   leader notification while the replica is resigned (KAFKA-17333).
+//! - In KRaft, the listener gets at most two leader notifications per epoch (term): first that the leader is unknown,
+//!   then its id.
+//! - A KRaft leader's listener is notified of its leadership only after the first record of the epoch is applied. It
+//!   gets no leader notification while the replica is in the Resigned role (KAFKA-17333).
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
@@ -114,7 +116,7 @@ impl Listener {
         }
     }
 
-    /// Applies the records before `committed`, and returns how many were applied.
+    /// KRaft: applies the records before the offset `committed`, and returns how many were applied.
     pub(in crate::raft) fn feed(&mut self, log: &Log, committed: u64) -> u64 {
         let before = self.next_offset;
         while self.next_offset < committed {
@@ -192,7 +194,9 @@ impl Listener {
     pub(in crate::raft) fn tell(&mut self, epoch: u32, leader: Option<ReplicaId>) -> bool {
         // Epoch 0 without a leader is the initial state, so it is not reported.
         let is_new = (epoch, leader) != (0, None)
-            && self.last_notification.is_none_or(|last| last.0 < epoch || (last.0 == epoch && last.1.is_none()))
+            && self.last_notification.is_none_or(|(last_epoch, last_leader)| {
+                last_epoch < epoch || (last_epoch == epoch && last_leader.is_none())
+            })
             && self.last_notification != Some((epoch, leader));
         if is_new {
             self.last_notification = Some((epoch, leader));
@@ -210,7 +214,7 @@ impl Listener {
         }
     }
 
-    /// Encodes the map and the sessions for a digest.
+    /// Encodes the map and the sessions for a [digest](Encoder), a hash that verifies a replay.
     pub fn encode_state(&self, out: &mut Encoder) {
         for &(key, value) in &self.map {
             out.u32(key.into());
@@ -220,7 +224,7 @@ impl Listener {
     }
 }
 
-/// Encodes sessions for a digest. An empty list adds no bytes.
+/// Encodes sessions for a [digest](Encoder). An empty list adds no bytes.
 pub(in crate::raft) fn encode_sessions(sessions: &[Session], out: &mut Encoder) {
     for session in sessions {
         out.u64(session.id);

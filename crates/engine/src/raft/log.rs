@@ -1,18 +1,20 @@
-//! The replicated log.
+//! The replicated log, which both protocols use. It has Kafka's terms: an *epoch* is a term, and an *offset* is an
+//! index minus 1.
 //!
 //! The unit of appending, reading and truncating is the *batch*: consecutive entries of one epoch that were appended
-//! together (spec 3.1). Offsets start at 0, and the *end offset* is one past the last entry. After a committed prefix
-//! is discarded with [`Log::drop_before`], the log has a later *start offset*.
+//! together. The *end offset* is one past the last entry. After a committed prefix is discarded with
+//! [`Log::drop_before`], the log has a later *start offset*.
 //!
-//! A run keeps about a thousand clones of a log, so cloning must be cheap. Batches are stored in segments of at most
-//! [`SEGMENT_ENTRIES`] entries, and older segments in groups. Both are shared through `Arc`. A clone copies a short
-//! list of pointers, and the first append to a clone copies at most the last segment.
+//! To support rewinding, a simulation keeps about a thousand clones of a log, so cloning must be cheap. Batches are
+//! stored in segments of at most [`SEGMENT_ENTRIES`] entries, and older segments in groups. Both are shared through
+//! `Arc`. A clone copies a short list of pointers, and the first append to a clone copies at most the last segment.
 //!
 //! # Invariants
 //!
 //! - Epochs never decrease along the log.
 //! - A batch never spans two segments.
-//! - The epoch list has one item per run of equal epochs, plus at most one final item for an epoch without entries.
+//! - The *epoch list* has the start offset of each epoch that has entries. It can end with one more item, for a new
+//!   leader's epoch that has no entries yet.
 //! - Entries before the start offset are never read or truncated.
 
 use super::digest::Encoder;
@@ -29,22 +31,25 @@ pub const BATCH_ENTRIES: usize = 16;
 /// The content of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payload {
-    /// The first record of a leader's epoch (KIP-595).
+    /// KRaft: the first record of a leader's epoch, which corresponds to the paper's no-op (KIP-595).
     LeaderChange {
         leader: ReplicaId,
         /// The voters that granted their vote to the leader.
         granting: ReplicaSet,
     },
-    /// A KRaftVersion record of level 1. From this record onwards, the voter set is stored in the log (KIP-853).
+    /// KRaft: a KRaftVersion record that sets `kraft.version` to 1. From this record onwards, the voter set is stored
+    /// in the log and can change (KIP-853).
     Upgraded,
-    /// A KRaft Voters record. The voter set takes effect when it is appended, before it is committed.
+    /// KRaft: a new voter set. It takes effect when it is appended, before it is committed.
     Voters {
+        /// The node ids of all voters.
         members: ReplicaSet,
-        /// The voter that was added, removed or updated. The other voters keep their keys.
+        /// The voter that was added, removed or updated. `directory` and `listeners` describe only this voter. The
+        /// values for the other voters come from earlier records.
         changed: ReplicaId,
-        /// The directory id of the changed voter.
+        /// The directory id of the changed voter, which identifies its disk.
         directory: u16,
-        /// A number that represents the changed voter's endpoints.
+        /// A version number that represents the changed voter's network address.
         listeners: u8,
     },
     /// The first entry of a leader's term in the paper's Raft (§8).
@@ -155,15 +160,16 @@ impl Log {
     fn find(&self, offset: u64) -> (&Segment, usize) {
         // Most lookups are in the last segment.
         let segment = match self.segments.last() {
-            Some(last) if last.0 <= offset => last,
+            Some(last @ (base, _)) if *base <= offset => last,
             _ => self.find_before(offset),
         };
-        (segment, usize::try_from(offset - segment.0).expect("a segment fits in memory"))
+        let (base, _) = segment;
+        (segment, usize::try_from(offset - base).expect("a segment fits in memory"))
     }
 
     fn find_before(&self, offset: u64) -> &Segment {
         let segments = match self.segments.first() {
-            Some(first) if first.0 <= offset => &*self.segments,
+            Some((base, _)) if *base <= offset => &*self.segments,
             _ => &*self.older[self.older.partition_point(|&(base, _)| base <= offset) - 1].1,
         };
         &segments[segments.partition_point(|&(base, _)| base <= offset) - 1]
@@ -208,8 +214,9 @@ impl Log {
         self.end
     }
 
-    /// The last epoch in the epoch list (`lastFetchedEpoch`). If the list is empty, the epoch of the entry before the
-    /// start offset, or 0.
+    /// The log's last epoch, which a KRaft follower sends as `lastFetchedEpoch`. An epoch that was
+    /// [started](Self::start_epoch) counts even without entries. For an empty log, this is the epoch of the last
+    /// discarded entry, or 0.
     #[must_use]
     #[inline]
     pub fn last_epoch(&self) -> u32 {
@@ -244,8 +251,8 @@ impl Log {
         if !self.has(offset) {
             return None;
         }
-        let (segment, at) = self.find(offset);
-        segment.1.get(at).copied()
+        let ((_, entries), at) = self.find(offset);
+        entries.get(at).copied()
     }
 
     /// Appends `payloads` as one batch of `epoch`.
@@ -311,7 +318,7 @@ impl Log {
     /// Records that `epoch` starts at the end offset, before it has an entry.
     #[inline]
     pub fn start_epoch(&mut self, epoch: u32) {
-        while self.epochs.last().is_some_and(|&(e, start)| start >= self.end || e >= epoch) {
+        while self.epochs.last().is_some_and(|&(last_epoch, start)| start >= self.end || last_epoch >= epoch) {
             self.epochs.pop();
         }
         self.epochs.push((epoch, self.end));
@@ -368,8 +375,8 @@ impl Log {
             return None;
         }
         let offset = self.batch_start(offset);
-        let (segment, at) = self.find(offset);
-        Some(Records { base: offset, entries: segment.1[at..].into() })
+        let ((_, entries), at) = self.find(offset);
+        Some(Records { base: offset, entries: entries[at..].into() })
     }
 
     /// Reads at most `max_entries` entries from `offset`, within one segment and regardless of batch boundaries. `None`
@@ -380,19 +387,19 @@ impl Log {
         if !self.has(offset) || max_entries == 0 {
             return None;
         }
-        let (segment, at) = self.find(offset);
-        let entries = &segment.1[at..];
+        let ((_, entries), at) = self.find(offset);
+        let entries = &entries[at..];
         Some(Records { base: offset, entries: entries[..entries.len().min(max_entries.into())].into() })
     }
 
-    /// The largest epoch in the log that is at most `epoch`, and its end offset (spec 3.2).
+    /// The largest epoch in the log that is at most `epoch`, and its end offset. Follows Kafka's `endOffsetForEpoch`.
     #[must_use]
     #[inline]
     pub fn end_offset_for_epoch(&self, epoch: u32) -> EpochEnd {
         let Some(&(_, first)) = self.epochs.first() else {
             return EpochEnd { epoch: self.last_epoch(), end_offset: self.end };
         };
-        let above = self.epochs.partition_point(|&(e, _)| e <= epoch);
+        let above = self.epochs.partition_point(|&(listed, _)| listed <= epoch);
         if above == 0 {
             return EpochEnd { epoch: self.start.epoch, end_offset: first };
         }
@@ -400,8 +407,11 @@ impl Log {
         EpochEnd { epoch: self.epochs[above - 1].0, end_offset }
     }
 
-    /// The diverging epoch and its end offset for a log that ends at (`offset`, `epoch`). `None` if that log is a
-    /// prefix of this one (spec 3.2).
+    /// KRaft's consistency check, which a leader runs for a follower whose log has the end offset `offset` and the last
+    /// epoch `epoch`. Returns `None` if that log is a prefix of this one.
+    ///
+    /// Otherwise returns the *diverging epoch*: the last epoch that the logs can have in common, and its end offset in
+    /// this log. Follows Kafka's `validateOffsetAndEpoch`.
     #[must_use]
     #[inline]
     pub fn diverges(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
@@ -412,7 +422,8 @@ impl Log {
         (known.epoch != epoch || known.end_offset < offset).then_some(known)
     }
 
-    /// The offset to truncate to after the leader reported the diverging epoch `known` (spec 3.3).
+    /// The offset to which a follower truncates this log after the leader has reported the
+    /// [diverging epoch](Self::diverges) `known`. Follows Kafka's `truncateToEndOffset`.
     #[must_use]
     #[inline]
     pub fn truncation_point(&self, known: EpochEnd) -> u64 {
@@ -423,7 +434,7 @@ impl Log {
         if ours.epoch == known.epoch { ours.end_offset.min(known.end_offset) } else { ours.end_offset }
     }
 
-    /// Encodes the log for a state digest.
+    /// Encodes the log for a [state digest](Encoder), a hash that verifies a replay.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.end);
@@ -442,7 +453,7 @@ impl Log {
     }
 }
 
-/// Encodes one entry for a digest.
+/// Encodes one entry for a [digest](Encoder).
 pub fn encode_entry(entry: Entry, out: &mut Encoder) {
     out.u32(entry.epoch);
     out.bool(entry.starts_batch);

@@ -4,6 +4,28 @@
 //! [client](RaftClient) that runs a replica on an executor, and the client's [driver](RaftClientDriver).
 //!
 //! This module does not depend on the network, the cluster simulation or the user interface.
+//!
+//! # Terms
+//!
+//! The shared code uses Kafka's terms. A section number such as §5.2 refers to the extended Raft paper, and
+//! "dissertation" to Ongaro's *Consensus: Bridging Theory and Practice*.
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | Replica | One node's protocol state; the paper's server |
+//! | Epoch | The paper's term |
+//! | Record, offset | A log entry and its position. Offsets start at 0, so the paper's index `i` is offset `i - 1`. |
+//! | End offset | The offset after the last entry, which equals the paper's last index |
+//! | High watermark | The end offset of the committed entries, which equals the paper's commitIndex |
+//! | Listener | The state machine, to which committed entries are applied |
+//! | Raft client | The part of a node that runs its replica. It is not a client of the cluster. |
+//! | State poll | A call that lets a replica do the work that is due, such as starting an election |
+//! | Run | One simulation, which its settings, its seed and the user's actions determine |
+//! | Shared link | A URL that stores a run. Opening it replays the run, so old links must keep their results. |
+//! | Digest | A hash of a run's state or events, which verifies a replay; see [`Encoder`] |
+//! | Behaviour | A numbered revision of the simulated rules; see [`kraft::Behaviour`] and [`classic::Revision`] |
+//! | Note | A record of a replica's decision and its reason, which the user interface turns into a sentence |
+//! | Disabled rule, variant | A deliberate deviation from the protocol, which shows what a rule is for |
 
 mod any;
 mod changes;

@@ -1,4 +1,8 @@
-//! Hypothetical messages, used to find out how a replica would respond.
+//! Hypothetical messages, described in the same way for both protocols.
+//!
+//! To show how a replica would respond to a message, a caller builds it with
+//! [`ProtocolSettings::message`](super::ProtocolSettings::message) and delivers it to a copy of the replica. An *epoch*
+//! is a term.
 
 /// A hypothetical message. Log positions are indexes in the paper's Raft and offsets in KRaft.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -8,6 +12,7 @@ pub enum Probe {
     /// An AppendEntries request. `prev` is prevLogIndex, and `entries` has the term of each entry. A heartbeat has no
     /// entries.
     Append { epoch: u32, prev_epoch: u32, prev: u64, entries: Vec<u32>, commit: u64 },
-    /// A Fetch request. `last` is the fetch offset, which is the follower's log end offset.
+    /// A Fetch request, with which a KRaft follower asks the leader for entries. `last` is the offset after the
+    /// follower's last entry.
     Fetch { epoch: u32, last_epoch: u32, last: u64 },
 }

@@ -1,30 +1,32 @@
-//! Protocol-independent views of replicas, messages and notes, as plain data for checkers and for display.
+//! Protocol-independent views of replicas, messages and notes, as plain data for the simulator's safety checks and for
+//! display. A *note* records a replica's decision and its reason.
 //!
 //! Field names are the identifiers in the protocol's papers and schemas. This module produces no user-facing sentences.
-//! Offsets start at 0 here, even if the protocol counts from 1.
+//! The types use Kafka's terms: an *epoch* is a term, and an *offset* is a log position that starts at 0.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::log::{EpochEnd, Records};
 use super::voters::Voters;
 use serde::{Deserialize, Serialize};
 
-/// The role of a replica in either protocol. The discriminants are part of digests.
+/// The role of a replica in either protocol. The discriminants must not change, because they are hashed into the
+/// [digests](super::Encoder) that verify replays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[repr(u8)]
 pub enum RoleKind {
-    /// Is not following any leader.
+    /// KRaft only: has no leader to fetch from, and is not seeking election.
     Unattached = 0,
     /// Requests pre-votes, without incrementing the epoch. Called PreCandidate in the paper's Raft.
     Prospective = 1,
     Candidate = 2,
     Leader = 3,
     Follower = 4,
-    /// A former leader, which asks the other voters to elect a successor.
+    /// KRaft only: a former leader, which asks the other voters to elect a successor.
     Resigned = 5,
 }
 
-/// The state of a replica that checkers can inspect, in either protocol.
+/// The state of a replica that the safety checks inspect, in either protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Status {
     pub role: RoleKind,
@@ -140,9 +142,9 @@ pub struct PeerView {
 pub enum Traffic {
     /// Vote and pre-vote requests and responses, and leadership transfers.
     Votes = 0,
-    /// KRaft's BeginQuorumEpoch, voter changes and ApiVersions, with their responses.
+    /// KRaft's announcement of a new leader (BeginQuorumEpoch), voter changes and ApiVersions, with their responses.
     Leading = 1,
-    /// KRaft's EndQuorumEpoch and its response.
+    /// KRaft's announcement that a leader has resigned (EndQuorumEpoch), and its response.
     Ending = 2,
     /// Replication of entries and snapshots.
     Entries = 3,
@@ -203,7 +205,8 @@ pub enum NoteCategory {
     Other,
 }
 
-/// The category and importance of a note. The most important note of a step provides the step's description.
+/// The category and importance of a note. If a simulation step has several notes, the most important one provides its
+/// description.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoteSummary {
     pub theme: NoteCategory,

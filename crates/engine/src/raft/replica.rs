@@ -1,4 +1,8 @@
 //! The interface that the replica of each protocol implements.
+//!
+//! A *replica* is one node's protocol state, which the paper calls a server. Its [`RaftClient`](super::RaftClient)
+//! calls it for each message, timer and request. The [parent module](super) defines the other terms, such as *epoch*
+//! (term) and *listener* (state machine).
 
 use super::context::Context;
 use super::digest::Encoder;
@@ -74,7 +78,7 @@ pub trait Replica: Clone + Debug {
     /// Stops the replica and returns its disk. Unflushed entries are lost unless `keep_unflushed` is set.
     fn stop(self, keep_unflushed: bool) -> Self::Disk;
 
-    /// The state that checkers can inspect.
+    /// The state that the simulator's safety checks inspect.
     fn status(&self) -> Status;
 
     /// The vote tally and the voter set, for display.
@@ -89,17 +93,17 @@ pub trait Replica: Clone + Debug {
     /// A leader's view of each replica, including itself, in order of id. `None` if this replica is not the leader.
     fn peers(&self) -> Option<Vec<PeerView>>;
 
-    /// Whether its own configuration allows it to start an election.
+    /// Whether the replica's own configuration allows it to start an election.
     fn may_campaign(&self) -> bool {
         true
     }
 
-    /// The directory id of its disk; 0 if the protocol has no such ids.
+    /// The directory id, which identifies the replica's disk in KRaft; 0 if the protocol has no such ids.
     fn directory(&self) -> u16 {
         0
     }
 
-    /// Whether its configuration lists the node `id`, with the disk that has this directory id, as a voter.
+    /// Whether the replica's configuration lists the node `id`, with the disk that has this directory id, as a voter.
     fn counts_as_voter(&self, id: ReplicaId, _directory: u16) -> bool {
         self.votes().voters.contains(id)
     }
@@ -108,13 +112,13 @@ pub trait Replica: Clone + Debug {
     /// offset, and earlier entries are committed indirectly (§5.4.2). `None` if this replica is not the leader.
     fn commits_from(&self) -> Option<u64>;
 
-    /// The active leader that makes this replica reject a pre-vote or vote request from `candidate`, if the enabled
-    /// rules require that (leader stickiness).
+    /// The leader that this replica believes to be alive, if that belief makes it reject a pre-vote or vote request
+    /// from `candidate` (leader stickiness). `None` if there is no such leader, or the settings have no such rule.
     fn loyal_to(&self, settings: &Self::Settings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId>;
 
-    /// Encodes all state that affects future behaviour, for a state digest.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
     fn encode(&self, out: &mut Encoder);
 
-    /// Encodes the persistent election state, for a protocol digest.
+    /// Encodes the persistent state, such as the epoch and the vote, for a [protocol digest](Encoder).
     fn encode_persisted(&self, out: &mut Encoder);
 }

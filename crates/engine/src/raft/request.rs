@@ -1,4 +1,7 @@
 //! Requests from the application to a replica, their responses and errors, and a replica's fatal errors.
+//!
+//! The types serve both protocols, and use Kafka's terms: an *epoch* is a term, a *record* is a log entry, and the
+//! *high watermark* is the commit index. The [parent module](super) defines the others.
 
 use super::digest::Encoder;
 use super::ids::{ReplicaId, ReplicaSet};
@@ -58,7 +61,7 @@ pub enum UserRequest {
     },
     /// Take a snapshot of the state machine and compact the log.
     TakeSnapshot,
-    /// Upgrade to kraft.version 1, which stores the voter set in the log.
+    /// KRaft: upgrade a static quorum to a dynamic one (`kraft.version` 1), whose voter set is stored in the log.
     Upgrade {
         /// The epoch in which the caller believes that the replica is the leader.
         epoch: u32,
@@ -93,7 +96,7 @@ pub enum Ask {
 }
 
 impl Ask {
-    /// Encodes the request for a digest.
+    /// Encodes the request for a [digest](Encoder), a hash that verifies a replay.
     pub fn encode(self, out: &mut Encoder) {
         match self {
             Self::Read { key } => {
@@ -137,7 +140,7 @@ pub enum Answer {
 }
 
 impl UserRequest {
-    /// Encodes the request for a digest.
+    /// Encodes the request for a [digest](Encoder).
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
         match self {
@@ -246,7 +249,8 @@ pub enum AppendError {
     Full,
 }
 
-/// The reason that a membership change failed. KRaft maps several of these to the same error code (spec 2.6).
+/// The reason that a membership change failed. KRaft maps several of these to the same error code of its responses
+/// (KIP-853).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeError {
@@ -268,16 +272,16 @@ pub enum ChangeError {
     /// The previous membership change is not yet committed.
     #[error("the last change is not committed yet")]
     LastNotCommitted,
-    /// The quorum is static (kraft.version 0).
+    /// The voter set is fixed in the configuration (a static quorum, `kraft.version` 0).
     #[error("this cluster uses a static quorum")]
     Configured,
     /// The node is already a voter.
     #[error("that node is already a voter")]
     IsVoter,
-    /// No voter has this id and directory id, or the voter to remove is the only one.
+    /// No voter has this node id and directory id (disk), or the voter to remove is the only one.
     #[error("no such voter can be removed")]
     NoSuchVoter,
-    /// The ApiVersions request to the new voter failed.
+    /// The leader could not reach the new voter with ApiVersions, the request that asks for its supported versions.
     #[error("the new voter does not answer")]
     Unreachable,
     /// The new voter has not caught up with the leader's log.
@@ -289,7 +293,7 @@ pub enum ChangeError {
     /// The change was not committed in time.
     #[error("it was not committed in time")]
     TimedOut,
-    /// The observer does not flush the records that it fetches.
+    /// The node to add does not flush the records that it fetches to disk, which a voter must do.
     #[error("an observer that does not flush cannot become a voter")]
     DoesNotFlush,
 }

@@ -44,7 +44,8 @@ impl AnyKind {
         !matches!(self.rpc(), None | Some("TransferLeader" | "ReadIndex" | "AddVoter" | "RemoveVoter" | "ApiVersions"))
     }
 
-    /// The argument of Figure 2 that names the sender. The simulation takes it from the link.
+    /// The name of the argument that identifies the sender in Figure 2 of the paper, if this RPC has one. The simulated
+    /// messages omit that argument, because the network reports the sender.
     #[must_use]
     pub const fn sender_field(self) -> Option<&'static str> {
         match self {

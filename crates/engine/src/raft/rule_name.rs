@@ -1,4 +1,11 @@
-//! The names of the rules. Both protocols use the same name for the same rule, and so does a variant of it.
+//! [`RuleName`], which identifies a protocol rule independently of the protocol.
+//!
+//! Each protocol's `rulebook.rs` gives its rules ids such as `raft-one-vote` and `kraft-one-vote`. Both have the name
+//! `OneVote`, so code that explains a decision can match on one enum. A modified rule (a variant) has the name of the
+//! rule that it changes.
+//!
+//! Each line of the list is an enum variant and the id without its protocol prefix. The rules' texts are in
+//! `locales/en/rules.ftl`.
 
 macro_rules! rule_names {
     ($($name:ident = $text:literal,)*) => {

@@ -1,15 +1,18 @@
-//! Tracks how much of a replica's log is synced to disk, in runs where syncs take time.
+//! Tracks how much of a replica's log is synced to disk, in simulations where a sync takes time.
+//!
+//! A leader must not count its own copy of an entry towards a commit before that copy is synced. The simulator models
+//! the disk, and updates the replica's limit as syncs start and end. See `docs/reference/disks.md`.
 
 use super::digest::Encoder;
 
-/// A leader counts its own copy of an entry only below this limit. By default there is none.
+/// The end of the synced part of a log. By default syncs take no time, and there is no limit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SyncLimit {
     /// The first offset that is not synced.
     pub end: u64,
-    /// Whether syncs run in the background; `None` if the limit has never been set.
+    /// Whether the node keeps running during a sync, instead of blocking; `None` if the limit has never been set.
     pub is_background: Option<bool>,
-    /// Whether a leader has yet to act on newly synced entries.
+    /// Whether a leader has synced more entries, and must check at its next poll whether they are now committed.
     pub has_advanced: bool,
 }
 

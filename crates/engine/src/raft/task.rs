@@ -1,4 +1,7 @@
 //! The tasks that a Raft client runs on its executor, and their results.
+//!
+//! As in Kafka, a [`RaftClient`](super::RaftClient) is the part of a node that runs its *replica*, the protocol state.
+//! The *listener* is the replica's state machine. `client/scheduling.rs` decides when each task is queued.
 
 use super::either::AnyMessage;
 use super::ids::ReplicaId;
@@ -76,7 +79,8 @@ pub enum TaskError {
 }
 
 impl Work for Task {
-    /// For an append, the offset of the last record, as Kafka's `prepareAppend` returns it.
+    /// For an append, the offset of the last record, which Kafka's `prepareAppend` also returns. `None` for most other
+    /// tasks.
     type Value = Option<u64>;
     type Error = TaskError;
 }

@@ -1,35 +1,37 @@
-//! The timers of one replica.
+//! The timers of one replica, in either protocol.
 //!
-//! The deadlines are in one densely indexed table, which both [forms](super::Form) of the Raft client read. Arming a
-//! timer increments its number, which commands and links use to identify it (`timer 3 election #4`). Deadlines are in
-//! the replica's local microseconds.
+//! The deadlines are in one densely indexed table, in the replica's local microseconds. The replica only sets them, and
+//! its [`RaftClient`](super::RaftClient) schedules the tasks that fire them.
+//!
+//! Arming a timer increments its number, so each expiry has a unique event name, such as `timer 3 election timeout #4`
+//! on node 3. Stored runs use these names to refer to a timer.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
 use crate::executor::NEVER;
 
-/// The purpose of a timer. Timers with the same deadline fire in this order. The discriminants are part of digests, so
-/// a new kind must be added at the end.
+/// The purpose of a timer. Timers with the same deadline fire in this order. The discriminants are hashed into the
+/// [digests](Encoder) that verify replays, so a new kind must be added at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum TimerKind {
     /// The election timeout.
     Election = 0,
-    /// A KRaft follower's fetch timeout.
+    /// How long a KRaft follower waits for a successful Fetch from its leader before it seeks election.
     Fetch = 1,
     /// The period in which a leader must hear from a majority.
     CheckQuorum = 2,
-    /// A leader's next BeginQuorumEpoch round.
+    /// A KRaft leader's next announcement (BeginQuorumEpoch) to the voters that are not fetching from it.
     BeginQuorumEpoch = 3,
     /// The timeout of a request to a peer.
     Request = 4,
     /// The backoff before a request to a peer is retried.
     RetryBackoff = 5,
-    /// The maximum wait of the Fetch requests that a leader is holding.
+    /// The earliest deadline of the Fetch requests that a KRaft leader is holding until it has new records.
     LongPoll = 6,
     /// The timeout of a graceful shutdown.
     Shutdown = 7,
-    /// The time for which a leader accumulates appended records before it writes them.
+    /// The time for which a KRaft leader accumulates appended records before it writes them.
     Linger = 8,
     /// A leader's next heartbeat in the paper's Raft.
     Heartbeat = 9,
@@ -45,7 +47,8 @@ pub enum TimerKind {
 
 /// The number of timers that are not per peer. The per-peer timers follow them in the table.
 const SINGLE_TIMERS: usize = 12;
-/// The indexes of the timers that the preview release did not have.
+/// The indexes of the timers that were added after the preview, the release before 1.0. They are skipped when a digest
+/// is computed to verify a run from that release.
 const AFTER_PREVIEW: std::ops::Range<usize> = 8..SINGLE_TIMERS;
 
 /// Identifies one timer of a replica.
@@ -71,7 +74,8 @@ impl Timer {
         Self { kind, peer: Some(peer) }
     }
 
-    /// Encodes the timer for a digest. Unlike its table index, the encoding does not change when kinds are added.
+    /// Encodes the timer for a [digest](Encoder), a hash that verifies a replay. Unlike its table index, the encoding
+    /// does not change when kinds are added.
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
         if out.is_preview {
@@ -249,7 +253,8 @@ impl TimerTable {
         Self { states: self.states.iter().map(disarmed).collect() }
     }
 
-    /// Erases deadlines, durations and numbers, and keeps only which timers are armed.
+    /// Erases deadlines, durations and numbers, and keeps only which timers are armed. An exhaustive search uses this
+    /// to treat states that differ only in timing as equal.
     pub fn forget_times(&mut self) {
         for state in &mut self.states {
             let is_armed = state.at_us != NEVER;
@@ -264,8 +269,8 @@ impl TimerTable {
         }
     }
 
-    /// Encodes the table for a state digest. Timers that were never armed are omitted, so a new kind of timer does not
-    /// change the digests of runs that do not use it.
+    /// Encodes the table for a [state digest](Encoder). Timers that were never armed are omitted, so a new kind of
+    /// timer does not change the digests of runs that do not use it.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         if out.is_preview {

@@ -1,4 +1,7 @@
-//! Voter sets and their quorums.
+//! Voter sets and the arithmetic of their quorums, for both protocols.
+//!
+//! A quorum is normally a majority. To explore other choices, a simulation can set an explicit quorum size instead.
+//! Section numbers refer to the extended Raft paper.
 
 use super::digest::Encoder;
 use super::ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
@@ -120,7 +123,8 @@ impl Voters {
         self.sets().map(agreed_in).min().unwrap_or(0)
     }
 
-    /// Encodes the voters for a digest. The second set is written only during joint consensus.
+    /// Encodes the voters for a [digest](Encoder), a hash that verifies a replay. The second set is written only during
+    /// joint consensus.
     pub fn encode(self, out: &mut Encoder) {
         for set in self.sets() {
             out.u32(set.0);

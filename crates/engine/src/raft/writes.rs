@@ -1,6 +1,9 @@
-//! Describes a replica's disk writes and the messages that depend on them, in terms that apply to both protocols.
+//! Tells the simulator's disk model what a replica has written, and which messages must wait for those writes.
 //!
-//! The simulation compares [`Writes`] before and after a task to find out how long the task takes.
+//! A simulation can give syncs, applied entries and snapshots a duration (`docs/reference/disks.md`). The simulator
+//! compares [`Writes`] before and after a task to find out how long the task takes. It also withholds an
+//! acknowledgement until the entries are synced. That is an AppendEntries response in the paper's Raft, and a Fetch
+//! request in KRaft, where a follower acknowledges entries by asking for the next ones.
 
 use super::any::{AnyDisk, AnyReplica};
 use super::classic::message::{AppendOutcome, ClassicMessage};
@@ -13,15 +16,19 @@ use super::replica::Replica;
 use super::{classic, kraft};
 use crate::executor::MICROS_PER_MILLI;
 
+/// A summary of everything that a replica has written to its disk and its state machine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Writes {
     /// The persistent epoch, vote and leader.
     pub election: (u32, Option<ReplicaId>, Option<ReplicaId>),
     /// The last epoch and the end of the log.
     pub log: (u32, u64),
-    /// False for an observer that does not flush, and for a follower whose rule to persist entries is disabled.
+    /// Whether the replica syncs the entries that it appends. False for a KRaft non-voter that is configured not to,
+    /// and for a follower whose rule to persist entries is disabled.
     pub syncs_log: bool,
+    /// The end offset of the latest snapshot; 0 without one.
     pub snapshot_end: u64,
+    /// The offset of the next entry to apply to the state machine.
     pub applied: u64,
 }
 
@@ -43,7 +50,8 @@ impl AnyReplica {
         }
     }
 
-    /// Sets the first offset that is not synced. Returns whether a state poll must follow.
+    /// Sets the first offset that is not synced. Returns true if a leader may now be able to commit more, so that the
+    /// caller must queue a state poll.
     pub(crate) fn set_sync_limit(&mut self, end: u64, is_background: bool) -> bool {
         let status = self.status();
         let limit = of_each!(self, replica => &mut replica.sync_limit);
@@ -90,8 +98,9 @@ impl AnyMessage {
         }
     }
 
-    /// This acknowledgement, limited to the entries of `log` before `end`. `None` if the message is not an
-    /// acknowledgement, or if a Fetch request needs an epoch that `log` does not have.
+    /// A copy of this message that acknowledges only the entries of `log` before `end`, which a follower can send while
+    /// its later entries are still being synced. `None` if the message is not an acknowledgement, or if a Fetch request
+    /// needs an epoch that `log` does not have.
     pub(crate) fn acknowledging(&self, log: &Log, end: u64) -> Option<Self> {
         let mut message = self.clone();
         match &mut message {
@@ -106,13 +115,15 @@ impl AnyMessage {
         Some(message)
     }
 
-    /// The maximum wait of a Fetch request, in microseconds. A Fetch also shows the leader that the follower is alive.
+    /// How long the leader may hold this message before it responds, in microseconds. `None` unless it is a Fetch
+    /// request.
     pub(crate) fn max_wait_us(&self) -> Option<u64> {
         let Self::KRaft(KRaftMessage { body: Body::FetchRequest { max_wait_ms, .. }, .. }) = self else { return None };
         Some(u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI)
     }
 
-    /// Whether this is a Fetch response with records. Kafka's leader completes the waiting fetches before it flushes.
+    /// Whether this is a Fetch response with records. Such a response need not wait for a blocking sync, because
+    /// Kafka's leader sends it before it flushes.
     pub(crate) const fn serves_records(&self) -> bool {
         matches!(
             self,

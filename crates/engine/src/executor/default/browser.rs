@@ -1,4 +1,7 @@
-//! The browser executor: a message channel triggers due tasks, and one timer waits for the earliest deadline.
+//! The real-time executor for browsers, which runs tasks on the JavaScript event loop.
+//!
+//! Each due task is triggered by a message on a `MessageChannel`, because browsers throttle nested timers. One timer
+//! waits for the earliest deadline. The *worker* is the caller's closure that runs a task, not a web worker.
 
 use super::OUTCOMES_KEPT;
 use crate::executor::{
@@ -114,7 +117,8 @@ impl<T: Work + 'static> Shared<T> {
         self.release();
     }
 
-    /// Drops the worker once the executor has finished. The worker may hold a handle, which would be a reference cycle.
+    /// Drops the worker once the executor has finished. The worker may hold a clone of the executor, which would be a
+    /// reference cycle.
     fn release(&self) {
         if self.tasks.borrow().phase() == Phase::Finished {
             let worker = self.worker.borrow_mut().take();

@@ -1,8 +1,8 @@
 //! The single-threaded executor that runs in real time.
 //!
 //! A [`DefaultEventExecutor`] is a handle, and its clones refer to the same executor. It accepts tasks as soon as it is
-//! created, and runs them once [`DefaultEventExecutor::serve`] gives it a worker. The worker may hold a handle too, so
-//! a task can submit, schedule, cancel and shut down.
+//! created, and runs them once [`DefaultEventExecutor::serve`] gives it a *worker*, the closure that runs each task.
+//! The worker may hold a handle too, so a task can submit, schedule, cancel and shut down.
 //!
 //! On native targets, a dedicated thread sleeps until the next deadline. In a browser, due tasks are triggered through
 //! a message channel, because browsers throttle nested timers. One browser timer waits for the earliest deadline. Each

@@ -1,4 +1,4 @@
-//! The native executor: one thread that sleeps until the next deadline.
+//! The real-time executor for native targets: one thread that runs the due tasks, and sleeps until the next deadline.
 
 use super::OUTCOMES_KEPT;
 use crate::executor::{EventExecutor, NEVER, Outcome, OutcomeOf, Phase, Rejected, TaskId, TaskQueue, Work};

@@ -1,7 +1,8 @@
 //! The receiver of AppendEntries (Figure 2, §5.3).
 //!
-//! [`on_append_entries`](ClassicReplica::on_append_entries) has the steps. The functions below it record each check for
-//! *Rules applied*, and contain the disabled rules and the variants.
+//! [`on_append_entries`](ClassicReplica::on_append_entries) has the paper's steps. The functions below it record each
+//! check for display, with `check!` and `applied!`. They also contain the deviations that a user can select to see what
+//! breaks: a disabled [`Rule`] or a [`Variant`]. Both are off by default.
 
 use super::arguments::AppendEntries;
 use super::entry_id::EntryId;
@@ -18,10 +19,10 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::log::Entry;
 use crate::raft::request::Fault;
 
-/// The end of a request's entries.
+/// A suffix of the entries in a request.
 #[derive(Clone, Copy)]
 struct Suffix<'a> {
-    /// The index of the entry that precedes them.
+    /// The index of the entry that precedes the suffix.
     prev_index: u64,
     entries: &'a [Entry],
 }
@@ -56,7 +57,7 @@ impl ClassicReplica {
         self.acknowledge(request, last_new_index, cx);
     }
 
-    /// Whether a request from the leader of `term` is processed.
+    /// Step 1: whether to process a request from the leader of `term`, or to reject it.
     pub(super) fn check_leader_term(&self, term: u32, from: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if !check!(rulebook::LEADER_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
             && (self.options.enforces(Rule::RefuseOldTerm) || self.is_leader())
@@ -75,7 +76,7 @@ impl ClassicReplica {
 
     pub(super) fn follow_leader(&mut self, term: u32, leader_id: ReplicaId, cx: &mut Cx<'_>) {
         if term < self.current_term {
-            // Step 1 is disabled.
+            // A stale request gets this far only if the user has disabled the rule of step 1.
             return;
         }
         if term > self.current_term {
@@ -95,14 +96,16 @@ impl ClassicReplica {
         }
     }
 
-    /// In Figure 2, [`follow_leader`](Self::follow_leader) has already reset the timer, before the consistency check.
+    /// Resets the election timer under the variant that does so only for an accepted request. In Figure 2,
+    /// [`follow_leader`](Self::follow_leader) has already reset it, before the consistency check.
     pub(super) fn reset_timer_on_acceptance(&mut self, term: u32, cx: &mut Cx<'_>) {
         if self.options.has_variant(Variant::NoResetOnRejectedAppend) && term == self.current_term {
             self.reset_election_timer(cx);
         }
     }
 
-    /// Entries that a snapshot has replaced are committed, so they match those of the leader (§7).
+    /// Step 2: whether the log matches prevLogIndex and prevLogTerm. Entries that a snapshot has replaced are
+    /// committed, so they match those of the leader (§7).
     fn check_consistency(&self, request: AppendEntries<'_>) -> bool {
         let EntryId { term, index } = request.prev_log;
         let matches = index < self.log_start_index()
@@ -116,7 +119,8 @@ impl ClassicReplica {
             && self.check_term_order(self.entries_after_snapshot(request))
     }
 
-    /// The terms in a log never decrease. Only a run with a changed rule has requests that fail this check.
+    /// Whether appending the suffix keeps the log's terms from decreasing. This can fail only if a rule is disabled or
+    /// changed.
     fn check_term_order(&self, suffix: Suffix<'_>) -> bool {
         let Some(first) = suffix.entries.first() else { return true };
         self.term_at(suffix.prev_index).is_none_or(|own| {
@@ -134,7 +138,7 @@ impl ClassicReplica {
         }
     }
 
-    /// The entries of a request from the first one that the log does not have.
+    /// The entries of a request, starting at the first one that the log does not have.
     fn missing_entries<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
         let Suffix { prev_index, entries } = self.entries_after_snapshot(request);
         let is_stored = |&(index, entry): &(u64, &Entry)| self.term_at(index) == Some(entry.epoch);
@@ -142,8 +146,8 @@ impl ClassicReplica {
         Suffix { prev_index: prev_index + stored as u64, entries: &entries[stored..] }
     }
 
-    /// Returns the number of conflicting entries. If one of them is committed, which takes a lost disk or a changed
-    /// rule, the node stops with a fault instead.
+    /// Step 3: deletes the conflicting entries, and returns their number. If one of them is committed, the node stops
+    /// with a fault and this returns `None`. That can happen only after a disk loss or with a changed rule.
     fn delete_conflicting_entries(&mut self, new: Suffix<'_>, cx: &mut Cx<'_>) -> Option<u64> {
         let Some(first) = new.entries.first() else {
             self.truncate_without_conflict(new.prev_index, cx);
@@ -163,7 +167,8 @@ impl ClassicReplica {
         Some(conflicting)
     }
 
-    /// In Figure 2, a request without a conflict deletes nothing, because it may have been delayed.
+    /// Deletes the uncommitted entries after `last_new_index`, but only if [`Rule::CutAtConflict`] is disabled. In
+    /// Figure 2, a request without a conflict deletes nothing, because it may have been delayed.
     fn truncate_without_conflict(&mut self, last_new_index: u64, cx: &mut Cx<'_>) {
         let last = last_new_index.max(self.commit_index);
         if !self.options.enforces(Rule::CutAtConflict) && last < self.last_index() {
@@ -253,7 +258,8 @@ impl ClassicReplica {
         self.respond_to_append(request, AppendOutcome::Refused { prev: prev_log.index, hint }, cx);
     }
 
-    /// In Figure 2, a request that fails the consistency check does not advance commitIndex.
+    /// Advances commitIndex after a failed consistency check, but only under [`Variant::CommitBeforeCheck`]. Figure 2
+    /// does not.
     fn commit_despite_mismatch(&mut self, leader_commit: u64, cx: &mut Cx<'_>) {
         let new = leader_commit.min(self.last_index());
         if self.options.has_variant(Variant::CommitBeforeCheck) && new > self.commit_index {
@@ -266,7 +272,8 @@ impl ClassicReplica {
         }
     }
 
-    /// What a rejection tells the leader about this log. Term 0 means that only the index is given.
+    /// The hint in a rejection, from which the leader chooses its next prevLogIndex (§5.3). Term 0 means that only the
+    /// index is given.
     fn backtracking_hint(&self, prev_log: EntryId, backtracking: Backtracking) -> EntryId {
         match backtracking {
             Backtracking::OneByOne => EntryId { term: 0, index: prev_log.index.saturating_sub(1) },

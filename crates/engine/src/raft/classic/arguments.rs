@@ -1,6 +1,7 @@
-//! The arguments and results of the RPCs, with the names of Figures 2 and 13.
+//! The arguments and results of Raft's RPCs, with the names of Figures 2 and 13 of the paper.
 //!
-//! The network carries them as a [`ClassicMessage`], whose released names cannot change.
+//! The handlers use these private types. The network carries the same data as a [`ClassicMessage`], whose public names
+//! differ from the paper's and must stay for compatibility.
 
 use super::entry_id::EntryId;
 use super::message::{AppendOutcome, ClassicMessage, Round};
@@ -16,7 +17,7 @@ pub(super) enum Phase {
     Vote,
 }
 
-/// Also the arguments of PreVote, whose term is the one that the sender would start.
+/// The arguments of RequestVote. PreVote has the same ones, but its term is the one that the sender would start.
 #[derive(Clone, Copy)]
 pub(super) struct RequestVote {
     pub term: u32,
@@ -52,7 +53,7 @@ pub(super) struct AppendEntries<'a> {
     pub prev_log: EntryId,
     pub entries: &'a [Entry],
     pub leader_commit: u64,
-    /// Repeated in the response; see `message::Round`.
+    /// The encoded [`Round`]: a heartbeat number that the response repeats, which confirms leadership for reads.
     pub round: u32,
 }
 
@@ -84,7 +85,8 @@ impl From<OutgoingAppendEntries> for ClassicMessage {
 #[derive(Clone, Copy)]
 pub(super) struct AppendEntriesResponse {
     pub term: u32,
-    /// success, with the indexes that the paper's leader remembers from its request.
+    /// The paper's `success`. It also carries the request's indexes, because this leader does not remember its
+    /// requests.
     pub outcome: AppendOutcome,
     pub follower_id: ReplicaId,
     pub round: Round,

@@ -1,5 +1,11 @@
-//! Membership changes: one voter at a time, or any set of voters through joint consensus (dissertation §4, and its
-//! erratum of 2015).
+//! The leader's handling of membership changes: one voter at a time, or any set of voters through joint consensus (§6;
+//! dissertation §4).
+//!
+//! A new voter first catches up with the log, and the leader then appends the new configuration. A leader starts no
+//! change before it has committed an entry from its own term. Ongaro added that rule in 2015, because the
+//! dissertation's single-server changes are unsafe without it.
+//!
+//! `self.options.enforces` is true unless the user has disabled that [`Rule`] to see what breaks.
 
 use super::extensions::{CatchUpProgress, Change};
 use super::leader_state::LeaderState;
@@ -49,7 +55,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Derives the voters and the receivers from the configuration. A leader drops the progress of removed nodes.
+    /// Updates the voters, and the nodes to which a leader replicates, from the current configuration. A leader drops
+    /// the progress of removed nodes.
     pub(super) fn apply_configuration(&mut self, cx: &mut Cx<'_>) {
         let configuration = self.current_configuration();
         let voters = if self.options.enforces(Rule::BothMajorities) {
@@ -69,7 +76,8 @@ impl ClassicReplica {
         self.ensure_quorum_timer(cx);
     }
 
-    /// If [`Rule::ConfigFromLog`] is disabled, a configuration takes effect only when it is committed.
+    /// Applies a configuration when it is committed. This happens only if [`Rule::ConfigFromLog`] is disabled, because
+    /// a configuration normally takes effect when it is appended.
     pub(super) fn apply_committed_configuration(&mut self, cx: &mut Cx<'_>) {
         if !self.options.enforces(Rule::ConfigFromLog) {
             let before = self.voters;
@@ -180,7 +188,8 @@ impl ClassicReplica {
         self.advance_commit(cx);
     }
 
-    /// A joining node has acknowledged an entry or a chunk.
+    /// Records that a new voter which is catching up has acknowledged an entry or a snapshot chunk, and extends its
+    /// timeout.
     pub(super) fn on_joiner_progress(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };

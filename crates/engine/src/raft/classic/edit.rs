@@ -1,4 +1,6 @@
-//! Applies a [`StateEdit`].
+//! Applies a [`StateEdit`]: a direct change of a node's role or of a leader's nextIndex and matchIndex.
+//!
+//! A simulation uses edits to start from a state that the user describes. They are not part of Raft.
 
 use super::arguments::Phase;
 use super::note::Cause;
@@ -8,6 +10,7 @@ use crate::raft::edit::StateEdit;
 use crate::raft::projection::RoleKind;
 
 impl ClassicReplica {
+    /// Whether the edit is possible in the node's current state.
     pub(crate) fn accepts(&self, edit: StateEdit) -> bool {
         match (edit, &self.role) {
             (StateEdit::Candidate | StateEdit::Leader, Role::Follower { leader: None }) => {

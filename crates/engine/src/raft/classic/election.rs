@@ -1,6 +1,8 @@
 //! The rules for candidates (Figure 2, §5.2): starting an election, counting its votes, and becoming the leader.
 //!
-//! The rules come first. The functions below them filter late responses, keep the tally, and contain the variants.
+//! The paper's rules come first. The functions below them discard late responses and count the votes. A [`Variant`] is
+//! a deviation from the paper that a user can select, and is off by default. `check!`, `applied!` and `cx.note` record
+//! decisions for display.
 
 use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::note::{Cause, Note};
@@ -94,7 +96,7 @@ impl ClassicReplica {
         self.note_role(Some(old_role), cause, cx);
     }
 
-    /// Committing this entry also commits those of earlier terms (§8).
+    /// Appends a no-op entry at the start of the term. Committing it also commits those of earlier terms (§8).
     fn append_no_op(&mut self, cx: &mut Cx<'_>) {
         self.log.append_batch(self.current_term, &[Payload::NoOp]);
         cx.persist();
@@ -136,7 +138,7 @@ impl ClassicReplica {
         )
     }
 
-    /// Whether a vote counts although it is from an earlier election. In Figure 2 it never does.
+    /// Whether a vote counts although it is from an earlier election. That requires [`Variant::CountStaleVotes`].
     fn counts_stale_vote(&self, response: RequestVoteResponse) -> bool {
         let counts = self.options.has_variant(Variant::CountStaleVotes)
             && response.vote_granted
@@ -163,9 +165,9 @@ impl ClassicReplica {
         }
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
         let has_won = check_votes(self.options.stated(rule), [tally.granted, tally.refused], voters);
-        let have = tally.granted.intersection(voters.all()).len();
-        let need = if has_won && voters.both().is_some() { have } else { voters.needed_with(tally.granted) };
-        cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(have), need: saturating_u8(need) });
+        let votes = tally.granted.intersection(voters.all()).len();
+        let needed = if has_won && voters.both().is_some() { votes } else { voters.needed_with(tally.granted) };
+        cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(votes), need: saturating_u8(needed) });
         if !has_won && could_win && !tally.can_win(voters) {
             self.on_election_lost(cx);
         }

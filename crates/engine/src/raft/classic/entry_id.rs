@@ -2,9 +2,10 @@
 
 use crate::raft::projection::LogEnd;
 
-/// Identifies an entry (§5.3). The order is that of §5.4.1: by term, and then by index.
+/// Identifies an entry (§5.3). Ids are ordered by term and then by index, so the log with the greater last id is more
+/// up-to-date (§5.4.1).
 ///
-/// The released messages and notes carry it as a [`Place`](super::Place).
+/// Public types carry the same pair as a tuple, [`LogPosition`](super::LogPosition).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct EntryId {
     pub term: u32,
@@ -24,7 +25,8 @@ impl From<EntryId> for (u32, u64) {
 }
 
 impl From<EntryId> for LogEnd {
-    /// A last index, counted from 1, is an end offset, counted from 0.
+    /// Converts the id of a log's last entry. Indexes start at 1 and offsets at 0, so the last index equals the offset
+    /// after the last entry.
     fn from(last: EntryId) -> Self {
         Self { epoch: last.term, end: last.index }
     }

@@ -43,7 +43,8 @@ pub struct Transfer {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderExtensions {
-    /// The latest round of heartbeats that confirms leadership for reads; 0 before the first.
+    /// The number of the latest heartbeat that was sent to confirm leadership for reads, called a *round*; 0 before the
+    /// first. See `reads.rs`.
     pub round: u32,
     /// With leases, each round and the time at which it was sent, in local microseconds. It holds the latest round that
     /// a majority has confirmed, and all later ones.
@@ -51,12 +52,13 @@ pub struct LeaderExtensions {
     pub reads: Vec<Read>,
     pub change: Option<Change>,
     pub transfer: Option<Transfer>,
-    /// Whether the leader has sent TimeoutNow in this term. It holds no lease after that.
+    /// Whether the leader has sent TimeoutNow in this term. It holds no read lease after that, because the target can
+    /// be elected before the lease would end.
     pub has_sent_timeout_now: bool,
 }
 
 impl LeaderExtensions {
-    /// Writes the state for a digest. The default state writes nothing.
+    /// Encodes the state for a [digest](Encoder), a hash that verifies a replay. The default state writes nothing.
     pub(super) fn encode(&self, out: &mut Encoder) {
         let Self { round, round_times_us, reads, change, transfer, has_sent_timeout_now } = self;
         if *self == Self::default() {

@@ -115,7 +115,7 @@ impl ClassicReplica {
         cx.send(leader_id, response(self.current_term, AppendOutcome::Matches { index }));
     }
 
-    /// Whether the log lacks the snapshot's last entry.
+    /// Whether the snapshot must be installed, because the log lacks its last entry.
     fn check_new_snapshot(&self, last: EntryId) -> bool {
         check!(
             rulebook::NEW_SNAPSHOT,

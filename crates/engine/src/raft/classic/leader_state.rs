@@ -1,4 +1,6 @@
-//! The volatile state of a leader (Figure 2), as a view of its [`Role`].
+//! Read-only queries on a leader's volatile state (Figure 2): the nextIndex and matchIndex of each follower.
+//!
+//! The state is stored in [`Role::Leader`]. [`LeaderState`] borrows it, so that callers need not match on the role.
 
 use super::state::{Progress, Role};
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -6,7 +8,8 @@ use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 #[derive(Clone, Copy)]
 pub(super) struct LeaderState<'a> {
     id: ReplicaId,
-    /// The leader's last synced entry. It neither sends nor counts later ones.
+    /// The index of the last entry that the leader has synced to disk. The leader does not send later entries, or count
+    /// its own copy of them.
     last_index: u64,
     progress: &'a ById<Progress>,
     /// The first index of the leader's term.
@@ -32,18 +35,19 @@ impl<'a> LeaderState<'a> {
         if id == self.id { self.last_index } else { self.progress(id).map_or(0, |progress| progress.matched) }
     }
 
-    /// Whether every node in the leader's configuration is known to store an entry.
+    /// Whether every node in the leader's configuration is known to store the entry at `index`.
     pub fn is_on_all(self, index: u64) -> bool {
         self.progress.iter().all(|(id, _)| self.match_index(id) >= index)
     }
 
-    /// The nodes whose nextIndex is within the leader's log.
+    /// The nodes for which the leader has entries to send, because their nextIndex is within its log.
     #[inline]
     pub fn lagging(self) -> ReplicaSet {
         self.progress.iter().filter(|(_, progress)| progress.next <= self.last_index).map(|(id, _)| id).collect()
     }
 
-    /// The nodes that have responded to a round of heartbeats or to a later one, and the leader itself.
+    /// The nodes that have confirmed this leader for a read: those that responded to the heartbeat with the number
+    /// `round` or to a later one, and the leader itself.
     pub fn confirming(self, round: u32) -> ReplicaSet {
         self.progress
             .iter()

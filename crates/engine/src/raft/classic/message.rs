@@ -1,4 +1,4 @@
-//! The messages that nodes exchange (Figures 2 and 13).
+//! The messages that Raft nodes exchange (Figures 2 and 13 of the paper), and their encoding and display.
 //!
 //! Indexes are those of the paper: the first entry has index 1, and 0 precedes it. A response repeats what identifies
 //! its request, so that the sender does not have to remember requests.
@@ -46,8 +46,9 @@ pub enum ClassicMessage {
         records: Option<Records>,
         /// leaderCommit.
         commit: u64,
-        /// The latest round of heartbeats that confirms leadership for reads (dissertation §6.4); 0 before the first.
-        /// From behaviour 3 on, the highest bit says that the follower has acknowledged `prev_index`.
+        /// The number of the latest heartbeat that was sent to confirm leadership for reads (dissertation §6.4); 0
+        /// before the first. Except under [`Revision::Original`](super::Revision::Original), the highest bit is set if
+        /// the follower has already acknowledged `prev_index`.
         round: u32,
     },
     /// The response to AppendEntries.
@@ -60,8 +61,8 @@ pub enum ClassicMessage {
         /// The round of the request.
         round: u32,
     },
-    /// InstallSnapshot (§7), with one chunk. Every chunk shares the whole snapshot, and only the numbers model how much
-    /// of it has been sent.
+    /// InstallSnapshot (§7), with one chunk. The data is not really split: each message points to the whole snapshot,
+    /// and the chunk numbers simulate the progress of the transfer.
     InstallSnapshot {
         term: u32,
         round: u32,
@@ -102,19 +103,21 @@ pub enum ClassicMessage {
     },
 }
 
-/// The content of the `round` field of AppendEntries, which the response repeats.
+/// The two values that are packed into the `round` field of AppendEntries, which the response repeats.
 ///
-/// In the paper, a leader knows which request a response belongs to. Here `round` is the only field that returns
-/// unchanged, and the released message type cannot gain another. Only `number` is displayed and part of digests.
+/// In the paper, a leader knows which request a response belongs to. Here it learns about the request only from the
+/// response. The public message type cannot gain a field without breaking compatibility, so the flag is stored in the
+/// highest bit of `round`. Only `number` is displayed and hashed into digests.
 #[derive(Clone, Copy)]
 pub(super) struct Round {
+    /// The heartbeat number that confirms leadership for reads.
     pub number: u32,
     /// Whether the follower had already acknowledged prevLogIndex. If so, a rejection proves that it has lost entries.
     pub is_acknowledged: bool,
 }
 
 impl Round {
-    /// A run is too short for this many rounds.
+    /// The bit that holds `is_acknowledged`. No simulation is long enough for `number` to reach it.
     const ACKNOWLEDGED: u32 = 1 << 31;
 }
 
@@ -222,7 +225,8 @@ impl ClassicMessage {
         }
     }
 
-    /// Writes the message for a digest. Links store digests, so an optional field is written only if it is set.
+    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay. Fields that older releases lacked
+    /// are written only if they are set, so that stored digests stay valid.
     pub fn encode(&self, out: &mut Encoder) {
         match self {
             Self::RequestVote { term, last, pre_vote, transfer } => {
@@ -345,10 +349,10 @@ impl ClassicMessage {
     /// Lists the fields under the paper's names. Responses also have fields that Figure 2 lacks.
     pub fn fields(&self, put: &mut Fields<'_>) {
         match self {
-            Self::RequestVote { term, last, pre_vote, transfer } => {
+            Self::RequestVote { term, last: (last_term, last_index), pre_vote, transfer } => {
                 put("term", Value::Number((*term).into()));
-                put("lastLogTerm", Value::Number(last.0.into()));
-                put("lastLogIndex", Value::Number(last.1));
+                put("lastLogTerm", Value::Number((*last_term).into()));
+                put("lastLogIndex", Value::Number(*last_index));
                 if *pre_vote {
                     put("preVote", Value::Yes(true));
                 }
@@ -373,10 +377,10 @@ impl ClassicMessage {
                 put("success", Value::Yes(matches!(outcome, AppendOutcome::Matches { .. })));
                 match *outcome {
                     AppendOutcome::Matches { index } => put("matches up to", Value::Number(index)),
-                    AppendOutcome::Refused { prev, hint } => {
+                    AppendOutcome::Refused { prev, hint: (hint_term, hint_index) } => {
                         put("of prevLogIndex", Value::Number(prev));
-                        put("hint: term", Value::Number(hint.0.into()));
-                        put("hint: index", Value::Number(hint.1));
+                        put("hint: term", Value::Number(hint_term.into()));
+                        put("hint: index", Value::Number(hint_index));
                     }
                     AppendOutcome::Stale => {}
                 }
@@ -384,16 +388,16 @@ impl ClassicMessage {
             }
             Self::InstallSnapshot { term, round, snapshot, chunk, chunks } => {
                 put("term", Value::Number((*term).into()));
-                put("lastIncludedTerm", Value::Number(snapshot.last.0.into()));
-                put("lastIncludedIndex", Value::Number(snapshot.last.1));
+                put("lastIncludedTerm", Value::Number(snapshot.last_included().term.into()));
+                put("lastIncludedIndex", Value::Number(snapshot.last_included().index));
                 put("offset", Value::Number((*chunk).into()));
                 put("done", Value::Yes(chunk + 1 == *chunks));
                 put("data[]", Value::Map(snapshot.map.clone()));
                 put_round(*round, put);
             }
-            Self::Stored { term, round, last, chunk, stored } => {
+            Self::Stored { term, round, last: (_, last_index), chunk, stored } => {
                 put("term", Value::Number((*term).into()));
-                put("lastIncludedIndex", Value::Number(last.1));
+                put("lastIncludedIndex", Value::Number(*last_index));
                 put("of offset", Value::Number((*chunk).into()));
                 put("stored", Value::Number((*stored).into()));
                 put_round(*round, put);

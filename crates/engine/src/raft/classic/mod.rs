@@ -1,10 +1,11 @@
 //! Raft as in the paper, in which the leader pushes entries to its followers.
 //!
 //! The rules and the private RPC types in `arguments` use the names of Figure 2 of the extended paper. Several public
-//! types have released names that differ, such as [`ClassicMessage::Appended`] for the AppendEntries response and
-//! [`Progress::matched`] for matchIndex. Their comments give the paper's terms.
+//! types have other names, which must stay for compatibility, such as [`ClassicMessage::Appended`] for the
+//! AppendEntries response and [`Progress::matched`] for matchIndex. Their comments give the paper's terms.
 //!
-//! Section numbers refer to that paper unless the dissertation is named. Start with the two receivers.
+//! Section numbers refer to that paper unless Ongaro's dissertation is named. Start reading with the handlers of the
+//! two RPCs.
 //!
 //! | Figure 2 | File |
 //! | --- | --- |
@@ -29,6 +30,14 @@
 //!
 //! The shared log counts offsets from 0, so the entry with index `i` has offset `i - 1`. The last index and commitIndex
 //! are therefore exclusive end offsets. Every entry is a batch of its own.
+//!
+//! Three mechanisms that are not part of Raft appear in most files:
+//!
+//! - `check!` evaluates a rule's condition and `applied!` marks its action. Both record the rule for the user
+//!   interface.
+//! - `cx.note` records a decision and its reason as a [`Note`], which the user interface turns into a sentence.
+//! - `self.options` tells whether the user has disabled a [`Rule`] or selected a [`Variant`], to see what then breaks.
+//!   By default, `enforces` is always true and `has_variant` is always false.
 
 mod append_entries;
 mod arguments;

@@ -1,4 +1,7 @@
-//! Reason codes: what a node did and why, with the values that decided it. This module contains no display text.
+//! Notes: records of what a Raft node did and why, with the values that decided it.
+//!
+//! A node emits notes as it handles an event, and the user interface turns them into sentences. They do not affect the
+//! protocol, and this module contains no display text. Section numbers refer to the extended Raft paper.
 
 use super::members::Configuration;
 use super::snapshot::LogPosition;

@@ -1,31 +1,43 @@
-//! The choices of a run that change Raft's rules.
+//! [`RuleOptions`]: the ways in which a simulation can deviate from Raft's standard rules.
+//!
+//! To see what a rule is for, a user can disable a [`Rule`], replace one by a [`Variant`], or use separate [`Quorum`]
+//! sizes instead of majorities. The options also select pipelining, and the [`Revision`] of this implementation.
 
 use super::rule::Rule;
 use super::variant::{QUORUM_RULES, Quorum, Variant};
 use crate::raft::checks::ProtocolRule;
 use crate::raft::voters::Voters;
 
-/// The revision of the rules, which is stored as `behaviour`. A stored run keeps the revision of its recording.
+/// A revision of the simulated rules. Scenario files and shared links store it as the number `behaviour`.
+///
+/// Opening a stored run replays it, so a correction to the rules would change its result. Each correction therefore
+/// gets a new number, and a stored run keeps the one that it was recorded with. KRaft's revisions share the numbering;
+/// see [`Behaviour`](crate::raft::kraft::Behaviour).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Revision {
-    /// Behaviours 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
+    /// `behaviour` 1 and 2: a leader never lowers matchIndex, so it cannot repair a follower that has lost entries.
     #[default]
     Original,
-    /// Behaviour 3: a leader resends the entries that a follower has lost.
+    /// `behaviour` 3: a leader resends the entries that a follower has lost.
     Repairing,
-    /// The file names no behaviour. The run follows behaviour 3, and is stored under the oldest revision that
-    /// reproduces it.
+    /// The scenario file has no `behaviour`. The run follows `Repairing`, and is saved under the oldest revision that
+    /// gives the same result.
     Unspecified,
 }
 
-/// The disabled and changed rules, the replication mode and the revision of the rules. The default changes
-/// nothing, and is what a link without these options means.
+/// The disabled rules, the variants, the quorum sizes, the replication mode and the revision of the rules.
+///
+/// The default is standard Raft with pipelining, under [`Revision::Original`]. It must not change, because it applies
+/// to stored runs that omit these options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RuleOptions {
+    /// One bit for each [`Rule`].
     disabled: u32,
+    /// One bit for each [`Variant`].
     variants: u32,
     quorum: Option<Quorum>,
+    /// True if pipelining is off.
     awaits_response: bool,
     revision: Revision,
 }
@@ -82,7 +94,7 @@ impl RuleOptions {
         self.revision
     }
 
-    /// Variants and quorum sizes exist only under the latest revision.
+    /// Sets the revision. Options with a variant or with separate quorum sizes always use the latest one instead.
     pub const fn set_revision(&mut self, revision: Revision) {
         self.revision = if self.variants != 0 || self.quorum.is_some() { Revision::Repairing } else { revision };
     }
@@ -113,7 +125,7 @@ impl RuleOptions {
         self.set_revision(self.revision);
     }
 
-    /// These voters, with the quorum that elects a leader.
+    /// Returns `voters` with the quorum size that elects a leader, which by default is a majority.
     pub(crate) const fn electors(self, voters: Voters) -> Voters {
         match self.quorum {
             Some(quorum) => voters.with_quorum(quorum.election),
@@ -121,7 +133,8 @@ impl RuleOptions {
         }
     }
 
-    /// These voters, with the quorum that commits an entry or confirms a leader.
+    /// Returns `voters` with the quorum size that commits an entry or confirms a leader, which by default is a
+    /// majority.
     #[inline]
     pub(crate) const fn committers(self, voters: Voters) -> Voters {
         match self.quorum {
@@ -130,21 +143,26 @@ impl RuleOptions {
         }
     }
 
-    /// The rule that a replica reports in place of a standard one.
+    /// The rule to display where a replica applies `standard`. That is `standard` itself, unless a variant or separate
+    /// quorum sizes replace it with a rule that has a different text.
     #[inline]
     pub(crate) fn stated(self, standard: &'static ProtocolRule) -> &'static ProtocolRule {
         if self.variants == 0 && self.quorum.is_none() {
             return standard;
         }
-        let variant = self.variants().find(|it| it.is_replacement() && std::ptr::eq(it.standard_rule(), standard));
-        let for_quorum =
-            || QUORUM_RULES.iter().find(|it| self.quorum.is_some() && std::ptr::eq(it.0, standard)).map(|it| &it.1);
+        let variant = self.variants().find(|variant| variant.is_replacement() && std::ptr::eq(variant.standard_rule(), standard));
+        let for_quorum = || {
+            QUORUM_RULES
+                .iter()
+                .find(|(replaced, _)| self.quorum.is_some() && std::ptr::eq(*replaced, standard))
+                .map(|(_, replacement)| replacement)
+        };
         variant.map(Variant::rule).or_else(for_quorum).unwrap_or(standard)
     }
 }
 
 impl FromIterator<Rule> for RuleOptions {
-    /// The default options with these rules disabled.
+    /// Creates options in which the given rules are disabled. All other options have their default values.
     fn from_iter<I: IntoIterator<Item = Rule>>(rules: I) -> Self {
         let mut options = Self::default();
         rules.into_iter().for_each(|rule| options.set(rule, true));

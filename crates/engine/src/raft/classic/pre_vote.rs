@@ -45,7 +45,7 @@ impl ClassicReplica {
         {
             return Some(Refusal::LeaderLives);
         }
-        // The vote in this term does not bind a pre-vote for a later one.
+        // The node's vote in the current term matters only if the request is for that same term.
         if request.term == self.current_term
             && let Some(other) = self.conflicting_vote(request.candidate_id)
         {
@@ -57,12 +57,13 @@ impl ClassicReplica {
     pub(super) fn on_pre_vote_response(&mut self, response: RequestVoteResponse, cx: &mut Cx<'_>) {
         let RequestVoteResponse { term, vote_granted, requested_term, .. } = response;
         let next_term = self.current_term + 1;
-        // A granted pre-vote carries the next term. Any other higher term has really begun.
+        // A granted pre-vote carries the next term, which has not started yet, so the node does not adopt it. Any other
+        // higher term in a response is real.
         let is_granted_for_next_term = vote_granted && term == next_term;
         if term > self.current_term && !is_granted_for_next_term {
             return self.become_follower(term, None, Cause::HigherTerm, cx);
         }
-        // A majority of pre-votes has already started the election in the requested term.
+        // The response is late if this node has already won the PreVote and started the election that it was for.
         if requested_term == self.current_term && matches!(self.role, Role::Candidate(_) | Role::Leader { .. }) {
             self.check_current_election(requested_term);
             applied!(rulebook::ALREADY_WON);

@@ -19,12 +19,14 @@ use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
 use crate::raft::request::{Answer, Ask};
 
+/// The duration of a lease: the minimum election timeout, shortened to allow for clock drift.
 fn lease_us(settings: &ClassicSettings) -> u64 {
     u64::from(settings.election_min_ms) * 100 / (100 + u64::from(settings.lease_drift_percent)) * MICROS_PER_MILLI
 }
 
 impl ClassicReplica {
-    /// Handles a client request. The response, which may come later, carries `ticket`.
+    /// Handles a client request. `ticket` is the request's id, which the response repeats. The response may come in a
+    /// later task.
     pub(super) fn on_client_request(&mut self, ticket: u32, ask: Ask, cx: &mut Cx<'_>) {
         let payload = match ask {
             Ask::Read { key } if cx.settings.reads != Reads::Log => {
@@ -91,8 +93,8 @@ impl ClassicReplica {
         self.committers().is_majority(self.confirming(round))
     }
 
-    /// Whether no other leader can have been elected yet: a majority has responded to a heartbeat so recent that none
-    /// of its members grants a vote.
+    /// Whether the leader holds a lease. A majority has then responded to a heartbeat so recently that those nodes
+    /// still refuse to vote, so no other leader can have been elected.
     fn has_lease(&mut self, cx: &Cx<'_>) -> bool {
         let settings = cx.settings;
         if settings.reads != Reads::Lease {
@@ -108,7 +110,7 @@ impl ClassicReplica {
             && !(self.extensions.has_sent_timeout_now && self.options.enforces(Rule::LeaseAndTransfer))
     }
 
-    /// When a leader's lease ends, by its own clock.
+    /// When a leader's read lease ends, in local microseconds. `None` if it has none.
     pub(crate) fn lease_end_us(&self, settings: &ClassicSettings) -> Option<u64> {
         let &(_, sent_us) = self.extensions.round_times_us.iter().rfind(|&&(round, _)| self.is_confirmed(round))?;
         self.may_hold_lease(settings).then(|| sent_us + lease_us(settings))

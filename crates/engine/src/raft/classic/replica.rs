@@ -1,4 +1,7 @@
-//! A node's state, the rules for all servers, and the dispatch of messages, timers and requests.
+//! A Raft node's state, the rules for all servers (Figure 2), and the dispatch of messages, timers and requests.
+//!
+//! The [parent module](super) lists the file that has each handler. It also explains `check!`, `applied!`, notes and
+//! `options`, which serve the user interface and are not part of Raft. The *listener* is the state machine.
 //!
 //! # Invariants
 //!
@@ -54,8 +57,8 @@ pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// The voters of the current configuration, with the quorum that elects a leader.
     pub(super) voters: Voters,
-    /// The disabled and changed rules. Each message, poll and request copies them from its settings, which a caller can
-    /// vary to ask what a node would do under other rules.
+    /// The disabled rules and the variants. They are copied from the settings at the start of each call, so a caller
+    /// can pass other settings to find out what the node would do under other rules.
     pub(super) options: RuleOptions,
     /// The nodes to which it replicates as a leader.
     pub(super) receivers: ReplicaSet,
@@ -67,7 +70,8 @@ pub struct ClassicReplica {
     pub(super) commit_index: u64,
     /// When the node last heard from a leader, in local microseconds.
     pub(super) leader_contact_us: Option<u64>,
-    /// Whether that time is only the node's restart. It explains a decision, and is not part of the digest.
+    /// Whether `leader_contact_us` is the time of a restart, at which the node assumes a contact in order to protect
+    /// leases. This is used only for display.
     pub(super) is_contact_assumed: bool,
     pub(super) snapshot: Option<Arc<Snapshot>>,
     pub(super) incoming_snapshot: Option<IncomingSnapshot>,
@@ -89,7 +93,7 @@ pub(super) fn saturating_u8(count: u32) -> u8 {
 }
 
 impl ClassicReplica {
-    /// Changes to options without separate quorum sizes.
+    /// Switches a running node to other options, which must not have separate quorum sizes.
     pub(crate) const fn adopt_options(&mut self, options: RuleOptions) {
         (self.options, self.voters) = (options, self.voters.with_quorum(0));
     }
@@ -210,7 +214,7 @@ impl ClassicReplica {
         self.options.committers(self.voters)
     }
 
-    /// Checks that it may handle a request that only a leader accepts.
+    /// Checks that this node is the leader, before it handles a request that only a leader accepts.
     pub(super) fn check_leading(&self) -> bool {
         let state = match self.role {
             Role::Follower { .. } => "follower",
@@ -252,7 +256,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Whether the time of the last contact with a leader survives a new term. Leases depend on that.
+    /// Whether the node remembers its last contact with a leader when its term increases. With leases it must, or it
+    /// could vote for a new leader while the old leader's lease is still valid.
     const fn remembers_leader(&self, cx: &Cx<'_>) -> bool {
         matches!(cx.settings.reads, Reads::Lease) && self.options.enforces(Rule::LeaseAndTerms)
     }
@@ -531,7 +536,7 @@ impl Replica for ClassicReplica {
                 if usize::from(count) > BATCH_ENTRIES {
                     return Err(AppendError::TooLarge { count }.into());
                 }
-                let commands = (0..count).map(|i| Payload::Set { key, value: value.wrapping_add(i.into()) });
+                let commands = (0..count).map(|position| Payload::Set { key, value: value.wrapping_add(position.into()) });
                 self.append_commands(commands, cx);
                 Ok(Some(self.last_index() - 1))
             }
@@ -663,7 +668,8 @@ impl Replica for ClassicReplica {
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Links store this digest, so a new field is written only if it differs from its default.
+        // Stored runs contain this digest to verify their replay. A new field must therefore be written only if it
+        // differs from its default.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);

@@ -1,6 +1,8 @@
 //! The rules for leaders (Figure 2): sending AppendEntries, handling the responses (§5.3), and committing (§5.4.2).
 //!
-//! The rules come first. The functions below them contain pipelining, the handling of late responses, and the variants.
+//! The paper's rules come first. The functions below them contain pipelining and the handling of late responses. They
+//! also contain the deviations that a user can select to see what breaks: a disabled [`Rule`] or a [`Variant`]. Both
+//! are off by default.
 //!
 //! The leader has one request with entries in flight per follower, and repeats it with each heartbeat. With pipelining,
 //! it sends further entries without waiting once it knows where the logs match.
@@ -190,7 +192,7 @@ impl ClassicReplica {
         if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
             return self.committers().agreed(|id| leader.match_index(id));
         }
-        // The removed leader counts its own copy as that of a voter.
+        // The rule is disabled, so a leader that has removed itself wrongly counts its own copy as that of a voter.
         let mut indexes: Vec<u64> =
             self.voters.all().iter().chain([self.id]).map(|id| leader.match_index(id)).collect();
         reached_by(self.voters.majority(), &mut indexes)
@@ -206,7 +208,8 @@ impl ClassicReplica {
             || self.commits_because_on_all(leader, entry.index)
     }
 
-    /// Whether the entries of earlier terms commit because every node stores them all. Figure 2 has no such rule.
+    /// Whether the entries of earlier terms are committed because every node stores them all. That requires
+    /// [`Variant::CommitIfOnAll`]; Figure 2 has no such rule.
     fn commits_because_on_all(&self, leader: LeaderState<'_>, index: u64) -> bool {
         let (configuration_index, _) = self.members.latest();
         let commits = self.options.has_variant(Variant::CommitIfOnAll)
@@ -249,7 +252,8 @@ impl ClassicReplica {
             && if is_pipelined(progress, self.options) { next_index - match_index <= window } else { !is_waiting }
     }
 
-    /// Handles the term and the round of any response from a follower. Returns false if the rest must be ignored.
+    /// Handles the parts that all responses from a follower share: the term, and the heartbeat number (`round`) that
+    /// confirms leadership for reads. Returns false if the rest must be ignored.
     pub(super) fn accept_response(&mut self, follower: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
         // All servers: adopt a higher term, as a follower (§5.1).
         if term > self.current_term {
@@ -276,7 +280,7 @@ impl ClassicReplica {
     }
 }
 
-/// In Figure 2, a leader uses only the responses from its own term.
+/// Whether the leader uses a response from `term`. In Figure 2, it uses only the responses from its own term.
 fn check_response_term(term: u32, current_term: u32, options: RuleOptions) -> bool {
     if term < current_term && options.has_variant(Variant::UseStaleResponses) {
         applied!(*Variant::UseStaleResponses.rule(), ["term" = term, "currentTerm" = current_term]);
@@ -340,7 +344,7 @@ fn higher_match_index(
 ///
 /// It must be called before nextIndex is updated.
 fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u64, options: RuleOptions) {
-    // A response to an earlier heartbeat leaves the request with entries in flight.
+    // Without pipelining, a response to an earlier heartbeat does not end the wait for the request with entries.
     let is_awaited = options.has_pipelining() || match_index >= progress.next;
     let needs_snapshot = progress
         .sending
@@ -387,7 +391,7 @@ fn retry_prev_index(
         progress.matched = 0;
         Some(hinted_index.min(prev_log_index.saturating_sub(1)))
     } else {
-        // The rejection may be older than the acknowledgement.
+        // The follower has acknowledged this index, but possibly after it sent the rejection, so nextIndex stays.
         progress.is_waiting &= !options.has_pipelining();
         applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
         cx.note(Note::Contradicts { by: follower, matched: match_index });

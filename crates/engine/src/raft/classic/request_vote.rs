@@ -1,7 +1,8 @@
 //! The receiver of RequestVote (Figure 2, §5.2, §5.4.1).
 //!
-//! [`on_request_vote`](ClassicReplica::on_request_vote) has the steps. The functions below it record each check for
-//! *Rules applied*, and contain the disabled rules and the variants.
+//! [`on_request_vote`](ClassicReplica::on_request_vote) has the paper's steps. The functions below it record each check
+//! for display, with `check!` and `applied!`. They also contain the deviations that a user can select to see what
+//! breaks: a disabled [`Rule`] or a [`Variant`]. Both are off by default.
 
 use super::arguments::RequestVote;
 use super::entry_id::EntryId;
@@ -17,7 +18,7 @@ use crate::raft::ids::ReplicaId;
 
 impl ClassicReplica {
     pub(super) fn on_request_vote(&mut self, request: RequestVote, cx: &mut Cx<'_>) {
-        // An addition to Figure 2, only with CheckQuorum (§6).
+        // An addition to Figure 2, if CheckQuorum is enabled: ignore the request while a leader is active (§6).
         if self.protects_leader(request, cx) {
             return cx.note(Note::Ignored { from: request.candidate_id, term: request.term });
         }

@@ -1,7 +1,9 @@
-//! Rules that can be disabled, to show what each of them is for.
+//! The rules of Raft that a user can disable, to see what each of them is for.
 //!
 //! All are enabled by default, and the protocol is Raft only if they all are. `docs/reference/raft.md` lists a run for
 //! each rule that shows what breaks without it.
+//!
+//! Section numbers refer to the extended Raft paper, or to Ongaro's dissertation where it is named.
 
 /// A rule of Raft that can be disabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +35,8 @@ pub enum Rule {
     ConfigRollsBack = 11,
     /// A membership change starts only after the previous one is committed (dissertation §4.1).
     OneChange = 12,
-    /// A leader starts a membership change only after committing an entry from its own term (the erratum of 2015).
+    /// A leader starts a membership change only after committing an entry from its own term (Ongaro's 2015 correction
+    /// to dissertation §4.1).
     ChangeAfterOwnEntry = 13,
     /// A change of several voters uses joint consensus (dissertation §4.3).
     Joint = 14,
@@ -96,7 +99,8 @@ impl Rule {
         Self::TransferWhenCaughtUp,
     ];
 
-    /// Whether a committed entry can be lost without it. The other rules protect reads, sessions or progress.
+    /// Whether a committed entry can be lost if this rule is disabled. The other rules protect reads, sessions or
+    /// progress.
     pub(crate) const fn protects_log(self) -> bool {
         !matches!(
             self,
@@ -114,7 +118,7 @@ impl Rule {
         )
     }
 
-    /// Its name in files.
+    /// The rule's name in scenario files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -1,6 +1,19 @@
-//! The rules of Raft that a replica reports as it applies them.
+//! The table of Raft's rules, which the user interface shows to explain a node's decisions.
 //!
-//! The wording of a condition contains "must". That of an action names everything that the action changes or sends.
+//! The protocol code names a rule in `check!` when it evaluates a condition, and in `applied!` when it takes an action.
+//! The rules are grouped by topic, and each line has the form `CONSTANT = id, source, switch;`:
+//!
+//! | Column | Meaning |
+//! | --- | --- |
+//! | Constant | The name by which the code refers to the rule |
+//! | Id | Selects the rule's text, the message `rule-<id>` in `locales/en/rules.ftl` |
+//! | Source | "§5.2" is a section of the extended Raft paper, and "D §4.1" a section of Ongaro's dissertation. |
+//! | Switch | The name of the [`Rule`](super::Rule) with which a user can disable it; `None` if there is none |
+//!
+//! The source "(2015)" is Ongaro's later correction to the dissertation, and "etcd" marks a rule from that
+//! implementation.
+//!
+//! When you write a rule's text, use "must" for a condition. For an action, name everything that it changes or sends.
 
 crate::raft::checks::rulebook! {
     "terms" {

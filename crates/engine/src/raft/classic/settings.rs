@@ -1,4 +1,6 @@
 //! The settings of Raft, including the extensions from the dissertation and from implementations such as etcd.
+//!
+//! Section numbers refer to the extended Raft paper, or to Ongaro's dissertation where it is named.
 
 use super::members::Configuration;
 use super::options::RuleOptions;
@@ -82,11 +84,12 @@ pub struct ClassicSettings {
     /// The number of slow catch-up rounds after which the leader aborts a membership change.
     pub catch_up_rounds: u8,
     pub reads: Reads,
-    /// The assumed bound on clock drift. A lease lasts the minimum election timeout divided by 1 + this percentage.
+    /// The assumed bound on clock drift. A lease lasts the minimum election timeout divided by
+    /// `1 + lease_drift_percent / 100`.
     pub lease_drift_percent: u8,
     /// The maximum number of client sessions.
     pub sessions_max: u8,
-    /// The disabled rules and the other choices that change a rule.
+    /// The deviations from the standard rules, such as disabled rules and variants, and the choice of pipelining.
     pub off: RuleOptions,
 }
 

@@ -1,4 +1,8 @@
-//! Roles and persistent state (Figure 2).
+//! The roles of a Raft node and its persistent state (Figure 2).
+//!
+//! The table lists all role transitions. PreCandidate is the role of a node that asks for pre-votes before it starts an
+//! election. TimeoutNow is the message of a leadership transfer. With CheckQuorum, a leader steps down if it loses
+//! contact with a majority.
 //!
 //! | From | To | Trigger | Term |
 //! | --- | --- | --- | --- |
@@ -35,7 +39,7 @@ pub struct Progress {
     pub is_waiting: bool,
     /// When the follower last responded, in local microseconds.
     pub heard_us: Option<u64>,
-    /// The latest round of heartbeats to which the follower has responded.
+    /// The number of the latest heartbeat to which the follower has responded, which confirms leadership for reads.
     pub round: u32,
     /// The snapshot transfer in progress. The leader sends the follower no AppendEntries until it ends.
     pub sending: Option<SnapshotTransfer>,
@@ -103,7 +107,7 @@ impl Role {
         }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the role for a [state digest](Encoder), a hash that verifies a replay.
     pub fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Follower { leader } => {
@@ -150,7 +154,7 @@ pub struct Disk {
     pub term: u32,
     /// votedFor.
     pub voted: Option<ReplicaId>,
-    /// log[].
+    /// The log entries.
     pub log: Log,
     /// The initial commitIndex. It is volatile in Figure 2, so it is 0 after a crash. Only a run with a prepared
     /// initial state, or the `PersistentCommit` variant, sets it.
@@ -168,7 +172,7 @@ impl Disk {
         Self { term: epoch, voted, log, commit: committed.unwrap_or(0), ..Self::default() }
     }
 
-    /// Writes it for a state digest.
+    /// Encodes the disk for a [state digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         out.u32(self.term);
         out.u8(self.voted.map_or(u8::MAX, |id| id.0));

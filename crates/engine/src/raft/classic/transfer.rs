@@ -1,4 +1,7 @@
 //! Leadership transfer: a leader tells another node to start an election at once (dissertation §3.10).
+//!
+//! The leader stops accepting commands, brings the target's log up to date, and then sends it TimeoutNow. If the
+//! transfer has not succeeded within the minimum election timeout, the leader aborts it.
 
 use super::extensions::Transfer;
 use super::message::ClassicMessage;
@@ -13,7 +16,8 @@ use crate::raft::request::RequestError;
 use std::cmp::Reverse;
 
 impl ClassicReplica {
-    /// The target of the transfer in progress, if that prevents a request.
+    /// The target of the transfer in progress, if the transfer blocks a request. `is_affected` receives the target, and
+    /// returns whether it does.
     pub(super) fn blocking_transfer(&self, is_affected: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
         let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| is_affected(to))?;
         check!(rulebook::NO_TRANSFER, false, ["target" = target]);

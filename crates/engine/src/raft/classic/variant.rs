@@ -1,6 +1,9 @@
-//! Changes to the rules of Figure 2: common implementation mistakes, and optimisations.
+//! Variants: changes to the rules of Figure 2 that a user can select to see their effect. Some are common
+//! implementation mistakes, and some are optimisations. `docs/reference/variants.md` describes each one.
 //!
-//! Each variant has a rule of its own, which a replica reports in place of the standard one, or in addition to it.
+//! This file only lists them. The protocol code tests `has_variant` wherever a variant acts differently. Each variant
+//! has its own rule text, which the user interface shows in place of the standard rule from `rulebook.rs`, or in
+//! addition to it.
 
 use super::rulebook;
 use crate::raft::checks::{ProtocolRule, RuleName};
@@ -10,10 +13,10 @@ use crate::raft::checks::{ProtocolRule, RuleName};
 #[non_exhaustive]
 pub enum Impact {
     Safe,
-    /// It is safe, but delays progress.
+    /// The variant is safe, but delays progress.
     Slower,
     Unsafe,
-    /// It is safe, but a connected majority can fail to commit forever.
+    /// The variant is safe, but a connected majority can fail to commit forever.
     NoProgress,
 }
 
@@ -40,7 +43,8 @@ impl Quorum {
 
 macro_rules! variants {
     ($($variant:ident = $name:literal, $impact:ident, $how:ident $standard:ident;)*) => {
-        /// A change to one of Raft's rules. Links store its position, so new variants go at the end.
+        /// A change to one of Raft's rules. Stored runs identify a variant by its position, so new variants go at the
+        /// end.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum Variant { $($variant,)* }
@@ -57,7 +61,7 @@ macro_rules! variants {
         impl Variant {
             pub const ALL: &[Self] = &[$(Self::$variant,)*];
 
-            /// Its name in files and on the command line.
+            /// The variant's name in scenario files and on the command line.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
@@ -68,13 +72,13 @@ macro_rules! variants {
                 match self { $(Self::$variant => Impact::$impact,)* }
             }
 
-            /// The rule that it changes. A run can change each rule in only one way.
+            /// The standard rule that the variant changes. A run can change each rule in only one way.
             #[must_use]
             pub fn standard_rule(self) -> &'static ProtocolRule {
                 match self { $(Self::$variant => &rulebook::$standard,)* }
             }
 
-            /// Whether its rule is reported in place of the standard one.
+            /// Whether the variant's rule is displayed in place of the standard one, and not in addition to it.
             pub(super) const fn is_replacement(self) -> bool {
                 match self { $(Self::$variant => variants!(@ $how),)* }
             }
@@ -84,6 +88,7 @@ macro_rules! variants {
     (@ extends) => { false };
 }
 
+// Each line has the variant, its name in files, its impact, and the standard rule that it replaces or extends.
 variants! {
     VolatileTerm = "volatile_term", Unsafe, replaces RESTART;
     VolatileVote = "volatile_vote", Unsafe, replaces RESTART;
@@ -115,14 +120,14 @@ impl Variant {
         Self::ALL.iter().copied().find(|variant| variant.name() == name)
     }
 
-    /// Whether it can be combined with lease reads. A lease assumes that a follower which has responded to a heartbeat
-    /// starts no election for a whole timeout.
+    /// Whether the variant can be combined with lease reads. A lease assumes that a follower which has responded to a
+    /// heartbeat starts no election for a whole timeout.
     #[must_use]
     pub const fn supports_leases(self) -> bool {
         !matches!(self, Self::NoResetOnAppend | Self::NoResetOnRejectedAppend)
     }
 
-    /// The changed rule.
+    /// The rule that describes this variant, for display.
     #[must_use]
     pub fn rule(self) -> &'static ProtocolRule {
         &RULES[self as usize]

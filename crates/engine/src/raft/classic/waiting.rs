@@ -1,4 +1,8 @@
-//! Pending client requests, and reads that are waiting at the leader.
+//! The state of client requests to which a node has not yet responded. `reads.rs` has the logic.
+//!
+//! Before a leader serves a read, it records its commitIndex as the *read index*, and waits until a majority has
+//! responded to a new heartbeat (dissertation §6.4). That heartbeat's number is its *round*. A *ticket* is the id of a
+//! client request.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;

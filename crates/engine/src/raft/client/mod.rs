@@ -1,7 +1,10 @@
-//! A replica and the executor that runs it.
+//! The Raft client, which runs one node's protocol state (its *replica*) as tasks on an executor.
 //!
-//! A [`RaftClient`] schedules and cancels its own tasks, on a mock executor or in real time. A *state poll* lets the
-//! replica do the work that is due, such as starting an election or sending a heartbeat. There are two [modes](Form):
+//! The name is Kafka's: a [`RaftClient`] is a part of a node, not a client of the cluster. It schedules and cancels its
+//! own tasks, on a mock executor or in real time. A *state poll* lets the replica do the work that is due, such as
+//! starting an election or sending a heartbeat. A *listener update* applies committed entries to the state machine.
+//!
+//! There are two [modes](Form) of dividing this work into tasks:
 //!
 //! | Work | Separate events | One poll event |
 //! | --- | --- | --- |
@@ -11,7 +14,9 @@
 //! | Listener update | A task after each change | Ends each poll |
 //!
 //! Both modes poll the state before and after a message, so they take the same actions at the same times. The replica
-//! sees only local time; the client converts it.
+//! sees only its node's local time, which can drift from the executor's global time. The client converts between them.
+//!
+//! A comment that starts with the name of a mode applies only to that mode.
 
 mod scheduling;
 mod simulated;

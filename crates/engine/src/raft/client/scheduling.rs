@@ -1,7 +1,14 @@
-//! Schedules, cancels and runs a Raft client's tasks.
+//! Schedules, cancels and runs the tasks of a [`RaftClient`], the part of a node that runs the protocol.
 //!
-//! With separate events, each armed timer has exactly one task. With one poll event, at most one poll is pending, and
-//! it is due no later than the earliest deadline.
+//! The driver queues only the first poll, and each task then schedules the work that follows from it. A *state poll*
+//! lets the replica do whatever is due, such as starting an election. The client's [mode](Form) decides what a task is:
+//!
+//! - With *separate events*, each message, timer, state poll and update of the state machine (the listener) is a task.
+//!   Each armed timer has exactly one task.
+//! - With *one poll event*, a single recurring task does all of these, and `poll_at` resubmits it. At most one poll is
+//!   pending, and it is due no later than the earliest deadline.
+//!
+//! A comment that starts with the name of a mode applies only to that mode.
 
 use super::{Environment, Form, RaftClient};
 use crate::executor::{EventExecutor, MICROS_PER_MILLI, NEVER, Rejected, TaskId};
@@ -89,7 +96,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Reschedules the tasks of all armed timers.
     fn reschedule_timers(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            // A timer whose task was lost is not rescheduled.
+            // A timer whose task was dropped by an injected fault (see `lose`) is not rescheduled.
             Form::SeparateEvents => {
                 let armed = self.replica.timers().armed().map(|(timer, _)| timer);
                 env.effects.timers.extend(armed.filter(|timer| self.timer_tasks[timer.index()].is_some()));
@@ -165,7 +172,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 self.do_poll_state(now_us, env);
             }
             Task::Message(from, message) => {
-                // If two messages were queued together, the work caused by the first precedes the second.
+                // If two messages were queued together, finish the work that the first caused before handling the
+                // second.
                 if self.needs_poll {
                     while self.replica.poll_state(&mut env.at(now_us)) {}
                 }

@@ -1,4 +1,10 @@
-//! A Raft client on a mock executor: queue inspection, out-of-order execution and the state digest.
+//! The methods of a [`RaftClient`] that only the simulator needs, and that require a mock executor.
+//!
+//! They inspect the task queue, run a task out of order, and encode the client's state for verifying a replay. For
+//! speed, they also let an idle node handle a message without queueing it. Such a task gets a reserved number, which
+//! equals the one that the queue would have assigned.
+//!
+//! The [parent module](super) explains state polls and the two modes, separate events and one poll event.
 
 use super::{Environment, Form, RaftClient};
 use crate::executor::{DequeuedTask, EventExecutor, MockEventExecutor, MockTime, Outcome};
@@ -26,7 +32,8 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.executor.next_due_us()
     }
 
-    /// The armed timers that will wake the client, with their states. Excludes timers whose task was lost.
+    /// The armed timers that will wake the client, with their states. Excludes timers whose task was
+    /// [dropped](Self::lose).
     #[inline]
     pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
         let has_task = |timer: Timer| match self.settings.form {
@@ -117,7 +124,7 @@ impl RaftClient<MockEventExecutor<Task>> {
         Some((polls_first, self.executor.reserve(1 + u64::from(polls_first))?))
     }
 
-    /// Whether a message was handled and the poll after it has not run.
+    /// Whether a message was handled, and the state poll that must follow it has not run yet.
     pub(crate) const fn owes_poll(&self) -> bool {
         self.needs_poll
     }
@@ -150,7 +157,7 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.executor.complete(number, result.map_or_else(Outcome::Error, Outcome::Value));
     }
 
-    /// Encodes all state that affects future behaviour, for a state digest.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         self.replica.encode(out);

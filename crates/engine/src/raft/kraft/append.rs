@@ -1,4 +1,10 @@
-//! The leader's write path: client records enter the accumulator and are drained into the log.
+//! The write path of a KRaft leader.
+//!
+//! A client's records (log entries) first enter the *accumulator*, a buffer that groups them into batches. The leader
+//! *drains* it into the log when a batch is complete, or when the records have waited for the *linger* time. Followers
+//! then fetch them.
+//!
+//! The [parent module](super) defines Kafka's terms, such as *epoch* (term) and *high watermark* (commit index).
 
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica, LINGER};
@@ -10,7 +16,7 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::AppendError;
 
 impl KRaftReplica {
-    /// Adds a client's records to the accumulator, and returns the offset of the last one (spec 3.6). Combines Kafka's
+    /// Adds a client's records to the accumulator, and returns the offset of the last one. Combines Kafka's
     /// `prepareAppend` and `schedulePreparedAppend`.
     pub(super) fn prepare_append(
         &mut self,
@@ -41,7 +47,7 @@ impl KRaftReplica {
             return Err(AppendError::TooLarge { count });
         }
         let offset = self.next_prepared_offset() + u64::from(count) - 1;
-        let payloads = (0..count).map(|n| Payload::Set { key, value: value.wrapping_add(n.into()) });
+        let payloads = (0..count).map(|position| Payload::Set { key, value: value.wrapping_add(position.into()) });
         self.accumulator.append(epoch, payloads);
         if self.timers.deadline_us(LINGER) == NEVER {
             cx.arm(&mut self.timers, LINGER, u64::from(cx.settings.linger_ms) * MICROS_PER_MILLI);
@@ -60,8 +66,8 @@ impl KRaftReplica {
         self.log.end_offset() + (first + self.accumulator.len()) as u64
     }
 
-    /// Appends the epoch's first records if they are due. Drains the accumulator into the log if the linger time has
-    /// expired or a batch is complete.
+    /// Appends the control records that start the epoch, such as LeaderChange, unless they are already in the log.
+    /// Drains the accumulator into the log if the linger time has expired or a batch is complete.
     ///
     /// Follows `KafkaRaftClient.maybeAppendBatches`.
     pub(super) fn drain(&mut self, cx: &mut Cx<'_>) {
@@ -95,7 +101,7 @@ impl KRaftReplica {
         {
             (own.end_offset, own.directory) = (Some(end_offset), directory);
         }
-        // The high watermark is updated before the flush, as in Kafka (spec 2.4).
+        // The high watermark is updated before the flush, as in Kafka.
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
         if self.served_end() > before {
@@ -103,8 +109,8 @@ impl KRaftReplica {
         }
     }
 
-    /// The offset up to which the leader serves records. With a background sync, it serves only synced records. With a
-    /// blocking sync, it serves them before the sync, as Kafka does.
+    /// The end offset of the records that followers may fetch. If disk syncs run in the background, that is the end of
+    /// the synced records. Otherwise there is no limit, because Kafka's leader responds to Fetch before it syncs.
     pub(super) fn served_end(&self) -> u64 {
         if self.sync_limit.is_background == Some(true) { self.sync_limit.end } else { u64::MAX }
     }

@@ -1,4 +1,6 @@
-//! Passes committed records and leader changes to the state machine (spec 3.6).
+//! Passes committed records and leader changes to a KRaft replica's state machine, which Kafka calls the *listener*.
+//!
+//! The committed records are those below the *high watermark*, Kafka's commit index. An *epoch* is a term.
 
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};
@@ -23,12 +25,14 @@ impl KRaftReplica {
             let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
             let every = u64::from(cx.settings.snapshot_every);
             if every > 0 && self.listener.next_offset() >= newest + every {
-                // This fails in the middle of a batch, and is tried again at the next commit.
+                // A snapshot must end at a batch boundary. If it would not, this fails and is retried at the next
+                // commit.
                 let _ = self.take_snapshot(true, cx);
             }
         }
         let can_notify = match &self.role {
-            // A leader must have applied the first record of its epoch.
+            // A leader's state machine learns of the leadership only once it has applied the epoch's first record, and
+            // so all earlier ones.
             Role::Leader { epoch_start, .. } => self.listener.next_offset() > *epoch_start,
             Role::Resigned { .. } => false,
             Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => true,

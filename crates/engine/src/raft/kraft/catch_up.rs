@@ -1,8 +1,14 @@
-//! Taking snapshots, and transferring them with FetchSnapshot to followers that are behind the log start offset (spec
-//! 2.5 and 3.5).
+//! Taking snapshots in KRaft, and transferring them to followers that need records which the leader has deleted
+//! (KIP-630).
+//!
+//! Instead of pushing InstallSnapshot, the leader responds to such a follower's Fetch with a snapshot id. The follower
+//! then downloads the snapshot in chunks with FetchSnapshot.
 //!
 //! An automatic snapshot keeps the previous one, at whose end the log then starts, so a follower that is slightly
 //! behind can still fetch records. A snapshot that the user requests replaces all earlier ones.
+//!
+//! The *bootstrap checkpoint* is a snapshot at offset 0 that holds only the initial voters. The [parent module](super)
+//! defines Kafka's other terms.
 
 use super::message::{Answer, Body, ErrorCode};
 use super::note::Note;
@@ -43,8 +49,8 @@ impl KRaftReplica {
         // The first automatic snapshot deletes no records, because there is no previous snapshot to start the log at.
         if self.snapshots.len() == kept {
             cx.forget(&self.log);
-            // With a rule disabled, the log may have been rewritten, so the snapshot may no longer end at a batch
-            // boundary.
+            // If the user has disabled a safety rule, the log may have been rewritten, so the snapshot may no longer
+            // end at a batch boundary.
             self.log.drop_before(self.log.batch_start(self.snapshots[0].id.end_offset));
         }
         applied!(rulebook::TAKE_SNAPSHOT, ["endOffset" = end_offset], ["logStartOffset" = self.log.start().end_offset]);
@@ -52,7 +58,7 @@ impl KRaftReplica {
         Ok(end_offset)
     }
 
-    /// The snapshot to offer to a follower whose log ends at (`offset`, `epoch`), if it needs one (spec 2.4 and 3.2).
+    /// The snapshot to offer to a follower whose log ends at (`offset`, `epoch`), if it needs one.
     pub(super) fn needed_snapshot(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
         let (mut first, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
         let start = self.log.start().end_offset;
@@ -104,7 +110,7 @@ impl KRaftReplica {
         if found.is_ok() {
             applied!(rulebook::SERVE_SNAPSHOT, ["endOffset" = id.end_offset], ["position" = position]);
             cx.note(Note::SnapshotServed { to: from, end_offset: id.end_offset });
-            // The request counts for check-quorum, but acknowledges no records.
+            // The request counts as contact for the leader's check-quorum timer, but acknowledges no records.
             self.record_contact(from, directory, cx);
         }
         let answer = self.answer(found.as_ref().err().copied().unwrap_or(ErrorCode::None));
@@ -132,7 +138,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Accepts a chunk, and installs the snapshot after the last one. Returns true, as the connection never backs off.
+    /// Accepts a chunk, and installs the snapshot after the last one. Always returns true, which tells the caller that
+    /// no retry backoff is needed.
     ///
     /// Follows `KafkaRaftClient.handleFetchSnapshotResponse`.
     pub(super) fn on_snapshot_response(
@@ -186,7 +193,7 @@ impl KRaftReplica {
         self.log = Log::after(id);
         self.flushed = id.end_offset;
         self.high_watermark = Some(id.end_offset);
-        self.committed = self.committed.max(id.end_offset);
+        self.max_high_watermark = self.max_high_watermark.max(id.end_offset);
         self.listener.load(id.end_offset, &snapshot.map, &[]);
         if let Some(membership) = &mut self.membership {
             membership.load(snapshot.voters.as_ref());

@@ -1,8 +1,14 @@
-//! The leader's handling of AddRaftVoter, RemoveRaftVoter, UpdateRaftVoter and the upgrade to kraft.version 1 (KIP-853;
-//! spec 2.6).
+//! A KRaft leader's handling of membership changes (KIP-853).
+//!
+//! AddRaftVoter and RemoveRaftVoter add and remove one voter. UpdateRaftVoter corrects a voter's entry, such as its
+//! network address. An *upgrade* turns a static quorum, whose voters are configured (`kraft.version` 0), into a dynamic
+//! one, whose voters are in the log (`kraft.version` 1).
 //!
 //! A leader handles one change at a time. The record takes effect when it is appended, and the leader responds once a
 //! majority of the *new* voters has it. If the request times out first, the record stays in the log.
+//!
+//! A voter's *key* is its node id and its *directory id*, which identifies its disk. The [parent module](super) defines
+//! Kafka's other terms. Tests of [`Behaviour`] keep the older rules for replaying older runs.
 
 use super::message::{Address, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
 use super::note::Note;
@@ -48,7 +54,8 @@ impl KRaftReplica {
         self.voters.contains(id) && info.is_none_or(|info| info.directory == 0 || info.directory == directory)
     }
 
-    /// Checks [`is_voter_key`](Self::is_voter_key), and reports the node id under the label `name`.
+    /// Evaluates [`is_voter_key`](Self::is_voter_key), and records the result for display as a check of `rule`, with
+    /// the node id under the label `name`.
     #[inline]
     pub(super) fn check_voter(
         &self,
@@ -87,7 +94,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Reads the voters records from offset `from` on.
+    /// Adopts the voter set of any voters record that was appended at or after offset `from`.
     pub(super) fn read_voters(&mut self, from: u64, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership
             && membership.read(&self.log, from)
@@ -146,7 +153,7 @@ impl KRaftReplica {
         self.prepare_control(&[Payload::Voters { members, changed, directory, listeners }])
     }
 
-    /// Checks that this replica leads `epoch` and is not shutting down (spec 2.1).
+    /// Checks that this replica leads `epoch` and is not shutting down.
     ///
     /// Follows `KafkaRaftClient.validateLeaderOnlyRequest`.
     pub(super) fn check_leader_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<(), ErrorCode> {
@@ -203,7 +210,8 @@ impl KRaftReplica {
         if self.is_shutting_down() {
             return Err(ChangeError::ShuttingDown.into());
         }
-        // The leader would count records that the new voter has fetched but not flushed. Auto-join never asks for this.
+        // A node that does not flush must not become a voter, because the leader would count its unflushed records
+        // towards a commit. Only a user's request needs this check, as such a node never asks to join by itself.
         let flushes = cx.settings.observers_flush;
         let must_flush = is_added && !self.voters.contains(voter) && self.behaviour >= Behaviour::V2;
         if must_flush && !check!(rulebook::FLUSHES, flushes, ["observersFlush" = flushes]) {
@@ -266,8 +274,8 @@ impl KRaftReplica {
             return Err(ChangeError::LastNotCommitted);
         }
         let (members, known) = (membership.latest().ids(), membership.latest().get(voter));
-        let mut without = members;
-        without.remove(voter);
+        let mut remaining = members;
+        remaining.remove(voter);
         match change {
             Change::Add { acks_when_committed, .. } => {
                 if !check!(rulebook::NEW_VOTER, known.is_none(), ["voterId" = voter], ["voters" = members]) {
@@ -287,10 +295,10 @@ impl KRaftReplica {
             }
             Change::Remove { .. } => {
                 let is_removable = self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory)
-                    && check!(rulebook::VOTER_REMAINS, !without.is_empty(), ["voters" = members]);
+                    && check!(rulebook::VOTER_REMAINS, !remaining.is_empty(), ["voters" = members]);
                 let info = known.filter(|_| is_removable).ok_or(ChangeError::NoSuchVoter)?;
                 applied!(rulebook::REMOVE_VOTER, ["voterId" = voter]);
-                let offset = self.prepare_voter(without, voter, info);
+                let offset = self.prepare_voter(remaining, voter, info);
                 let stage = Stage::AwaitingCommit { offset };
                 self.change = Some(PendingChange { requester, kind: ChangeKind::Remove, voter, stage });
             }
@@ -312,7 +320,8 @@ impl KRaftReplica {
         Ok(false)
     }
 
-    /// Handles a new voter's ApiVersions response. Returns false if the connection must back off.
+    /// Continues adding a voter once it has responded to ApiVersions, which asks for the `kraft.version` that it
+    /// supports. Returns false if the connection must back off.
     ///
     /// Follows `AddVoterHandler.handleApiVersionsResponse`.
     pub(super) fn on_versions_response(
@@ -388,7 +397,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Appends kraft.version 1 and the voters with their keys. Returns `None` if the quorum is already dynamic.
+    /// Upgrades a static quorum by adding the records for `kraft.version` 1 and for the voters with their keys. Returns
+    /// the offset of the first record, or `None` if the quorum is already dynamic.
     pub(super) fn upgrade(&mut self, epoch: u32) -> Result<Option<u64>, RequestError> {
         if epoch > self.epoch {
             return Err(ChangeError::Invalid.into());
@@ -396,13 +406,13 @@ impl KRaftReplica {
         if !self.check_leading(i32::try_from(epoch).unwrap_or(i32::MAX)) {
             return Err(ChangeError::NotLeader.into());
         }
-        let (me, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.listeners });
+        let (own_id, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.listeners });
         check!(rulebook::UPGRADABLE, self.membership.is_some(), ["upgradable" = self.membership.is_some()]);
         let Some(membership) = &mut self.membership else { return Err(ChangeError::Configured.into()) };
         if membership.is_in_log() || self.has_upgraded {
             return Ok(None);
         }
-        if let Some(own) = membership.reported_info(me, self.behaviour) {
+        if let Some(own) = membership.reported_info(own_id, self.behaviour) {
             *own = info;
         }
         let voters = membership.reported().clone();

@@ -1,7 +1,11 @@
-//! The check-quorum timer: a leader resigns unless a majority of the voters stays in contact (spec 1.4).
+//! The check-quorum timer: a KRaft leader resigns unless a majority of the voters stays in contact (KAFKA-15489).
 //!
-//! The timer never expires for a sole voter (KAFKA-16144). From behaviour 4 on, its deadline is still maintained in
-//! `sole_voter_deadline_us`, and applies when a second voter is added.
+//! KRaft has no heartbeats, so contact means a request from a follower, usually Fetch. The timer restarts whenever a
+//! majority has been in contact, and lasts 1.5 fetch timeouts.
+//!
+//! The timer never expires for a sole voter (KAFKA-16144). Its deadline is still maintained in
+//! `sole_voter_deadline_us`, and applies when a second voter is added. Tests of [`Behaviour`] keep the older rules for
+//! replaying older runs, which lack that deadline.
 
 use super::replica::{CHECK_QUORUM, Cx, KRaftReplica};
 use super::rulebook;
@@ -14,16 +18,17 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 impl KRaftReplica {
     /// Records a successful Fetch, FetchSnapshot or UpdateRaftVoter. Contact with a majority restarts the timer.
     pub(super) fn record_contact(&mut self, from: ReplicaId, directory: u16, cx: &mut Cx<'_>) {
-        let (me, voters, is_voter) = (self.id, self.voters, self.is_voter_key(from, directory));
+        let (own_id, voters, is_voter) = (self.id, self.voters, self.is_voter_key(from, directory));
         let Role::Leader { fetched, .. } = &mut self.role else { return };
         if is_voter {
             fetched.insert(from);
         }
         let has_majority = if self.behaviour >= Behaviour::V4 {
-            // Voters that were removed since their Fetch still count, and an observer's Fetch also triggers the test.
-            fetched.len() + u32::from(voters.contains(me)) >= voters.majority()
+            // As in Kafka, a voter that was removed after its Fetch still counts. A non-voter's Fetch does not count,
+            // but also runs this test, which is how a sole voter's deadline is extended.
+            fetched.len() + u32::from(voters.contains(own_id)) >= voters.majority()
         } else {
-            is_voter && voters.is_majority(fetched.union(ReplicaSet::only(me)))
+            is_voter && voters.is_majority(fetched.union(ReplicaSet::only(own_id)))
         };
         if !has_majority {
             return;
@@ -64,6 +69,7 @@ impl KRaftReplica {
         }
     }
 
+    /// Stores a sole voter's deadline, in case a second voter is added.
     fn keep_deadline(&mut self, deadline_us: u64) {
         // A quorum that cannot be upgraded never gets a second voter.
         if self.behaviour >= Behaviour::V4 && self.membership.is_some() {

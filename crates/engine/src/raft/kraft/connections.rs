@@ -1,11 +1,12 @@
-//! The state of the connection to each peer, as in Kafka's `RequestManager` (spec 1.5).
+//! The state of a KRaft replica's connection to each peer, as in Kafka's `RequestManager`.
 //!
-//! A connection is ready, awaiting a response, or backing off. A handled response or a request timeout makes it ready,
-//! and an unhandled error makes it back off.
+//! A connection is ready, awaiting a response, or backing off before a retry. A response or a request timeout makes it
+//! ready, except that some error responses make it back off. `outbound.rs` makes these transitions.
 //!
 //! # Invariants
 //!
-//! At most one request to each peer is in flight. A response is accepted only if it has that request's correlation id.
+//! At most one request to each peer is in flight. Each request has a new *correlation id*, and a response is accepted
+//! only if it repeats the id of the request in flight.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -14,10 +15,11 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 #[derive(Clone, Debug)]
 pub(super) struct Connections {
     /// The correlation id of the request to each peer; valid only for the peers in `waiting`.
-    in_flight: Vec<u32>,
+    correlation_ids: Vec<u32>,
     /// The peers with a request in flight.
     pub(super) waiting: ReplicaSet,
-    /// The peers in `waiting` whose request has timed out but has not been abandoned yet.
+    /// The peers in `waiting` whose request has timed out but has not been abandoned yet. A late response from them is
+    /// still accepted.
     pub(super) overdue: ReplicaSet,
     pub(super) backing_off: ReplicaSet,
     next_correlation: u32,
@@ -29,7 +31,7 @@ impl Connections {
     #[inline]
     pub(super) fn new(replicas: u8, next_correlation: u32) -> Self {
         Self {
-            in_flight: vec![0; usize::from(replicas)],
+            correlation_ids: vec![0; usize::from(replicas)],
             waiting: ReplicaSet::default(),
             overdue: ReplicaSet::default(),
             backing_off: ReplicaSet::default(),
@@ -40,7 +42,7 @@ impl Connections {
     /// The number of replicas in the cluster, including this one.
     #[inline]
     pub(super) fn len(&self) -> u8 {
-        u8::try_from(self.in_flight.len()).unwrap_or(u8::MAX)
+        u8::try_from(self.correlation_ids.len()).unwrap_or(u8::MAX)
     }
 
     #[inline]
@@ -53,7 +55,7 @@ impl Connections {
     pub(super) fn begin(&mut self, peer: ReplicaId) -> u32 {
         let correlation = self.next_correlation;
         self.next_correlation = self.next_correlation.wrapping_add(1);
-        self.in_flight[peer.index()] = correlation;
+        self.correlation_ids[peer.index()] = correlation;
         self.waiting.insert(peer);
         correlation
     }
@@ -65,23 +67,24 @@ impl Connections {
 
     #[inline]
     pub(super) fn expects(&self, peer: ReplicaId, correlation: u32) -> bool {
-        self.waiting.contains(peer) && self.in_flight[peer.index()] == correlation
+        self.waiting.contains(peer) && self.correlation_ids[peer.index()] == correlation
     }
 
     /// The correlation id of the request in flight to `peer`.
     pub(super) fn expected(&self, peer: ReplicaId) -> Option<u32> {
-        self.waiting.contains(peer).then(|| self.in_flight[peer.index()])
+        self.waiting.contains(peer).then(|| self.correlation_ids[peer.index()])
     }
 
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
-        // The preview release abandoned an overdue request immediately, so its digests omit such requests.
+        // This state is hashed to verify a replay. The preview (the release before 1.0) abandoned a request as soon as
+        // it timed out, so the hash omits overdue requests when it verifies a run from that release.
         let waiting = if out.is_preview { self.waiting.without(self.overdue) } else { self.waiting };
         out.u32(waiting.0);
         out.u32(self.backing_off.0);
         out.u32(self.next_correlation);
         for peer in waiting.iter() {
-            out.u32(self.in_flight[peer.index()]);
+            out.u32(self.correlation_ids[peer.index()]);
         }
         if !self.overdue.is_empty() && !out.is_preview {
             out.u32(self.overdue.0);

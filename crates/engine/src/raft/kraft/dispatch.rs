@@ -1,4 +1,7 @@
-//! The [`Replica`] implementation: routes messages and user requests to their handlers, and reports the state.
+//! KRaft's implementation of [`Replica`], the interface through which the simulator runs either protocol.
+//!
+//! It routes messages and user requests to their handlers in the other files, and reports the replica's state. The
+//! [parent module](super) lists those files, and defines Kafka's terms, such as *epoch* (term).
 
 use super::message::{Address, Body, ClusterId, ErrorCode, KRaftMessage};
 use super::note::Note;
@@ -41,7 +44,7 @@ impl Replica for KRaftReplica {
             cx.send(from, KRaftMessage { address: Address::default(), correlation, body });
             return;
         }
-        let answer = match body {
+        let response = match body {
             Body::VoteRequest { epoch, last_epoch, last_offset, pre_vote } => {
                 self.on_vote_request(from, address, epoch, (last_epoch, last_offset), pre_vote, cx)
             }
@@ -53,7 +56,7 @@ impl Replica for KRaftReplica {
                 let fetch =
                     ParkedFetch::new(from, address.sender, correlation, epoch, offset, last_epoch, high_watermark);
                 match self.on_fetch_request(fetch, max_wait_ms, cx) {
-                    Some(answer) => answer,
+                    Some(response) => response,
                     None => return,
                 }
             }
@@ -61,7 +64,7 @@ impl Replica for KRaftReplica {
                 self.on_snapshot_request(from, address.sender, epoch, id, position, cx)
             }
             Body::ChangeRequest(change) => match self.on_change_request(from, correlation, change, cx) {
-                Some(answer) => answer,
+                Some(response) => response,
                 None => return,
             },
             Body::ApiVersionsRequest => {
@@ -81,7 +84,7 @@ impl Replica for KRaftReplica {
         };
         // A replica that failed while handling the request sends no response.
         if !cx.has_failed() {
-            cx.send(from, KRaftMessage { address: Address::default(), correlation, body: answer });
+            cx.send(from, KRaftMessage { address: Address::default(), correlation, body: response });
         }
     }
 
@@ -164,7 +167,7 @@ impl Replica for KRaftReplica {
             role: self.role.kind(),
             epoch: self.epoch,
             leader: self.leader(),
-            // A leader's own vote is not persisted; see `persist`.
+            // Like Kafka, report no vote for the epoch's leader; see `persist` in `transitions.rs`.
             voted: self.voted.filter(|_| self.leader() != Some(self.id)),
             committed: self.high_watermark,
             end_offset: self.log.end_offset(),
@@ -222,7 +225,8 @@ impl Replica for KRaftReplica {
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Shared links store this digest, so a new field must be encoded only if it differs from its default.
+        // Stored runs contain this digest, a hash that verifies their replay. A new field must therefore be encoded
+        // only if it differs from its default.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);
@@ -232,8 +236,8 @@ impl Replica for KRaftReplica {
         self.log.encode(out);
         out.u64(self.flushed);
         out.option(self.high_watermark);
-        if self.high_watermark != Some(self.committed) && !out.is_preview {
-            out.u64(self.committed);
+        if self.high_watermark != Some(self.max_high_watermark) && !out.is_preview {
+            out.u64(self.max_high_watermark);
         }
         self.listener.encode(out);
         self.accumulator.encode(out);
@@ -250,7 +254,7 @@ impl Replica for KRaftReplica {
         for parked in &self.parked {
             parked.encode(out);
         }
-        // The remaining fields are encoded only when in use, which keeps the digests in existing links valid.
+        // The remaining fields are encoded only when in use, which keeps the digests of older runs valid.
         if let Some(membership) = &self.membership {
             membership.encode(out);
             out.u8(self.listeners);

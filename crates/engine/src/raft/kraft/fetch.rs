@@ -1,4 +1,9 @@
-//! Fetch, which replicates records to followers and reports their progress to the leader (spec 2.4).
+//! Fetch, KRaft's replacement for AppendEntries (KIP-595). This file has both the leader's and the follower's side.
+//!
+//! A follower asks for the records after the end of its log, which also acknowledges all earlier records. The leader
+//! responds with records, with the point at which the logs diverge, or with the id of a snapshot to download. It
+//! advances the *high watermark* (commit index) to the offset that a majority has reached. The [parent module](super)
+//! defines Kafka's other terms.
 //!
 //! If the leader has nothing new, it *parks* the request until records are appended, the high watermark advances, it
 //! stops leading, or the maximum wait expires. In the last case, it sends the response that it computed when the
@@ -52,12 +57,12 @@ impl KRaftReplica {
                 ..
             }
         );
-        let ours = self.high_watermark.map_or(-1, signed);
-        let parks = is_empty && max_wait_ms > 0 && ours <= fetch.high_watermark;
+        let own_high_watermark = self.high_watermark.map_or(-1, signed);
+        let parks = is_empty && max_wait_ms > 0 && own_high_watermark <= fetch.high_watermark;
         if parks {
             let wait_us = u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI;
             fetch.until_us = cx.now_us.saturating_add(wait_us);
-            fetch.arrival_high_watermark = ours;
+            fetch.arrival_high_watermark = own_high_watermark;
             applied!(
                 rulebook::LONG_POLL,
                 ["fetchOffset" = fetch.offset, "logEndOffset" = self.log.end_offset()],
@@ -114,7 +119,7 @@ impl KRaftReplica {
             };
         }
         let records = self.read_served(offset);
-        // A read starts at a batch boundary, and the leader records that offset (spec 2.4).
+        // A read starts at a batch boundary, so the leader records the start of the batch as the follower's progress.
         self.record_fetch(fetch.from, fetch.directory, self.log.batch_start(offset), cx);
         let count = records.as_ref().map_or(0, |records| records.entries().len());
         if count > 0 {
@@ -142,7 +147,8 @@ impl KRaftReplica {
     ///
     /// Follows `LeaderState.maybeUpdateHighWatermark`.
     pub(super) fn update_high_watermark(&mut self, cx: &mut Cx<'_>) {
-        // With the whole log committed, the computation is needed only to report its checks.
+        // If the whole log is committed, nothing can change. Continue only if the checks are being recorded for
+        // display.
         if self.high_watermark == Some(self.log.end_offset()) && !is_recording() {
             return;
         }
@@ -158,7 +164,8 @@ impl KRaftReplica {
         let majority = if cx.settings.rules.only_voters {
             self.voters.agreed(reached)
         } else {
-            // With the rule disabled, observers count as voters, but the size of a majority is unchanged.
+            // The user has disabled the rule `only_voters`. Observers (non-voters) then count as voters, but the size
+            // of a majority is unchanged.
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
             reached_by(self.voters.majority(), &mut ends).min(self.sync_limit.end)
         };
@@ -187,7 +194,7 @@ impl KRaftReplica {
             _ => {
                 applied!(rulebook::HIGH_WATERMARK, ["highWatermark" = majority]);
                 self.high_watermark = Some(majority);
-                self.committed = self.committed.max(majority);
+                self.max_high_watermark = self.max_high_watermark.max(majority);
                 cx.notify();
                 cx.note(Note::HighWatermark { to: majority });
                 self.commit_change(majority, cx);
@@ -261,8 +268,8 @@ impl KRaftReplica {
         self.arm_long_poll(cx);
     }
 
-    /// Truncates the log, starts a snapshot transfer or appends records, as the response directs. Returns true, as the
-    /// connection never backs off.
+    /// Truncates the log, starts a snapshot transfer or appends records, as the response directs. Always returns true,
+    /// which tells the caller that no retry backoff is needed.
     ///
     /// Follows `KafkaRaftClient.handleFetchResponse`.
     pub(super) fn on_fetch_response(
@@ -280,7 +287,7 @@ impl KRaftReplica {
             FetchOutcome::Diverging(known) => {
                 let to = self.log.truncation_point(known);
                 // The records before the log start offset are in a snapshot, and so are committed too.
-                let committed = self.committed.max(self.log.start().end_offset);
+                let committed = self.max_high_watermark.max(self.log.start().end_offset);
                 if known.end_offset < committed || to < committed {
                     check!(
                         rulebook::KEEP_COMMITTED,
@@ -296,7 +303,8 @@ impl KRaftReplica {
                 self.forget_voters_from(self.log.end_offset(), cx);
                 cx.note(Note::Truncated { end_offset: to });
             }
-            // The request reported only the synced part of the log, and the whole log already covers the snapshot.
+            // During a slow sync, a Fetch reports only the synced part of the log. The leader can then offer a snapshot
+            // that the whole log already covers, which the follower ignores.
             FetchOutcome::Snapshot(id)
                 if self.sync_limit.is_background.is_some() && (id.epoch, id.end_offset) <= self.log_position() => {}
             FetchOutcome::Snapshot(id) => self.begin_download(id, cx),
@@ -322,16 +330,16 @@ impl KRaftReplica {
                 }
                 self.read_voters(before, cx);
                 cx.note(if count == 0 { Note::UpToDate { end_offset } } else { Note::Appended { count, end_offset } });
-                if let Ok(theirs) = u64::try_from(high_watermark) {
-                    let to = theirs.min(end_offset);
+                if let Ok(leader_high_watermark) = u64::try_from(high_watermark) {
+                    let to = leader_high_watermark.min(end_offset);
                     if let Some(from) = self.high_watermark.filter(|&known| to < known) {
                         cx.fail(Fault::HighWatermarkBack { from, to });
                         return true;
                     }
                     if self.high_watermark.is_none_or(|known| to > known) {
-                        applied!(rulebook::FOLLOWER_WATERMARK, ["highWatermark" = theirs, "logEndOffset" = end_offset]);
+                        applied!(rulebook::FOLLOWER_WATERMARK, ["highWatermark" = leader_high_watermark, "logEndOffset" = end_offset]);
                         self.high_watermark = Some(to);
-                        self.committed = self.committed.max(to);
+                        self.max_high_watermark = self.max_high_watermark.max(to);
                         cx.notify();
                         cx.note(Note::HighWatermark { to });
                     }
@@ -343,7 +351,8 @@ impl KRaftReplica {
     }
 }
 
-/// Reports a successful Fetch response in *Rules applied*. For any other response, a failed check gives the reason.
+/// Records a successful Fetch response as an applied rule, for display. Any other response is already explained by the
+/// check that failed.
 fn report_response(to: ReplicaId, body: &Body) {
     if let Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) } = body
         && answer.error == ErrorCode::None

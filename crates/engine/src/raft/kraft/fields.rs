@@ -1,4 +1,7 @@
-//! The displayed fields of a replica and of its messages. Message fields have the names in Kafka's schemas.
+//! Lists the fields of a KRaft replica and of its messages as names and values, for the user interface to display.
+//!
+//! Nothing here affects the protocol. Message fields have the names in Kafka's schemas, and `message.rs` explains them.
+//! Programs read these names, so they must not change.
 
 use super::message::{Answer, Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage};
 use super::replica::KRaftReplica;
@@ -43,9 +46,10 @@ impl KRaftReplica {
 
     pub(super) fn peer_views(&self) -> Option<Vec<PeerView>> {
         let Role::Leader { followers, fetched, .. } = &self.role else { return None };
-        let seen = followers.iter().map(|(id, follower)| PeerView {
+        let views = followers.iter().map(|(id, follower)| PeerView {
             id,
-            // Until a node has fetched, the leader does not know which disk it has.
+            // Until a node has fetched, the leader does not know the node's directory id (its disk), so it compares
+            // only the node id.
             is_voter: if follower.directory == 0 {
                 self.voters.contains(id)
             } else {
@@ -56,7 +60,7 @@ impl KRaftReplica {
             heard_us: follower.last_fetch_us,
             is_counted: fetched.contains(id),
         });
-        Some(seen.collect())
+        Some(views.collect())
     }
 }
 

@@ -1,4 +1,7 @@
-//! Startup from disk, resignation, graceful shutdown and crashes (spec 1.2 and 1.5).
+//! The lifecycle of a KRaft replica: startup from disk, resignation on request, graceful shutdown and crashes.
+//!
+//! Unlike in the paper, a replica does not always restart as a follower. It persists the leader's id with its epoch
+//! (term) and its vote, and derives its [`Role`] from them. The [parent module](super) defines Kafka's other terms.
 
 use super::accumulator::Accumulator;
 use super::connections::Connections;
@@ -25,13 +28,14 @@ impl KRaftReplica {
         let configured = cx.settings.voters(replicas);
         let Disk { quorum, log, snapshots, high_watermark, directory, correlation } = disk;
         let flushed = log.end_offset();
-        let mut me = Self {
+        let mut replica = Self {
             id,
             voters: configured,
             membership: match cx.settings.voters_from {
                 VoterSource::Configured => None,
                 VoterSource::Upgradable => Some(Membership::configured(configured.all())),
-                // A new disk was formatted without voters: the node learns them from the log.
+                // A replacement disk (directory id above 1) has no initial voters, so the node learns them from the
+                // log.
                 VoterSource::Log if directory > 1 => Some(Membership::formatted(ReplicaSet::default())),
                 VoterSource::Log if !configured.contains(id) => Some(Membership::formatted(ReplicaSet::default())),
                 VoterSource::Log => Some(Membership::formatted(configured.all())),
@@ -45,7 +49,7 @@ impl KRaftReplica {
             flushed,
             sync_limit: SyncLimit::NONE,
             high_watermark,
-            committed: high_watermark.unwrap_or(0),
+            max_high_watermark: high_watermark.unwrap_or(0),
             listener: Listener::default(),
             accumulator: Accumulator::default(),
             directory,
@@ -62,57 +66,58 @@ impl KRaftReplica {
             other_disks: Vec::new(),
             sole_voter_deadline_us: NEVER,
         };
-        if let Some(membership) = &mut me.membership {
-            if let Some(snapshot) = me.snapshots.last().filter(|_| me.log.start().end_offset > 0) {
+        if let Some(membership) = &mut replica.membership {
+            if let Some(snapshot) = replica.snapshots.last().filter(|_| replica.log.start().end_offset > 0) {
                 membership.load(snapshot.voters.as_ref());
             }
-            membership.read(&me.log, 0);
-            me.voters = Voters::new(membership.latest().ids());
+            membership.read(&replica.log, 0);
+            replica.voters = Voters::new(membership.latest().ids());
         }
-        let voters = me.voters;
+        let voters = replica.voters;
         applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
-        // The first matching case of spec 1.2 applies.
-        if quorum.epoch < me.log.last_epoch() {
-            me.epoch = me.log.last_epoch();
-            me.voted = None;
-            me.arm_election(cx);
+        // Derive the role from the persisted election state, like Kafka's `QuorumState.initialize`.
+        if quorum.epoch < replica.log.last_epoch() {
+            replica.epoch = replica.log.last_epoch();
+            replica.voted = None;
+            replica.arm_election(cx);
         } else if quorum.leader == Some(id) {
             // The replica must not lead this epoch again, because it may have lost unflushed records (KAFKA-10527).
-            me.role = Role::Resigned { unacked: voters.others(id), successors: Successors::new([]) };
-            me.arm_election(cx);
-        } else if quorum.voted == Some(id) && quorum.leader.is_none() && me.is_voter() {
-            // This requires that no leader is known. Otherwise a sole voter could lead an epoch that another node won.
+            replica.role = Role::Resigned { unacked: voters.others(id), successors: Successors::new([]) };
+            replica.arm_election(cx);
+        } else if quorum.voted == Some(id) && quorum.leader.is_none() && replica.is_voter() {
+            // Unlike in Kafka, the election resumes only if no leader is known. Otherwise a node that has since become
+            // the only voter could lead an epoch that another node won.
             let tally = Tally { granted: ReplicaSet::only(id), refused: ReplicaSet::default() };
-            me.role = Role::Candidate { tally, is_lost: false };
-            me.arm_election(cx);
+            replica.role = Role::Candidate { tally, is_lost: false };
+            replica.arm_election(cx);
         } else if let Some(leader) = quorum.leader.filter(|&leader| voters.contains(leader)) {
-            me.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
-            me.arm_following(cx);
+            replica.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
+            replica.arm_following(cx);
         } else {
-            me.role = Role::Unattached { leader: quorum.leader };
-            me.arm_election(cx);
+            replica.role = Role::Unattached { leader: quorum.leader };
+            replica.arm_election(cx);
         }
-        me.persist(cx);
-        if me.behaviour != Behaviour::Preview {
+        replica.persist(cx);
+        if replica.behaviour != Behaviour::Preview {
             cx.notify();
         }
         cx.note(Note::Became {
             from: None,
-            to: me.role.kind(),
-            epoch: me.epoch,
+            to: replica.role.kind(),
+            epoch: replica.epoch,
             cause: Cause::Restart,
-            leader: me.leader(),
+            leader: replica.leader(),
         });
-        if voters.all() == ReplicaSet::only(id) && me.is_voter() {
-            match me.role {
-                Role::Candidate { .. } => me.become_leader(Cause::OnlyVoter, cx),
+        if voters.all() == ReplicaSet::only(id) && replica.is_voter() {
+            match replica.role {
+                Role::Candidate { .. } => replica.become_leader(Cause::OnlyVoter, cx),
                 Role::Unattached { .. } | Role::Follower { .. } | Role::Resigned { .. } => {
-                    me.become_prospective(Cause::OnlyVoter, cx);
+                    replica.become_prospective(Cause::OnlyVoter, cx);
                 }
                 Role::Prospective { .. } | Role::Leader { .. } => {}
             }
         }
-        me
+        replica
     }
 
     /// Makes the leader of `epoch` resign at its next poll. A lower epoch is ignored, and a higher one is an error.
@@ -136,7 +141,7 @@ impl KRaftReplica {
     }
 
     /// Ends a graceful shutdown if it has timed out, another replica leads, or this replica is an observer or the only
-    /// voter (spec 1.5). Returns true if the shutdown has ended.
+    /// voter. Returns true if the shutdown has ended.
     ///
     /// Follows `KafkaRaftClient.maybeCompleteShutdown`.
     pub(super) fn maybe_complete_shutdown(&mut self, cx: &mut Cx<'_>) -> bool {
@@ -168,7 +173,7 @@ impl KRaftReplica {
     pub(super) fn into_disk(mut self, keep_unflushed: bool) -> Disk {
         let durable = if keep_unflushed { self.log.end_offset() } else { self.flushed };
         let may_reset = self.behaviour >= Behaviour::V2 || durable < self.log.start().end_offset;
-        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end (spec 3.5).
+        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end.
         match self.snapshots.pop_if(|newest| may_reset && durable < newest.id.end_offset) {
             Some(newest) => (self.log, self.snapshots) = (Log::after(newest.id), vec![newest]),
             None => self.log.truncate(durable),

@@ -1,4 +1,8 @@
-//! The requests and responses of KRaft (spec 2; KIP-595, KIP-630, KIP-853, KIP-996).
+//! The requests and responses of KRaft (KIP-595, KIP-630, KIP-853, KIP-996), and their encoding and display.
+//!
+//! Vote corresponds to RequestVote. Followers replicate with Fetch and FetchSnapshot, and a leader announces the start
+//! and end of its *epoch* (term) with BeginQuorumEpoch and EndQuorumEpoch. The [parent module](super) defines Kafka's
+//! other terms, such as *high watermark* (commit index) and *directory id* (the id of a node's disk).
 //!
 //! Epochs and offsets are signed, as in Kafka's schemas, so a request can carry a negative value, which the receiver
 //! rejects. A response carries its request's correlation id, and is accepted only while that request is in flight.
@@ -27,11 +31,12 @@ pub enum ErrorCode {
     InvalidRequest = 4,
     /// The leader is shutting down.
     BrokerNotAvailable = 5,
-    /// The request's voter key does not match the receiver.
+    /// The request is addressed to another node id, or to a disk (directory id) that the receiver no longer has.
     InvalidVoterKey = 6,
-    /// The request has a different cluster id. A top-level error.
+    /// The request has a different cluster id. In Kafka, it is a top-level error, which applies to the whole request.
     InconsistentClusterId = 7,
-    /// The receiver does not support this request version, or the quorum is static. A top-level error.
+    /// The receiver does not support this request version, or the quorum is static. In Kafka, it is a top-level error,
+    /// which applies to the whole request.
     UnsupportedVersion = 8,
     /// The voter set cannot be changed now, or the change was not committed in time.
     RequestTimedOut = 9,
@@ -195,7 +200,7 @@ pub enum Body {
         last_epoch: i32,
         /// The sender's high watermark; -1 if unknown.
         high_watermark: i64,
-        /// The longest time for which the leader may park the request.
+        /// The longest time for which the leader may hold the request while it has nothing new.
         max_wait_ms: i32,
     },
     FetchResponse {
@@ -258,12 +263,12 @@ pub struct Address {
     pub voter: Option<ReplicaId>,
     /// The receiver's directory id; 0 skips the check. Static voters have none.
     pub directory: u16,
-    /// The sender's own directory id; 0 with kraft.version 0.
+    /// The sender's own directory id; 0 in a static quorum that cannot be upgraded.
     pub sender: u16,
 }
 
 impl Address {
-    /// The address of a configured voter.
+    /// The address of a voter in this cluster, without directory ids, as in a static quorum.
     #[must_use]
     pub const fn of(voter: ReplicaId) -> Self {
         Self { cluster: ClusterId::Ours, voter: Some(voter), directory: 0, sender: 0 }
@@ -289,7 +294,7 @@ pub struct KRaftMessage {
     pub body: Body,
 }
 
-/// The type of a message, for the text catalogue and the cluster view.
+/// The type of a message, which selects its label and its picture in the user interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageKind {
     /// Vote with `preVote`.
@@ -357,8 +362,8 @@ impl MessageSummary<MessageKind> {
 }
 
 impl KRaftMessage {
-    /// Builds a synthetic request from a probe. Returns `None` for an append, because KRaft leaders do not push
-    /// records.
+    /// Builds the hypothetical request that `probe` describes. Returns `None` for an append, because KRaft leaders do
+    /// not push records.
     pub fn probe(to: ReplicaId, probe: &Probe) -> Option<Self> {
         let signed = |epoch: u32| i32::try_from(epoch).unwrap_or(i32::MAX);
         let offset = |offset: u64| i64::try_from(offset).unwrap_or(i64::MAX);
@@ -381,7 +386,7 @@ impl KRaftMessage {
         Some(Self { address: Address::of(to), correlation: 0, body })
     }
 
-    /// Encodes the message for a digest.
+    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
     pub fn encode(&self, out: &mut Encoder) {
         out.u32(self.correlation);
         self.address.encode(out);

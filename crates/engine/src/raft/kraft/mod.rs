@@ -1,10 +1,40 @@
 //! KRaft: Kafka's variant of Raft, in which followers fetch records from the leader.
 //!
-//! The offset of a Fetch acknowledges all earlier records. Kafka's terms are used throughout: *epoch* for term, *high
-//! watermark* for commit index (exclusive), and *end offset* for one past the last record. The sources are KIP-595 (the
-//! protocol), KIP-853 (dynamic quorums), KIP-996 (PreVote), and Kafka 4.2's `raft` module. "Spec 1.5" in a comment
-//! refers to that section of `docs/reference/kraft.md`, which also lists the differences from Kafka. "Behaviour 4"
-//! refers to a revision of the simulated rules; see [`Behaviour`].
+//! There is no AppendEntries. A follower sends Fetch with the end of its log, which acknowledges all earlier records
+//! and shows that the follower is alive. A new leader announces itself with BeginQuorumEpoch, and a leader that steps
+//! down sends EndQuorumEpoch.
+//!
+//! The sources are Kafka 4.2's `raft` module and the Kafka Improvement Proposals KIP-595 (the protocol), KIP-630
+//! (snapshots), KIP-853 (dynamic quorums) and KIP-996 (PreVote). "KAFKA-12619" in a comment is an issue in Kafka's
+//! tracker, and "Follows" names the corresponding Kafka method. `docs/reference/kraft.md` describes the simulated
+//! protocol and its differences from Kafka.
+//!
+//! # Terms
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | Epoch | The paper's term |
+//! | Record, offset | A log entry, and its position from 0 |
+//! | End offset | The offset after the last record |
+//! | High watermark | The end offset of the committed records; the paper's commitIndex |
+//! | Control record | A record that the protocol writes, such as LeaderChange, the no-op that starts an epoch |
+//! | Observer | A replica that fetches the log but does not vote |
+//! | Static quorum | A cluster whose voters are fixed in the configuration (`kraft.version` 0) |
+//! | Dynamic quorum | A cluster whose voters are stored in the log and can change (`kraft.version` 1) |
+//! | Directory id | The id of a node's disk. A replacement disk has a new one. |
+//! | Voter key | A node id and a directory id, which together identify a voter in a dynamic quorum |
+//! | Endpoints | A node's network addresses |
+//! | Bootstrap server | A configured node from which a replica fetches in order to find the leader |
+//! | Correlation id | The id of a request, which its response repeats |
+//! | Parked Fetch | A Fetch that the leader holds until it has something new (a long poll) |
+//! | Listener | The state machine |
+//! | Poll | A call that lets a replica do the work that is due, such as handling a timeout |
+//! | Behaviour | A revision of this simulation's rules, not a Kafka term; see [`Behaviour`] |
+//!
+//! [`Role`] explains the roles that the paper lacks: Unattached, Prospective and Resigned. `check!`, `applied!` and
+//! `cx.note` record a replica's decisions for the user interface.
+//!
+//! # Files
 //!
 //! | File | Content |
 //! | --- | --- |

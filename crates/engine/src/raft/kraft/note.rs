@@ -1,4 +1,8 @@
-//! Reason codes: what a replica did and why, with the values that decided it. This module contains no display text.
+//! Notes: records of what a KRaft replica did and why, with the values that decided it.
+//!
+//! A replica emits notes as it handles an event, and the user interface turns them into sentences. They do not affect
+//! the protocol, and this module contains no display text. The [parent module](super) defines Kafka's terms, such as
+//! *epoch* (term), *high watermark* (commit index) and Fetch.
 
 use super::message::ChangeKind;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -15,7 +19,8 @@ pub enum Cause {
     ElectionTimeout,
     /// The follower had no successful Fetch within the fetch timeout.
     FetchTimeout,
-    /// The election backoff after the leader's EndQuorumEpoch expired, whether or not the replica was listed in it.
+    /// The leader resigned with EndQuorumEpoch, and the replica's delay before seeking election has ended. This also
+    /// applies to a replica that the leader did not list as a successor.
     NamedSuccessor,
     /// A message carried a higher epoch.
     HigherEpoch,
@@ -63,7 +68,7 @@ pub enum Refusal {
     OldEpoch,
     /// The request's fields are invalid or inconsistent (INVALID_REQUEST).
     Invalid,
-    /// The request's voter key does not match the replica (INVALID_VOTER_KEY).
+    /// The request is addressed to another node id, or to a disk that the replica no longer has (INVALID_VOTER_KEY).
     NotMeant,
 }
 
@@ -142,9 +147,9 @@ pub enum Note {
         /// The number of records in the response.
         records: u8,
     },
-    /// The leader parked a Fetch, because it has nothing new.
+    /// The leader put a Fetch on hold (parked it), because it has nothing new.
     Parked { from: ReplicaId, offset: u64 },
-    /// The leader responded to a Fetch with a diverging epoch.
+    /// The leader responded to a Fetch that the follower's log diverges from its own, and where.
     ToldDiverging {
         to: ReplicaId,
         /// The leader's largest epoch that is not above the follower's last fetched epoch.
@@ -160,7 +165,7 @@ pub enum Note {
         /// The end offset after the append.
         end_offset: u64,
     },
-    /// A follower truncated its log after receiving a diverging epoch.
+    /// A follower truncated its log, because the leader reported that the logs diverge.
     Truncated {
         /// The end offset after the truncation.
         end_offset: u64,
@@ -220,13 +225,13 @@ pub enum Note {
         epoch: u32,
         current: u32,
     },
-    /// The leader accepted a client's records into the accumulator.
+    /// The leader accepted a client's records into the accumulator, its write buffer.
     AppendTaken {
         /// The offset of the last record.
         offset: u64,
         count: u8,
     },
-    /// The leader drained the accumulator into the log.
+    /// The leader moved the buffered records from its accumulator into the log.
     Drained {
         /// The number of records.
         count: u16,

@@ -1,4 +1,7 @@
-//! Outbound requests: sending, request timeouts and retry backoff.
+//! Sends a KRaft replica's requests, and handles their timeouts and the backoff before a retry.
+//!
+//! A replica has at most one request in flight to each peer, and can send the next only when the connection is *ready*.
+//! `connections.rs` stores that state. A request is *overdue* once it has timed out, until the replica abandons it.
 
 use super::message::{Body, KRaftMessage};
 use super::note::Note;

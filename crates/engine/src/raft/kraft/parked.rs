@@ -1,4 +1,7 @@
-//! A Fetch request that the leader holds until it has new data or the maximum wait expires (a long poll).
+//! A *parked* Fetch: a request that the leader holds until it has new data or the maximum wait expires (a long poll).
+//!
+//! In KRaft, followers pull log entries from the leader with Fetch. The fields are those of
+//! [`Body::FetchRequest`](super::Body::FetchRequest), and `fetch.rs` has the logic.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
@@ -7,12 +10,14 @@ use crate::raft::ids::ReplicaId;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParkedFetch {
     pub(super) from: ReplicaId,
-    /// The sender's directory id; 0 with kraft.version 0.
+    /// The sender's directory id, which identifies its disk; 0 in a static quorum that cannot be upgraded.
     pub(super) directory: u16,
+    /// The request's id, which the response repeats.
     pub(super) correlation: u32,
     pub(super) epoch: i32,
     pub(super) offset: i64,
     pub(super) last_epoch: i32,
+    /// The follower's high watermark (commit index); -1 if unknown.
     pub(super) high_watermark: i64,
     /// The end of the maximum wait, in local microseconds.
     pub(super) until_us: u64,

@@ -1,4 +1,7 @@
-//! The state of the voter change that a leader has in progress.
+//! The state of the membership change that a KRaft leader has in progress. `change.rs` has the logic.
+//!
+//! To add a voter, the leader first sends it ApiVersions, which asks for the protocol versions that it supports. It
+//! then appends a *voters record* with the new voter set, and waits for the commit. A removal starts with the record.
 
 use super::message::ChangeKind;
 use crate::raft::digest::Encoder;
@@ -7,7 +10,8 @@ use crate::raft::ids::ReplicaId;
 /// An AddRaftVoter or RemoveRaftVoter in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PendingChange {
-    /// The requester and the request's correlation id; `None` for a user's request, or once the response has been sent.
+    /// The requesting node, and the request's id (correlation id) for the response; `None` for a user's request, or
+    /// once the response has been sent.
     pub(super) requester: Option<(ReplicaId, u32)>,
     pub(super) kind: ChangeKind,
     pub(super) voter: ReplicaId,
@@ -18,6 +22,7 @@ pub(super) struct PendingChange {
 pub(super) enum Stage {
     /// The leader has sent ApiVersions to the new voter.
     AwaitingApiVersions {
+        /// The new voter's directory id, which identifies its disk.
         directory: u16,
         /// Whether the leader responds only after the change is committed.
         acks_when_committed: bool,

@@ -1,4 +1,8 @@
-//! The work that each role does when it is polled: handling expired timers and sending requests (spec 1.5).
+//! The work that a KRaft replica does in each [`Role`] when it is polled: handling expired timers and sending requests.
+//!
+//! A replica is polled after each message and whenever a timer expires. One that knows no leader fetches from a
+//! *bootstrap server*, a configured node whose response can name the leader. The [parent module](super) defines Kafka's
+//! other terms.
 
 use super::message::Body;
 use super::note::Cause;
@@ -147,7 +151,7 @@ impl KRaftReplica {
     /// Follows `KafkaRaftClient.pollFollower`, for both voters and observers.
     fn poll_follower(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.timers.is_expired(FETCH, cx.now_us) && !self.is_voter() {
-            // An observer starts no election and keeps fetching (KAFKA-19354).
+            // An observer (non-voter) starts no election and keeps fetching (KAFKA-19354).
             cx.disarm(&mut self.timers, FETCH);
         }
         if self.timers.is_expired(FETCH, cx.now_us) {
@@ -182,7 +186,7 @@ impl KRaftReplica {
     }
 
     /// Fetches from a random ready bootstrap server, unless a request is in flight. Draws a random number only if a
-    /// server is ready.
+    /// server is ready, so that an idle poll does not change the later draws.
     fn fetch_from_bootstrap(&mut self, cx: &mut Cx<'_>) {
         if cx.settings.bootstrap == Bootstrap::Nobody || !self.connections.waiting.is_empty() {
             return;

@@ -1,8 +1,11 @@
-//! The leader's record of each replica's progress (spec 2.4).
+//! A KRaft leader's record of each replica's progress: the offset of its last Fetch, which corresponds to matchIndex.
 //!
-//! A replica is a node id together with a directory id, so a node that has lost its disk is two replicas. The role's
-//! `followers` has one per node: the voter if the node is in the voter set, and otherwise its newest disk. The rest are
-//! in `other_disks`. Before behaviour 4, only the disk that fetched last is tracked.
+//! Kafka identifies a replica by its node id and its *directory id*, the id of its disk. A node that has lost its disk
+//! is therefore two replicas, and the new disk's Fetch must not change what the old one has acknowledged.
+//!
+//! The `followers` of [`Role::Leader`] has one replica per node: the voter if the node is in the voter set, and
+//! otherwise its newest disk. The rest are in `other_disks`. When an older run is replayed, under a revision of the
+//! rules before [`Behaviour::V4`], only the disk that fetched last is tracked.
 
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};

@@ -1,5 +1,11 @@
-//! BeginQuorumEpoch, EndQuorumEpoch and DescribeQuorum (spec 2.2, 2.3 and 2.7), and the handling that all responses
-//! share (spec 2.1).
+//! KRaft's messages about leadership, and the handling that all responses share (KIP-595).
+//!
+//! - BeginQuorumEpoch announces the leader of an *epoch* (term), so that the voters start fetching from it.
+//! - EndQuorumEpoch announces that the leader has resigned. It lists the preferred *successors*, which seek election in
+//!   that order.
+//! - DescribeQuorum reports each replica's progress to an administrator.
+//!
+//! The [parent module](super) defines Kafka's other terms.
 
 use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
 use super::note::{Cause, Note};
@@ -47,7 +53,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Checks that the request's voter key matches this replica. Missing parts of the key are not compared (KIP-853).
+    /// Checks that the request is addressed to this replica's node id and disk (its voter key). A part that the request
+    /// omits is not compared (KIP-853).
     pub(super) fn check_voter_key(&self, address: Address) -> bool {
         let Address { voter, directory, .. } = address;
         let has_id = voter.is_none_or(|voter| voter == self.id);
@@ -74,7 +81,7 @@ impl KRaftReplica {
             Ok(epoch) => {
                 self.maybe_transition(epoch, Some(leader), cx);
                 cx.note(Note::HeardLeader { leader, epoch });
-                // The voter key is checked only after the transition to Follower (spec 2.2).
+                // As in Kafka, the replica follows the leader even if the request is addressed to another voter key.
                 if self.check_voter_key(address) { ErrorCode::None } else { ErrorCode::InvalidVoterKey }
             }
             Err(error) => error,
@@ -82,7 +89,8 @@ impl KRaftReplica {
         Body::BeginQuorumEpochResponse { answer: self.acknowledge(error) }
     }
 
-    /// Replaces a follower's fetch timeout with its election backoff as a successor.
+    /// Handles a leader's resignation. A follower shortens its wait for an election: it replaces its fetch timeout with
+    /// a backoff that depends on its rank among the successors.
     ///
     /// Follows `KafkaRaftClient.handleEndQuorumEpochRequest`.
     pub(super) fn on_end_quorum_request(
@@ -126,7 +134,7 @@ impl KRaftReplica {
         let period_us = cx.settings.begin_quorum_us();
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
-            // Fetches from a new disk do not count for the voter's old key.
+            // A Fetch from a node's replacement disk does not count as a Fetch from the voter, which is the old disk.
             let counts =
                 |follower: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, follower.directory);
             let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
@@ -163,7 +171,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Routes a response to its handler, if its request is still in flight (spec 2.1).
+    /// Routes a response to its handler, if its request is still in flight.
     ///
     /// Follows `KafkaRaftClient.handleResponse`, and includes `handleBeginQuorumEpochResponse` and
     /// `handleEndQuorumEpochResponse`.
@@ -200,8 +208,9 @@ impl KRaftReplica {
             self.become_candidate(Cause::NoPreVote, cx);
             return;
         }
-        // These responses carry no epoch. UNSUPPORTED_VERSION must reach the UpdateRaftVoter handler, which then stops
-        // sending updates to this leader.
+        // The responses to ApiVersions, AddRaftVoter and RemoveRaftVoter carry no epoch, so they skip the common
+        // handling. So does UNSUPPORTED_VERSION for UpdateRaftVoter, because it must reach that request's handler,
+        // which then stops sending updates to this leader.
         let skips_common_handling = match body {
             Body::ApiVersionsResponse { .. } => true,
             Body::ChangeResponse { kind, .. } => {
@@ -307,7 +316,7 @@ pub struct ReplicaDescription {
     pub last_caught_up_us: Option<u64>,
 }
 
-/// The DescribeQuorum response (spec 2.7).
+/// The DescribeQuorum response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumDescription {
     pub leader: ReplicaId,
@@ -365,15 +374,16 @@ impl KRaftReplica {
     }
 }
 
-/// The election backoff of a follower whose leader has resigned (spec 2.3).
+/// How long a follower waits before it seeks election after its leader has resigned, in milliseconds.
 ///
-/// The backoff is 0 for the first successor, or if the list is empty. It is `max_ms` for a replica that is not listed.
-fn successor_wait_ms(max_ms: u32, me: ReplicaId, successors: &Successors) -> u32 {
+/// The backoff is 0 for the first successor, or if the list is empty. It grows exponentially with the rank, and is
+/// `max_ms` for a replica that is not listed.
+fn successor_wait_ms(max_ms: u32, own_id: ReplicaId, successors: &Successors) -> u32 {
     if successors.is_empty() {
         return 0;
     }
     let len = u32::from(successors.len());
-    match successors.iter().position(|id| id == me) {
+    match successors.iter().position(|id| id == own_id) {
         None => max_ms,
         Some(0) => 0,
         Some(rank) => {
@@ -390,8 +400,8 @@ mod tests {
 
     #[test]
     fn successors_back_off_exponentially() {
-        let wait = |n: u8, p: u8| {
-            let list = Successors::new((0..n).map(|i| ReplicaId(if i == p { 20 } else { i })));
+        let wait = |count: u8, own_rank: u8| {
+            let list = Successors::new((0..count).map(|rank| ReplicaId(if rank == own_rank { 20 } else { rank })));
             successor_wait_ms(1000, ReplicaId(20), &list)
         };
         assert_eq!(wait(1, 0), 0);

@@ -1,4 +1,7 @@
-//! The state of a KRaft replica, its timers and its accessors.
+//! The state of a KRaft replica, its timers and its accessors. The other files in this folder implement its methods.
+//!
+//! The [parent module](super) defines Kafka's terms, such as *epoch* (term), *high watermark* (commit index),
+//! *observer* (non-voter) and *static quorum* (a fixed voter set).
 
 use super::accumulator::Accumulator;
 use super::connections::Connections;
@@ -42,6 +45,7 @@ pub struct KRaftReplica {
     pub(super) role: Role,
     pub(super) epoch: u32,
     pub(super) voted: Option<ReplicaId>,
+    /// The directory id (disk) of the candidate in `voted`; 0 if its request named none.
     pub(super) voted_directory: u16,
     /// The election state as it was last persisted.
     pub(super) stored: QuorumRecord,
@@ -49,16 +53,19 @@ pub struct KRaftReplica {
     /// The end offset of the flushed part of the log.
     pub(super) flushed: u64,
     pub(in crate::raft) sync_limit: SyncLimit,
-    /// Exclusive; `None` while unknown.
+    /// The offset after the last committed record; `None` while unknown, as for a new leader.
     pub(super) high_watermark: Option<u64>,
     /// The largest high watermark known since startup, in any role. The log is never truncated below it.
-    pub(super) committed: u64,
+    pub(super) max_high_watermark: u64,
+    /// The state machine.
     pub(super) listener: Listener,
+    /// A leader's buffer of records that are not in the log yet.
     pub(super) accumulator: Accumulator,
+    /// The directory id, which identifies this replica's disk.
     pub(super) directory: u16,
-    /// The version number of this replica's endpoints; see `VoterInfo::listeners`.
+    /// A version number that represents this replica's network addresses (endpoints); see `VoterInfo::listeners`.
     pub(super) listeners: u8,
-    /// Oldest first.
+    /// The retained snapshots, oldest first.
     pub(super) snapshots: Vec<Arc<Snapshot>>,
     /// The voter change that a leader has in progress.
     pub(super) change: Option<PendingChange>,
@@ -66,12 +73,15 @@ pub struct KRaftReplica {
     pub(super) has_upgraded: bool,
     pub(super) connections: Connections,
     pub(super) timers: TimerTable,
+    /// The Fetch requests that a leader is holding until it has something new.
     pub(super) parked: Vec<ParkedFetch>,
     pub(super) shutdown: Option<Shutdown>,
     pub(super) behaviour: Behaviour,
-    /// Whether the replica became Prospective from Unattached, which keeps the leader's id but not its endpoints.
+    /// Whether the replica was Unattached before it became Prospective. It may then know the leader's id, but has no
+    /// address for it.
     pub(super) was_unattached: bool,
-    /// A leader's records of the replicas that are not in its role's `followers`; see `progress`.
+    /// A leader's progress records for the further disks of nodes that have fetched with more than one; see
+    /// `progress.rs`.
     pub(super) other_disks: Vec<(ReplicaId, Follower)>,
     /// A leader's check-quorum deadline while it is the only voter, and otherwise `NEVER`; see `check_quorum`.
     pub(super) sole_voter_deadline_us: u64,
@@ -134,7 +144,8 @@ impl KRaftReplica {
         self.is_voter_key(self.id, self.directory)
     }
 
-    /// Whether the replica knows the leader's id but not its endpoints (spec 1.3).
+    /// Whether the replica knows the leader's id but not its network addresses (endpoints). It cannot follow that
+    /// leader until a message names the leader again.
     pub(super) fn lacks_leader_endpoints(&self) -> bool {
         self.behaviour >= Behaviour::V2
             && match self.role {

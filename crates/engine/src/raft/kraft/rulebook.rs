@@ -1,6 +1,16 @@
-//! The rules of KRaft that a replica reports as it applies them.
+//! The table of KRaft's rules, which the user interface shows to explain a replica's decisions.
 //!
-//! The wording of a condition contains "must". That of an action names everything that the action changes or sends.
+//! The protocol code names a rule in `check!` when it evaluates a condition, and in `applied!` when it takes an action.
+//! The rules are grouped by topic, and each line has the form `CONSTANT = id, source, switch;`:
+//!
+//! | Column | Meaning |
+//! | --- | --- |
+//! | Constant | The name by which the code refers to the rule |
+//! | Id | Selects the rule's text, the message `rule-<id>` in `locales/en/rules.ftl` |
+//! | Source | The Kafka Improvement Proposal (KIP-595) or Kafka issue (KAFKA-15489) that specifies the rule |
+//! | Switch | The field of [`Rules`](super::Rules) with which a user can disable it, if safety depends on it |
+//!
+//! When you write a rule's text, use "must" for a condition. For an action, name everything that it changes or sends.
 
 crate::raft::checks::rulebook! {
     "terms" {

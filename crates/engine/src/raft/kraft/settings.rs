@@ -1,4 +1,7 @@
-//! KRaft's settings, with Kafka's names and defaults (spec 1.4).
+//! The settings of a simulated KRaft cluster, with Kafka's names and defaults, and the rules that a user can disable.
+//!
+//! The [parent module](super) defines Kafka's terms, such as *epoch* (term), *high watermark* (commit index) and
+//! *observer* (non-voter).
 
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
@@ -16,31 +19,38 @@ pub enum Bootstrap {
 /// The source of the voter set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum VoterSource {
-    /// A static quorum (kraft.version 0) that cannot be upgraded.
+    /// A static quorum (kraft.version 0): the voters are fixed in the configuration. It cannot be upgraded.
     #[default]
     Configured,
-    /// A static quorum that can be upgraded. Followers send the UpdateRaftVoter that an upgrade needs, as in Kafka.
+    /// A static quorum that can be upgraded to a dynamic one. As in Kafka, followers report their directory ids to the
+    /// leader with UpdateRaftVoter, because the upgrade needs them.
     Upgradable,
     /// A dynamic quorum (kraft.version 1): the voter set is in the log, and voters can be added and removed.
     Log,
 }
 
-/// The revision of the simulated rules. A stored run keeps the revision that it was recorded with.
+/// A revision of this simulation's rules. Scenario files and shared links store it as the number `behaviour`.
+///
+/// Opening a stored run replays it, so a correction to the rules would change its result. Each correction therefore
+/// gets a new number, and a stored run keeps the one that it was recorded with. New runs use [`V4`](Self::V4), so code
+/// for a lower revision serves only to replay older runs. `docs/reference/kraft.md` lists the differences under "Older
+/// behaviours".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Behaviour {
-    /// `V1` with the task numbers of the preview release. It is used only to migrate a recorded run, and is never
-    /// stored.
+    /// The rules of `V1`, with tasks numbered as in the preview, the release before 1.0. It is used only to convert a
+    /// run from that release, and is never stored.
     #[doc(hidden)]
     Preview = 0,
-    /// The rules of release 1.0. `docs/reference/kraft.md` lists how the older rules differ.
+    /// The rules of Raftwerk 1.0.
     V1 = 1,
-    /// The rules of releases 1.1 and 1.2.
+    /// The rules of Raftwerk 1.1 and 1.2.
     V2 = 2,
-    /// The current rules, which agree with recordings of Kafka 4.2.1. Behaviour 3 changed only Raft.
+    /// The current rules, which agree with recordings of Kafka 4.2.1. There is no `V3`, because revision 3 changed only
+    /// the paper's Raft.
     #[default]
     V4 = 4,
-    /// The revision of a recorded run whose file names none. Opening the run replaces it with a revision that
+    /// A placeholder for a recorded run whose file has no `behaviour`. Opening the run replaces it with a revision that
     /// reproduces the recording. A replica treats it as `V4`, and it is stored as `V2`.
     Unspecified = 255,
 }
@@ -82,7 +92,7 @@ impl Rules {
         one_change: true,
     };
 
-    /// The names, as used in files, of the rules that safety depends on.
+    /// The names, as used in scenario files, of the rules that safety depends on.
     pub const NEEDED: [&'static str; 6] =
         ["one_vote", "vote_on_disk", "compare_logs", "own_epoch", "only_voters", "one_change"];
 
@@ -109,19 +119,21 @@ impl Default for Rules {
 /// The configuration of a KRaft cluster. Timeouts are in milliseconds, as in Kafka's `controller.quorum.*`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KRaftSettings {
-    /// `election.timeout.ms`: the timeout is drawn from [T, 2T - 1].
+    /// `election.timeout.ms`: with this value as T, each election timeout is drawn from [T, 2T - 1].
     pub election_timeout_ms: u32,
-    /// `fetch.timeout.ms`, which is not randomised. It also sets the check-quorum and BeginQuorumEpoch periods.
+    /// `fetch.timeout.ms`: how long a follower waits for a successful Fetch before it seeks election. It is not
+    /// randomised, and also sets the check-quorum and BeginQuorumEpoch periods.
     pub fetch_timeout_ms: u32,
-    /// `election.backoff.max.ms`: the longest election backoff after EndQuorumEpoch.
+    /// `election.backoff.max.ms`: the longest time that a follower waits to seek election after its leader has
+    /// resigned.
     pub election_backoff_max_ms: u32,
     /// `request.timeout.ms`, per connection.
     pub request_timeout_ms: u32,
     /// `retry.backoff.ms`, per connection after an error response.
     pub retry_backoff_ms: u32,
-    /// The longest time for which the leader may park a Fetch.
+    /// The longest time for which the leader may hold a Fetch while it has nothing new.
     pub fetch_max_wait_ms: u32,
-    /// `append.linger.ms`: how long the accumulator waits for more records before it is drained.
+    /// `append.linger.ms`: how long a leader buffers records, to form a batch, before it appends them to the log.
     pub linger_ms: u32,
     /// The initial observers, which fetch but start no elections. The other replicas are the initial voters.
     pub observers: ReplicaSet,
@@ -132,7 +144,7 @@ pub struct KRaftSettings {
     pub voters_from: VoterSource,
     /// `controller.quorum.auto.join.enable`: an observer asks to become a voter. Requires `observers_flush`.
     pub auto_join: bool,
-    /// The nodes whose endpoints differ from those in the initial voter set.
+    /// The nodes whose network addresses (endpoints) differ from those in the initial voter set.
     pub moved: ReplicaSet,
     /// The number of applied records between automatic snapshots; 0 disables them.
     pub snapshot_every: u32,

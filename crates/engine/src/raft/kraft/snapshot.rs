@@ -1,4 +1,7 @@
-//! Snapshots of the state machine, which replace a prefix of the log (spec 2.5 and 3.5).
+//! KRaft's snapshots of the state machine, which replace a prefix of the log (KIP-630). `catch_up.rs` has the logic.
+//!
+//! A snapshot's id is the offset after its last record and that record's *epoch* (term). A follower downloads a
+//! snapshot in chunks, with FetchSnapshot requests.
 
 use super::voter_set::VoterSet;
 use crate::raft::digest::Encoder;
@@ -14,7 +17,7 @@ pub struct Snapshot {
     pub id: EpochEnd,
     /// The contents of the state machine, sorted by key.
     pub map: Vec<(u16, u64)>,
-    /// The voter set at the end offset; `None` with kraft.version 0.
+    /// The voter set at the end offset; `None` if the voters are fixed in the configuration (a static quorum).
     pub voters: Option<VoterSet>,
 }
 

@@ -1,4 +1,8 @@
-//! The roles of a replica, and the state that survives a restart (spec 1.1 to 1.3).
+//! The roles of a KRaft replica, as in Kafka's `QuorumState`, and the state that survives a restart.
+//!
+//! KRaft adds three roles to the paper's. An *Unattached* replica has no leader to fetch from. A *Prospective* one asks
+//! for pre-votes before it starts an election. A *Resigned* one has stepped down as the leader. An *epoch* is a term,
+//! and the [parent module](super) defines Kafka's other terms.
 //!
 //! | from | to | when | epoch |
 //! | --- | --- | --- | --- |
@@ -38,7 +42,8 @@ pub struct Follower {
     pub caught_up_us: Option<u64>,
     /// The leader's end offset at the time of the last Fetch.
     pub leader_end: u64,
-    /// The directory id in the replica's last Fetch; 0 with kraft.version 0.
+    /// The directory id in the replica's last Fetch; 0 before the first, and in a static quorum that cannot be
+    /// upgraded.
     pub directory: u16,
 }
 
@@ -68,7 +73,7 @@ pub struct Tally {
 pub enum Role {
     /// Waits until it discovers a leader or its election timeout expires.
     Unattached {
-        /// The epoch's leader, if its id is known but its endpoints are not.
+        /// The epoch's leader, if its id is known but its network addresses (endpoints) are not.
         leader: Option<ReplicaId>,
     },
     /// Requests PreVotes, without incrementing its epoch.
@@ -103,7 +108,8 @@ pub enum Role {
         leader: ReplicaId,
         /// Whether the leader has responded successfully since this replica became its follower.
         has_fetched: bool,
-        /// Whether the leader has sent EndQuorumEpoch, so that the fetch timer holds the election backoff.
+        /// Whether the leader has resigned with EndQuorumEpoch. The fetch timer then measures this replica's delay
+        /// before it seeks election.
         leader_resigned: bool,
         /// The snapshot being fetched, because the leader no longer has the records that this replica needs.
         download: Option<Download>,
@@ -130,7 +136,7 @@ impl Role {
         }
     }
 
-    /// Encodes the role for a state digest.
+    /// Encodes the role for a [state digest](Encoder), a hash that verifies a replay.
     pub(super) fn encode(&self, out: &mut Encoder) {
         let option = |out: &mut Encoder, id: Option<ReplicaId>| out.u8(id.map_or(u8::MAX, |id| id.0));
         match self {
@@ -196,12 +202,12 @@ pub struct QuorumRecord {
     pub leader: Option<ReplicaId>,
     /// `votedId`.
     pub voted: Option<ReplicaId>,
-    /// `votedDirectoryId`; 0 with kraft.version 0, where a vote names only a node id.
+    /// `votedDirectoryId`; 0 in a static quorum that cannot be upgraded, where a vote names only a node id.
     pub voted_directory: u16,
 }
 
 impl QuorumRecord {
-    /// Encodes the election state for a digest.
+    /// Encodes the election state for a [digest](Encoder).
     pub fn encode(self, out: &mut Encoder) {
         out.u32(self.epoch);
         out.u8(self.leader.map_or(u8::MAX, |id| id.0));
@@ -223,9 +229,10 @@ pub struct Disk {
     pub snapshots: Vec<Arc<Snapshot>>,
     /// The initial high watermark, if a scenario sets one. A replica never persists its high watermark.
     pub high_watermark: Option<u64>,
-    /// The directory id. A replacement disk has a new one.
+    /// The directory id, which identifies this disk. A replacement disk has a new one.
     pub directory: u16,
-    /// The next correlation id. Keeping it models that connections, and their responses, do not survive a restart.
+    /// The next correlation id. Kafka does not persist it, but a restart closes its connections. Here the ids continue
+    /// instead, so that a response to an old request cannot match a new one.
     pub correlation: u32,
 }
 
@@ -245,7 +252,7 @@ impl Disk {
         Self { directory: self.directory + 1, correlation: self.correlation, ..Self::default() }
     }
 
-    /// Encodes the disk for a state digest.
+    /// Encodes the disk for a [state digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         self.quorum.encode(out);
         self.log.encode(out);

@@ -1,4 +1,5 @@
-//! Checks that each illegal role transition fails an assertion (spec 1.3).
+//! Checks that each illegal transition between KRaft's roles fails an assertion. `state.rs` explains the roles and has
+//! the table of legal transitions.
 
 use super::replica::KRaftReplica;
 use super::{Cause, Disk, KRaftSettings, QuorumRecord};
@@ -8,6 +9,7 @@ use crate::raft::projection::RoleKind;
 use crate::raft::replica::Replica;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+/// A source of randomness that always returns 0.
 struct Zero;
 
 impl Random for Zero {
@@ -41,6 +43,7 @@ fn is_illegal(id: u8, disk: &Disk, transition: impl FnOnce(&mut KRaftReplica, &m
 
 const CAUSE: Cause = Cause::HigherEpoch;
 
+/// Makes replica 0 the leader, and then runs `transition`.
 fn leader(disk: Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) {
     with(0, disk, |replica, cx| {
         replica.become_prospective(CAUSE, cx);
@@ -118,6 +121,7 @@ fn illegal_transitions_panic_from_resigned() {
     with(0, resigned.clone(), |replica, _| assert_eq!(replica.role().kind(), RoleKind::Resigned));
     assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_unattached(6, CAUSE, cx)));
     assert!(is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(0), CAUSE, cx)));
-    // This transition is allowed, although it should not be (KAFKA-18379). No message can trigger it.
+    // As in Kafka, a Resigned replica may follow another leader of its own epoch, although that should be illegal
+    // (KAFKA-18379). No message can trigger it.
     assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(1), CAUSE, cx)));
 }

@@ -1,6 +1,8 @@
-//! Role transitions, and the timers and persistent state that change with them (spec 1.3).
+//! The transitions between KRaft's roles, and the timers and persistent state that change with them. They follow
+//! Kafka's `QuorumState`.
 //!
-//! Each transition asserts its preconditions. `state` has the table of legal transitions.
+//! Each transition asserts its preconditions. `state.rs` explains each [`Role`], and has the table of legal
+//! transitions. The [parent module](super) defines Kafka's terms, such as *epoch* (term).
 
 use super::message::Successors;
 use super::note::{Cause, Note};
@@ -17,10 +19,11 @@ use crate::raft::projection::RoleKind;
 use crate::raft::request::{ChangeError, Fault};
 
 impl KRaftReplica {
-    /// Writes the election state to disk.
+    /// Writes the election state to disk: the epoch, the leader and the vote.
     pub(super) fn persist(&mut self, cx: &mut Cx<'_>) {
         let leader = self.leader();
-        // A leader's own vote is not persisted (spec 1.1). KAFKA-18389 would change this.
+        // Like Kafka 4.2, a leader stores its id as the leader and no longer stores its vote for itself. This is safe,
+        // because it restarts as Resigned and grants no vote in that epoch. KAFKA-18389 proposes to keep the vote.
         let is_kept = leader != Some(self.id) && cx.settings.rules.vote_on_disk;
         let voted = self.voted.filter(|_| is_kept);
         let voted_directory = if voted.is_some() { self.voted_directory } else { 0 };
@@ -39,19 +42,19 @@ impl KRaftReplica {
         cx.notify();
     }
 
-    /// Arms the election timer with a timeout drawn uniformly from [T, 2T - 1] milliseconds. During a shutdown the
-    /// timeout would be ignored, so the timer is disarmed instead (spec 1.5).
+    /// Arms the election timer with a timeout drawn uniformly from [T, 2T - 1] milliseconds, where T is
+    /// `election_timeout_ms`. During a shutdown the timeout would be ignored, so the timer is disarmed instead.
     pub(super) fn arm_election(&mut self, cx: &mut Cx<'_>) {
         if self.is_shutting_down() {
             cx.disarm(&mut self.timers, ELECTION);
             return;
         }
-        let t = cx.settings.election_timeout_ms;
-        let timeout_ms = u64::from(t) + u64::from(cx.random.below(Purpose::Election, t));
+        let min_ms = cx.settings.election_timeout_ms;
+        let timeout_ms = u64::from(min_ms) + u64::from(cx.random.below(Purpose::Election, min_ms));
         cx.arm(&mut self.timers, ELECTION, timeout_ms * MICROS_PER_MILLI);
     }
 
-    /// Discards a leader's timers, pending requests and volatile state (spec 1.3).
+    /// Discards a leader's timers, pending requests and volatile state.
     fn leave_leadership(&mut self, cx: &mut Cx<'_>) {
         applied!(rulebook::ABORT_REQUESTS);
         self.accumulator.clear();
@@ -90,7 +93,7 @@ impl KRaftReplica {
 
     pub(super) fn become_unattached(&mut self, epoch: u32, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
-        let carries_timer = match &self.role {
+        let keeps_deadline = match &self.role {
             Role::Unattached { .. } | Role::Candidate { .. } | Role::Resigned { .. } => true,
             Role::Prospective { .. } => cause != Cause::MajorityRefused,
             Role::Leader { .. } | Role::Follower { .. } => false,
@@ -113,7 +116,7 @@ impl KRaftReplica {
         self.disarm_following(cx);
         if !self.is_voter() {
             cx.disarm(&mut self.timers, ELECTION);
-        } else if carries_timer {
+        } else if keeps_deadline {
             cx.rearm(&mut self.timers, ELECTION);
         } else {
             self.arm_election(cx);
@@ -123,7 +126,8 @@ impl KRaftReplica {
         self.note_role(from, cause, cx);
     }
 
-    /// Records and persists a vote. `directory` is the candidate's directory id, or 0 with kraft.version 0.
+    /// Records and persists a vote. `directory` is the candidate's directory id (its disk), or 0 if its request named
+    /// none.
     pub(super) fn add_vote(&mut self, candidate: ReplicaId, directory: u16, cx: &mut Cx<'_>) {
         assert!(self.voted.is_none() && candidate != self.id, "a second vote in epoch {}", self.epoch);
         let role = self.role.kind();
@@ -210,7 +214,8 @@ impl KRaftReplica {
 
     pub(super) fn become_resigned(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         if self.behaviour >= Behaviour::V4 {
-            // The listener task runs too late for the last commit, because a resigned leader has no high watermark.
+            // Apply the committed records now. The task that normally does so would run after the high watermark is
+            // cleared below.
             self.update_listener(cx);
         }
         let from = self.role.kind();
@@ -218,7 +223,7 @@ impl KRaftReplica {
             panic!("Resigned from {from:?}");
         };
         let mut others: Vec<_> = self.voters.others(self.id).iter().collect();
-        // Highest end offset first, unknown offsets last, ties by ascending id (spec 2.3).
+        // Rank the preferred successors: highest end offset first, unknown offsets last, and ties by ascending id.
         others.sort_by_key(|id: &ReplicaId| {
             let known = followers.get(*id).and_then(|follower| follower.end_offset);
             (std::cmp::Reverse(known), *id)
@@ -259,8 +264,7 @@ impl KRaftReplica {
         self.fail_parked(cx);
     }
 
-    /// Ends a failed PreVote. The replica becomes Follower if it can reach a known leader, and otherwise Unattached
-    /// (spec 1.3).
+    /// Ends a failed PreVote. The replica becomes Follower if it can reach a known leader, and otherwise Unattached.
     pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         applied!(rulebook::PRE_VOTE_FAILED);
         let is_reachable = |leader| match self.behaviour {
@@ -275,7 +279,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Adopts the epoch and leader in a message, which may change the role (spec 2.1).
+    /// Adopts the epoch and leader in a message, which may change the role.
     ///
     /// Follows `KafkaRaftClient.maybeTransition`.
     pub(super) fn maybe_transition(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {

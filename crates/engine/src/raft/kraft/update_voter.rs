@@ -1,7 +1,17 @@
-//! A follower's periodic check of its own entry in the voter set: UpdateRaftVoter and auto-join (KIP-853; spec 2.6).
+//! A KRaft follower's periodic check of its own entry in the voter set (KIP-853).
 //!
-//! In Kafka, the end of the period does not wake the client, which notices it at its next poll. A replica here is
-//! polled more often, so from behaviour 4 on it postpones the check until an event that would wake Kafka's client.
+//! The *update period* lasts one fetch timeout. When it ends, the follower sends the leader a request if one is needed:
+//!
+//! - A voter sends UpdateRaftVoter if its listed network address is outdated. If the voter set is still fixed in the
+//!   configuration, it does so to report its *directory id*, the id of its disk.
+//! - A non-voter (*observer*) with *auto-join* enabled sends AddRaftVoter for itself. If the voter set lists its
+//!   previous disk, it first sends RemoveRaftVoter for that.
+//!
+//! In Kafka, the end of the period does not wake the follower, which notices it only when a message or another timeout
+//! does. A replica here is polled more often, so it postpones the check until such an event.
+//!
+//! [`Behaviour`] is the revision of the simulated rules. New runs use `V4`, and the code for lower revisions only
+//! replays older runs.
 
 use super::message::{Answer, Body, Change, ChangeKind, ErrorCode};
 use super::note::Note;
@@ -16,7 +26,7 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::timers::{Timer, TimerKind};
 
 impl KRaftReplica {
-    /// Starts the period of a new follower.
+    /// Starts the update period when the replica becomes a follower.
     pub(super) fn start_update_period(&mut self, cx: &mut Cx<'_>) {
         let Some(membership) = &mut self.membership else { return };
         if self.behaviour >= Behaviour::V4 {
@@ -37,7 +47,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Makes the check due if the period has ended. Every inbound message does this.
+    /// Makes the check due if the update period has ended. This is called for every inbound message, because a message
+    /// would wake Kafka's follower.
     #[inline]
     pub(super) fn notice_update_period(&mut self) {
         if self.update_period() == UpdatePeriod::Expired && self.behaviour >= Behaviour::V4 {
@@ -73,7 +84,8 @@ impl KRaftReplica {
         true
     }
 
-    /// The check as it runs before behaviour 4: just before a Fetch to the leader. Returns true if a request was sent.
+    /// Runs the check for a replay under the rules before [`Behaviour::V4`], where it replaces a Fetch to the leader.
+    /// Returns true if a request was sent.
     pub(super) fn update_voter_before_fetch(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.behaviour >= Behaviour::V4 || self.update_period() == UpdatePeriod::Running {
             return false;
@@ -97,8 +109,9 @@ impl KRaftReplica {
             return is_handled;
         }
         if !matches!(response.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
-            // Kafka backs off and fetches from a random bootstrap server. If the leader is one of those servers, the
-            // simulation selects it by skipping the backoff.
+            // After a failed update, Kafka backs off from the leader and fetches from a random bootstrap server (a
+            // configured contact node). If the leader is also such a server, the simulation treats it as the one
+            // selected, and so skips the backoff.
             return self.behaviour < Behaviour::V4 || self.has_bootstrap_connection_to_leader(cx);
         }
         if let Some(membership) = &mut self.membership {
@@ -116,7 +129,7 @@ impl KRaftReplica {
             && self.leader().is_some_and(|leader| servers.contains(leader))
     }
 
-    /// Whether one of the timers that Kafka's follower waits for has expired.
+    /// Whether a timeout would wake Kafka's follower now, so that it would notice the end of the update period.
     fn is_woken_by_timer(&self, cx: &Cx<'_>) -> bool {
         let any_expired =
             |kind, peers: ReplicaSet| peers.iter().any(|peer| self.timers.is_expired(Timer::of(kind, peer), cx.now_us));
@@ -146,7 +159,8 @@ impl KRaftReplica {
         if self.is_voter() {
             return listed.filter(|info| info.listeners != self.listeners).map(|_| update);
         }
-        // A node that was formatted without voters learns kraft.version together with the first voter set.
+        // Auto-join requires knowing that the quorum is dynamic. A node that started without a voter set learns this
+        // when it fetches its first one.
         let knows_version = self.behaviour < Behaviour::V4 || !self.voters.all().is_empty();
         if !cx.settings.auto_join || !cx.settings.observers_flush || !knows_version {
             return None;

@@ -1,4 +1,8 @@
-//! Vote and PreVote (spec 1.6; KIP-595, KIP-996).
+//! KRaft's elections: the handlers of the Vote request and its response (KIP-595).
+//!
+//! Vote corresponds to the paper's RequestVote, and an *epoch* to its term. With the flag `pre_vote`, the same request
+//! only asks whether the sender could win, and does not bind the voter (KIP-996). `state.rs` explains each [`Role`],
+//! and the [parent module](super) defines Kafka's other terms.
 
 use super::message::{Address, Body, ErrorCode};
 use super::note::{Cause, Note, Refusal};
@@ -22,16 +26,18 @@ impl KRaftReplica {
         pre_vote: bool,
         cx: &mut Cx<'_>,
     ) -> Body {
-        let legal_last = if pre_vote { last.0 <= epoch } else { last.0 < epoch };
+        let (last_epoch, last_offset) = last;
+        // A candidate has incremented its epoch, so its log has no record of that epoch yet.
+        let is_last_epoch_valid = if pre_vote { last_epoch <= epoch } else { last_epoch < epoch };
         let (Ok(request_epoch), Ok(last_epoch), Ok(last_offset)) =
-            (u32::try_from(epoch), u32::try_from(last.0), u64::try_from(last.1))
+            (u32::try_from(epoch), u32::try_from(last_epoch), u64::try_from(last_offset))
         else {
             let none = LogEnd { epoch: 0, end: 0 };
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, none, ErrorCode::InvalidRequest, cx);
         };
         let theirs = LogEnd { epoch: last_epoch, end: last_offset };
         // A replica never requests its own vote.
-        if !legal_last || from == self.id {
+        if !is_last_epoch_valid || from == self.id {
             return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
         if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch])
@@ -39,7 +45,7 @@ impl KRaftReplica {
             return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if request_epoch > self.epoch {
-            // A Vote or PreVote request names no leader, so the replica becomes Unattached (spec 1.3).
+            // A Vote or PreVote request names no leader, so the replica becomes Unattached.
             self.maybe_transition(request_epoch, None, cx);
         }
         if !self.check_voter_key(address) {
@@ -65,7 +71,8 @@ impl KRaftReplica {
         Body::VoteResponse { answer: self.answer(ErrorCode::None), granted: true }
     }
 
-    /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it (spec 1.6).
+    /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it. Corresponds to
+    /// `canGrantVote` in Kafka's role classes.
     fn refusal(&self, from: ReplicaId, directory: u16, theirs: LogEnd, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;
@@ -81,13 +88,13 @@ impl KRaftReplica {
         };
         let one_vote = |is_free: bool| {
             if self.voted == Some(from) && !is_same_disk {
-                let (ids, voted) = (self.voted, self.voted_directory);
+                let (voted_id, voted_directory) = (self.voted, self.voted_directory);
                 check!(
                     rulebook::ONE_VOTE,
                     is_free,
-                    ["votedId" = ids],
+                    ["votedId" = voted_id],
                     ["replicaId" = from],
-                    ["directoryId" = directory, "votedDirectoryId" = voted]
+                    ["directoryId" = directory, "votedDirectoryId" = voted_directory]
                 )
             } else {
                 check!(rulebook::ONE_VOTE, is_free, ["votedId" = self.voted], ["replicaId" = from])
@@ -144,7 +151,7 @@ impl KRaftReplica {
         Body::VoteResponse { answer: self.answer(error), granted: false }
     }
 
-    /// Counts a Vote or PreVote response. Returns true, as the connection never backs off.
+    /// Counts a Vote or PreVote response. Always returns true, which tells the caller that no retry backoff is needed.
     ///
     /// Follows `KafkaRaftClient.handleVoteResponse`.
     pub(super) fn on_vote_response(&mut self, from: ReplicaId, granted: bool, cx: &mut Cx<'_>) -> bool {

@@ -1,11 +1,14 @@
-//! The voter set, and its history in the log (KIP-853; spec 1.1 and 3.4).
+//! KRaft's voter set, which the paper calls the configuration, and its history in the log (KIP-853).
 //!
-//! With kraft.version 0, the voter set is static and configured identically on every node. With version 1, each change
-//! is a voters record, and a replica uses the latest one in its log, committed or not. A voter is then identified by
-//! its *key*, a node id and a directory id, so a node with a new disk is a different replica.
+//! The cluster's feature level `kraft.version` selects one of two kinds. With version 0, the voter set is static and
+//! configured identically on every node. With version 1, each change is a voters record, and a replica uses the latest
+//! one in its log, committed or not. A voter is then identified by its *key*, a node id and the *directory id* of its
+//! disk, so a node with a new disk is a different replica.
 //!
 //! Kafka writes the whole voter set into each record. To keep entries small, a record here has the node ids of all
 //! voters but the key of only the one that changed. The other keys come from earlier records.
+//!
+//! A disk is *formatted* before its first use, which can give it the initial voters of a version 1 cluster.
 
 use super::settings::Behaviour;
 use crate::raft::digest::Encoder;
@@ -20,7 +23,8 @@ pub(super) const SUPPORTED_VERSION: u8 = 1;
 pub struct VoterInfo {
     /// The voter's directory id; 0 if unknown.
     pub directory: u16,
-    /// A version number that represents the voter's endpoints. It is incremented when the node's address changes.
+    /// A version number that represents the voter's network addresses (endpoints). It is incremented when the node's
+    /// address changes.
     pub listeners: u8,
 }
 
@@ -84,20 +88,22 @@ pub(super) struct Membership {
     origin: Origin,
     /// The offset of each voters record, and the resulting voter set.
     changes: Vec<(u64, VoterSet)>,
-    /// With kraft.version 0: the voters with the keys that they have reported to this leader, once one has.
+    /// With kraft.version 0: the voters with the keys that they have reported to this leader for an upgrade. `None`
+    /// before the first report.
     reported: Option<VoterSet>,
     /// With kraft.version 0: the epoch in which the leader accepted this replica's UpdateRaftVoter.
     pub(super) updated_epoch: Option<u32>,
     pub(super) period: UpdatePeriod,
 }
 
-/// The state of the period after which a follower checks its own entry in the voter set.
+/// The state of the period after which a follower checks its own entry in the voter set; see `update_voter.rs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum UpdatePeriod {
     #[default]
     Running = 0,
     Expired = 1,
-    /// The period has expired, and the follower has woken since. Used from behaviour 4 on.
+    /// The period has expired, and a message or a timeout has since woken the follower, so the check is due. Revisions
+    /// of the rules before [`Behaviour::V4`] do not use this state.
     Noticed = 2,
 }
 
@@ -147,9 +153,11 @@ impl Membership {
         self.changes.last().map_or(&self.base, |(_, voters)| voters)
     }
 
-    /// The entry in which the leader of a static quorum stores a voter's key for the upgrade.
+    /// The entry in which the leader of a static quorum stores the key that a voter reports. An upgrade to
+    /// kraft.version 1 needs all these keys.
     ///
-    /// Before behaviour 4, this is the voter set in use, so a reported key also excludes the node's later disks.
+    /// When an older run is replayed, under rules before [`Behaviour::V4`], the key is stored in the voter set in use.
+    /// The node then stops counting as a voter if it replaces its disk.
     pub(super) fn reported_info(&mut self, id: ReplicaId, behaviour: Behaviour) -> Option<&mut VoterInfo> {
         if behaviour < Behaviour::V4 {
             return self.base.0.get_mut(id);

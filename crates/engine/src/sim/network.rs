@@ -248,8 +248,10 @@ impl Network {
     /// flight or already has a copy.
     #[inline]
     pub fn duplicate(&mut self, from: ReplicaId, to: ReplicaId, number: u32, after_us: u64) -> bool {
-        let Some((key, flight)) =
-            self.find(from, to, number, false).and_then(|handle| self.flights.get(handle)).map(|(key, flight)| (key, flight.clone()))
+        let Some((key, flight)) = self
+            .find(from, to, number, false)
+            .and_then(|handle| self.flights.get(handle))
+            .map(|(key, flight)| (key, flight.clone()))
         else {
             return false;
         };
@@ -458,7 +460,10 @@ impl Network {
     pub fn has_link(&self, from: ReplicaId, to: ReplicaId) -> bool {
         let is_node = |id: ReplicaId| id.0 < self.replicas;
         let is_endpoint = |id: ReplicaId| is_node(id) || client_number(id).is_some();
-        is_endpoint(from) && is_endpoint(to) && (is_node(from) || is_node(to)) && self.index(from, to) < self.links.len()
+        is_endpoint(from)
+            && is_endpoint(to)
+            && (is_node(from) || is_node(to))
+            && self.index(from, to) < self.links.len()
     }
 
     #[must_use]
@@ -476,7 +481,13 @@ impl Network {
             out.u64(link.random.drawn());
             out.bool(link.is_cut);
             let conditions = link.conditions;
-            for part in [conditions.latency_min_us, conditions.latency_max_us, conditions.loss_ppm, conditions.duplicate_ppm, conditions.reorder_ppm] {
+            for part in [
+                conditions.latency_min_us,
+                conditions.latency_max_us,
+                conditions.loss_ppm,
+                conditions.duplicate_ppm,
+                conditions.reorder_ppm,
+            ] {
                 out.u32(part);
             }
         }

@@ -150,7 +150,8 @@ impl RuleOptions {
         if self.variants == 0 && self.quorum.is_none() {
             return standard;
         }
-        let variant = self.variants().find(|variant| variant.is_replacement() && std::ptr::eq(variant.standard_rule(), standard));
+        let variant =
+            self.variants().find(|variant| variant.is_replacement() && std::ptr::eq(variant.standard_rule(), standard));
         let for_quorum = || {
             QUORUM_RULES
                 .iter()

@@ -536,7 +536,8 @@ impl Replica for ClassicReplica {
                 if usize::from(count) > BATCH_ENTRIES {
                     return Err(AppendError::TooLarge { count }.into());
                 }
-                let commands = (0..count).map(|position| Payload::Set { key, value: value.wrapping_add(position.into()) });
+                let commands =
+                    (0..count).map(|position| Payload::Set { key, value: value.wrapping_add(position.into()) });
                 self.append_commands(commands, cx);
                 Ok(Some(self.last_index() - 1))
             }

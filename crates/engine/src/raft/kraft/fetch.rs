@@ -337,7 +337,10 @@ impl KRaftReplica {
                         return true;
                     }
                     if self.high_watermark.is_none_or(|known| to > known) {
-                        applied!(rulebook::FOLLOWER_WATERMARK, ["highWatermark" = leader_high_watermark, "logEndOffset" = end_offset]);
+                        applied!(
+                            rulebook::FOLLOWER_WATERMARK,
+                            ["highWatermark" = leader_high_watermark, "logEndOffset" = end_offset]
+                        );
                         self.high_watermark = Some(to);
                         self.max_high_watermark = self.max_high_watermark.max(to);
                         cx.notify();

@@ -150,7 +150,11 @@ impl ClientState {
 
     /// The timer that fires first. Its deadline is [`NEVER`] if none is armed.
     pub(in crate::sim) fn first_timer(&self) -> (u64, ClientTimer) {
-        if self.next_write_us < self.request_deadline_us { (self.next_write_us, ClientTimer::Next) } else { (self.request_deadline_us, self.request_timer) }
+        if self.next_write_us < self.request_deadline_us {
+            (self.next_write_us, ClientTimer::Next)
+        } else {
+            (self.request_deadline_us, self.request_timer)
+        }
     }
 
     /// Whether the timer is armed, and has been armed exactly `number` times.
@@ -275,7 +279,8 @@ impl ClientState {
                     self.tally.skipped += 1;
                     effects.push(ClientEffect::Note(ClientNote::Skipped));
                 } else {
-                    let value = if self.options.writes == Writes::Set { u64::from(self.last_request_number) + 1 } else { 1 };
+                    let value =
+                        if self.options.writes == Writes::Set { u64::from(self.last_request_number) + 1 } else { 1 };
                     self.write(u16::from(client) + 1, value, now_us, effects);
                 }
             }
@@ -361,10 +366,7 @@ impl ClientState {
                 }
             }
             // Only the response to the latest attempt may redirect the client.
-            _ if !is_current
-                || reply.attempt + 1 != request.attempts
-                || self.request_timer != ClientTimer::Timeout =>
-            {
+            _ if !is_current || reply.attempt + 1 != request.attempts || self.request_timer != ClientTimer::Timeout => {
                 effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
             status => {

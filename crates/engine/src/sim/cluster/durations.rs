@@ -205,7 +205,8 @@ impl Sim {
     fn start_work(&mut self, id: ReplicaId, work: Work) -> Option<Work> {
         let (now_us, workload) = (self.now_us(), &self.workloads[id.index()]);
         let work = Work { start_us: now_us, ..work };
-        let end_us = Some(workload.end_us(&work, self.sync_interval_us(id) > 0, now_us)).filter(|&end_us| end_us > now_us)?;
+        let end_us =
+            Some(workload.end_us(&work, self.sync_interval_us(id) > 0, now_us)).filter(|&end_us| end_us > now_us)?;
         let is_blocking = work.kind != WorkKind::Sync || !workload.is_background();
         let (entries, duration_us) = (work.entries, end_us - now_us);
         self.note(id, ExtendedNote::WorkStarted { work: work.kind, entries, duration_us, is_blocking });
@@ -219,7 +220,8 @@ impl Sim {
             return false;
         }
         let image = Image::new(self.written(id), workload.last_write);
-        let entries = image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
+        let entries =
+            image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
         match self.start_work(id, unstarted(WorkKind::Sync, workload.last_writer, entries)) {
             Some(work) => self.workloads[id.index()].sync = Some((work, image)),
             None => self.workloads[id.index()].synced = image,
@@ -230,7 +232,9 @@ impl Sim {
     /// Starts the next queued apply or snapshot. Returns false if there is none, or if the node is busy.
     fn start_remaining(&mut self, id: ReplicaId) -> bool {
         let workload = &mut self.workloads[id.index()];
-        let Some(work) = workload.busy().is_none().then(|| workload.remaining.pop_front()).flatten() else { return false };
+        let Some(work) = workload.busy().is_none().then(|| workload.remaining.pop_front()).flatten() else {
+            return false;
+        };
         self.workloads[id.index()].running = self.start_work(id, work);
         true
     }
@@ -241,7 +245,8 @@ impl Sim {
         let workload = &self.workloads[id.index()];
         let is_slow = workload.durations.sync_us > 0 || workload.stalled_until_us > self.now_us();
         let is_limited = !workload.is_synced() || is_slow && self.sync_interval_us(id) == 0;
-        let (end, is_background) = (if is_limited { workload.synced.matching_end } else { u64::MAX }, workload.is_background());
+        let (end, is_background) =
+            (if is_limited { workload.synced.matching_end } else { u64::MAX }, workload.is_background());
         self.with_raft_client(id, |client, env| {
             if client.replica_mut().0.set_sync_limit(end, is_background) {
                 client.queue_poll(env);

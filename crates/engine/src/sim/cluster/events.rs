@@ -130,7 +130,11 @@ impl Sim {
             }
         }
         let flights = self.network.flights();
-        events.extend(flights.map(|(key, _)| NextEvent { at_us: key.at_us, replica: key.to, name: delivery_name(key) }));
+        events.extend(flights.map(|(key, _)| NextEvent {
+            at_us: key.at_us,
+            replica: key.to,
+            name: delivery_name(key),
+        }));
         // Overdue events normally all count as due now. With slow work, tasks that have had to wait keep the order of
         // their original due times.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };

@@ -63,14 +63,18 @@ impl Sim {
     /// as well, so a node whose disk was replaced may no longer count.
     #[must_use]
     pub fn is_voter(&self, id: ReplicaId) -> bool {
-        self.best_informed().map_or_else(|| self.voters().contains(id), |replica| replica.counts_as_voter(id, self.directory(id)))
+        self.best_informed()
+            .map_or_else(|| self.voters().contains(id), |replica| replica.counts_as_voter(id, self.directory(id)))
     }
 
     /// The replica whose view of the configuration is reported: the leader, or else the running replica with the most
     /// up-to-date log among those that know a configuration.
     fn best_informed(&self) -> Option<&AnyReplica> {
-        let informed = self.ids().filter_map(|id| self.replica(id)).filter(|replica| !replica.votes().voters.all().is_empty());
-        self.leader().and_then(|(id, _)| self.replica(id)).or_else(|| informed.max_by_key(|replica| replica.log().last()))
+        let informed =
+            self.ids().filter_map(|id| self.replica(id)).filter(|replica| !replica.votes().voters.all().is_empty());
+        self.leader()
+            .and_then(|(id, _)| self.replica(id))
+            .or_else(|| informed.max_by_key(|replica| replica.log().last()))
     }
 
     /// The id with which KRaft tells a node's disk from a replacement (the directory id of KIP-853). Always 0 in Raft.

@@ -3,7 +3,7 @@
 //! Each submodule adds one group of methods. Start with `step`, the main loop. The [`sim`](crate::sim#terms) module
 //! defines the terms, such as step, event and task.
 
-mod acts;
+mod actions;
 mod backups;
 mod digests;
 mod disks;
@@ -11,7 +11,7 @@ mod durations;
 mod effects;
 mod events;
 mod inspect;
-mod mail;
+mod messages;
 mod node_work;
 mod nodes;
 mod periodic_sync;
@@ -121,7 +121,11 @@ impl Clone for Scratch {
     /// Copies only the two encoders. In the middle of a step they hold bytes that have not been hashed yet, and a clone
     /// needs those to compute the same digests.
     fn clone(&self) -> Self {
-        Self { protocol_encoder: self.protocol_encoder.clone(), run_encoder: self.run_encoder.clone(), ..Self::default() }
+        Self {
+            protocol_encoder: self.protocol_encoder.clone(),
+            run_encoder: self.run_encoder.clone(),
+            ..Self::default()
+        }
     }
 }
 

@@ -30,7 +30,8 @@ impl Sim {
     #[must_use]
     pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
         let replica = self.replica(id)?;
-        let periodic = self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
+        let periodic =
+            self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
         let end = match (periodic, self.workloads.get(id.index())) {
             (Some(sync), _) => replica.log().shared_end(sync.disk.log()),
             (None, Some(workload)) if !workload.is_synced() => replica.log().shared_end(workload.synced.disk.log()),
@@ -64,7 +65,8 @@ impl Sim {
             disk: self.disk_settings(id),
             stalled_until_us: self.stalled_until_us(id, now_us),
             busy: self.busy(id),
-            background_sync: workload.and_then(|workload| workload.sync_work().filter(|&work| Some(work) != workload.busy())),
+            background_sync: workload
+                .and_then(|workload| workload.sync_work().filter(|&work| Some(work) != workload.busy())),
             ready,
             scheduled,
             inbox: client.map_or(0, |client| client.inbox_len()),

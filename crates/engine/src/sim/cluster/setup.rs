@@ -36,7 +36,8 @@ impl Sim {
             (0..log.end_offset()).filter_map(|offset| Some((log.get(offset)?.epoch, offset))).collect()
         };
         let mut settings = SimSettings::clone(&self.settings);
-        let distinct = Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
+        let distinct =
+            Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
         for disk in &mut settings.disks {
             for entry in entries(&std::mem::take(disk.log_mut())) {
                 let value = distinct.partition_point(|&other| other <= entry) as u64;

@@ -177,7 +177,8 @@ impl Sim {
         let reserved = self.with_driver(id, |driver, time, _, _| driver.reserve_for_message(time)).flatten();
         let Some((polls_first, first_number)) = reserved else { return Err(message) };
         if polls_first {
-            let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first_number, env, faults));
+            let polled =
+                self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first_number, env, faults));
             let Some((completed, is_quiet)) = polled else { return Err(message) };
             if !is_quiet {
                 // The poll may have queued new tasks, which must run before the message.

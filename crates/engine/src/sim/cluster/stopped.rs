@@ -26,8 +26,9 @@ impl StoppedExecutor {
         // A graceful shutdown has already emptied the queue. The dropped timer tasks can still be recovered from the
         // armed timers, but their numbers cannot.
         if client.ended().is_some() && client.settings().form == Form::SeparateEvents {
-            let timers =
-                client.waking().map(|(timer, state)| (client.clock().global_us(state.at_us), 0, TaskKind::Timer(timer)));
+            let timers = client
+                .waking()
+                .map(|(timer, state)| (client.clock().global_us(state.at_us), 0, TaskKind::Timer(timer)));
             dropped.extend(timers);
         }
         Self { count: client.executor().counters().1, idle: client.empty_polls(), last: driver.last_ran(), dropped }

@@ -50,13 +50,18 @@ impl Sim {
             NetworkMessage::Peer(message) if message.serves_records() && workload.has_just_written => {
                 withheld.awaits_task = false;
             }
-            NetworkMessage::Peer(message) if !workload.is_synced() && message.acknowledged_end() > synced.matching_end => {
+            NetworkMessage::Peer(message)
+                if !workload.is_synced() && message.acknowledged_end() > synced.matching_end =>
+            {
                 let wait_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
-                let partial = message.acknowledging(synced.disk.log(), synced.matching_end).filter(|_| workload.is_background());
+                let partial =
+                    message.acknowledging(synced.disk.log(), synced.matching_end).filter(|_| workload.is_background());
                 withheld.awaited_write = workload.last_write;
-                withheld.fallback = wait_us
-                    .zip(partial)
-                    .map(|(wait_us, partial)| Fallback { at_us: self.now_us() + wait_us, end_offset: synced.matching_end, message: NetworkMessage::Peer(partial) });
+                withheld.fallback = wait_us.zip(partial).map(|(wait_us, partial)| Fallback {
+                    at_us: self.now_us() + wait_us,
+                    end_offset: synced.matching_end,
+                    message: NetworkMessage::Peer(partial),
+                });
             }
             NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
         }
@@ -78,7 +83,8 @@ impl Sim {
         let (now_us, workload) = (self.now_us(), &self.workloads[from.index()]);
         let synced_write = workload.synced.write;
         withheld.awaits_task &= workload.busy().is_some();
-        if let Some(Fallback { end_offset, message: partial, .. }) = withheld.fallback.take_if(|fallback| fallback.at_us <= now_us)
+        if let Some(Fallback { end_offset, message: partial, .. }) =
+            withheld.fallback.take_if(|fallback| fallback.at_us <= now_us)
             && withheld.awaited_write > synced_write
         {
             (withheld.message, withheld.awaited_write) = (partial, 0);
@@ -95,7 +101,8 @@ impl Sim {
     pub(super) fn release_withheld(&mut self, id: ReplicaId) {
         let all = std::mem::take(&mut self.workloads[id.index()].withheld);
         let count = all.len();
-        let still_waiting: Vec<Withheld> = all.into_iter().filter_map(|withheld| self.send_if_free(id, withheld)).collect();
+        let still_waiting: Vec<Withheld> =
+            all.into_iter().filter_map(|withheld| self.send_if_free(id, withheld)).collect();
         if let Ok(messages @ 1..) = u32::try_from(count - still_waiting.len()) {
             self.note(id, ExtendedNote::MessagesReleased { messages });
         }

@@ -184,7 +184,9 @@ impl Workload {
         }
         out.bool(self.is_background());
         out.bool(self.has_backlog);
-        for number in [self.stalled_until_us, self.last_work_end_us, self.last_write, self.barrier_write, self.last_writer.0] {
+        for number in
+            [self.stalled_until_us, self.last_work_end_us, self.last_write, self.barrier_write, self.last_writer.0]
+        {
             out.u64(number);
         }
         self.synced.encode(out);

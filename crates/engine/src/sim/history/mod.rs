@@ -517,7 +517,12 @@ impl History {
         self.marks.extend(marks);
         let violations = self.now.violations().iter().rev().take_while(|violation| violation.step == step);
         let at_us = self.now.now_us();
-        self.marks.extend(violations.map(|violation| Mark { step, at_us, replica: violation.replica, what: MarkKind::Broken }));
+        self.marks.extend(violations.map(|violation| Mark {
+            step,
+            at_us,
+            replica: violation.replica,
+            what: MarkKind::Broken,
+        }));
     }
 
     /// The marks for the part of an unfinished step that has run. They must be collected before an action interrupts

@@ -13,7 +13,12 @@ pub(super) struct LeaderCompleteness {
 }
 
 impl LeaderCompleteness {
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, ever_committed: &Committed, found: &mut Vec<Violation>) {
+    pub(super) fn check(
+        &mut self,
+        changed: &ChangedReplica<'_>,
+        ever_committed: &Committed,
+        found: &mut Vec<Violation>,
+    ) {
         let ChangedReplica { status, log, .. } = *changed;
         if status.role != RoleKind::Leader || status.epoch <= self.leader_epoch {
             return;

@@ -27,21 +27,35 @@ pub(super) struct LinearizableReads {
 /// do not change what a read returns.
 fn client_writes_end(ever_committed: &Committed, end: u64) -> u64 {
     let is_client_write = |entry: &u64| {
-        ever_committed.log.get(*entry).is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
+        ever_committed
+            .log
+            .get(*entry)
+            .is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
     };
     (0..end).rev().find(is_client_write).map_or(0, |last| last + 1)
 }
 
 impl LinearizableReads {
     /// Records a read that was submitted when all entries before `committed_end` were committed.
-    pub(super) fn on_submitted(&mut self, ticket: u32, replica: ReplicaId, committed_end: u64, ever_committed: &Committed) {
+    pub(super) fn on_submitted(
+        &mut self,
+        ticket: u32,
+        replica: ReplicaId,
+        committed_end: u64,
+        ever_committed: &Committed,
+    ) {
         let required_end = client_writes_end(ever_committed, committed_end).max(self.observed_end);
         self.pending.push(PendingRead { ticket, replica, required_end });
     }
 
     /// Records a response that reflects the entries before `offset`. For a stale read, returns the replica and the
     /// offset of the last entry that it missed.
-    pub(super) fn on_response(&mut self, ticket: u32, offset: u64, ever_committed: &Committed) -> Option<(ReplicaId, u64)> {
+    pub(super) fn on_response(
+        &mut self,
+        ticket: u32,
+        offset: u64,
+        ever_committed: &Committed,
+    ) -> Option<(ReplicaId, u64)> {
         let index = self.pending.iter().position(|read| read.ticket == ticket)?;
         let PendingRead { replica, required_end, .. } = self.pending.remove(index);
         self.observed_end = self.observed_end.max(client_writes_end(ever_committed, offset));

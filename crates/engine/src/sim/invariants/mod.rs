@@ -96,7 +96,8 @@ impl InvariantChecker {
         }
         let offset = listener.next_offset().checked_sub(1);
         let violation = |property, other| Violation { property, step, replica, other, epoch: status.epoch, offset };
-        let is_new = |property| !self.violations.iter().any(|known| (known.property, known.replica) == (property, replica));
+        let is_new =
+            |property| !self.violations.iter().any(|known| (known.property, known.replica) == (property, replica));
         if listener.has_run_twice() && is_new(Property::ExactlyOnce) {
             self.violations.push(violation(Property::ExactlyOnce, None));
         }

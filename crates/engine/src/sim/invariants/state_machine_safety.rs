@@ -18,7 +18,12 @@ impl StateMachineSafety {
         Self { compared: vec![0; usize::from(replicas)] }
     }
 
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, ever_committed: &mut Committed, found: &mut Vec<Violation>) {
+    pub(super) fn check(
+        &mut self,
+        changed: &ChangedReplica<'_>,
+        ever_committed: &mut Committed,
+        found: &mut Vec<Violation>,
+    ) {
         let ChangedReplica { replica, status, committed_log: log, .. } = *changed;
         let compared = self.compared[replica.index()].min(status.end_offset);
         let committed = status.committed.unwrap_or(0);

@@ -188,9 +188,9 @@ impl Sim {
             Command::Edit { replica, edit } => {
                 running_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
             }
-            Command::NumberEntries => {
-                (self.steps == 0 && self.open_step.is_none() && at_us == 0).then_some(()).ok_or(CommandError::InvalidEdit)
-            }
+            Command::NumberEntries => (self.steps == 0 && self.open_step.is_none() && at_us == 0)
+                .then_some(())
+                .ok_or(CommandError::InvalidEdit),
             Command::SpaceTimers { .. } => {
                 if self.election_timers().len() < 2 {
                     Err(CommandError::NothingToSpace)
@@ -348,7 +348,11 @@ impl Sim {
             Command::RunNow { event: EventName::Task { replica, number } } => {
                 // Running a timer's task fires the timer, so its deadline moves to the present.
                 let kind = self.raft_client(replica).and_then(|client| {
-                    client.queue().into_iter().find(|&(_, queued, _)| queued == u64::from(number)).map(|(.., kind)| kind)
+                    client
+                        .queue()
+                        .into_iter()
+                        .find(|&(_, queued, _)| queued == u64::from(number))
+                        .map(|(.., kind)| kind)
                 });
                 if let Some(TaskKind::Timer(timer)) = kind {
                     self.fire_timer_now(replica, timer);

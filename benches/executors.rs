@@ -9,7 +9,7 @@ fn main() {
 mod native {
     use criterion::{BatchSize, BenchmarkId, Criterion};
     use raftwerk::executor::{EventExecutor, MockEventExecutor, MockTime, Work};
-    use raftwerk::raft::{ClientSettings, Form};
+    use raftwerk::raft::{ClientSettings, ExecutorMode};
     use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::Sim;
@@ -69,7 +69,7 @@ mod native {
         group.finish();
     }
 
-    fn warm(replicas: u8, form: Form) -> Sim {
+    fn warm(replicas: u8, form: ExecutorMode) -> Sim {
         let client = ClientSettings { form, poll_state_max_age_ms: 0 };
         let mut record = Run::default();
         (record.replicas, record.client) = (replicas, client);
@@ -89,7 +89,9 @@ mod native {
         let mut group = c.benchmark_group("a virtual minute");
         group.sample_size(10);
         for replicas in [3, 5, 9, 25] {
-            for (form, name) in [(Form::OnePoll, "one poll event"), (Form::SeparateEvents, "separate events")] {
+            for (form, name) in
+                [(ExecutorMode::OnePoll, "one poll event"), (ExecutorMode::SeparateEvents, "separate events")]
+            {
                 let sim = warm(replicas, form);
                 let until_us = sim.now_us() + VIRTUAL_US;
                 group.bench_function(BenchmarkId::new(name, replicas), |b| {
@@ -103,7 +105,7 @@ mod native {
     /// The ratio of both forms, taken in turns so that a noisy machine is noisy for both.
     fn ratio() {
         for replicas in [3, 5, 9, 25] {
-            let sims = [warm(replicas, Form::OnePoll), warm(replicas, Form::SeparateEvents)];
+            let sims = [warm(replicas, ExecutorMode::OnePoll), warm(replicas, ExecutorMode::SeparateEvents)];
             let mut ratios: Vec<f64> = (0..25)
                 .map(|_| {
                     let [one_poll, separate] = [0, 1].map(|form: usize| {

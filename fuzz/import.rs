@@ -2,7 +2,7 @@
 //! targets and `tests/formats/trace/mutations.rs`.
 
 use raftwerk::page::time::TimeMsg;
-use raftwerk::page::traced::Traced;
+use raftwerk::page::traced::ImportedLogs;
 use raftwerk::trace::{Importer, Replay};
 use raftwerk::view::{log_panels, log_report, traced};
 
@@ -23,7 +23,7 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
     for section in import.sections {
         assert!(section.trace.events.is_sorted_by_key(|event| event.at_us));
         let (end, mut replay) = (section.trace.events.len(), Replay::new(section.trace));
-        drop(log_panels::axis(&replay, section.clock, &traced::reigns(&replay)));
+        drop(log_panels::axis(&replay, section.clock, &traced::leadership_timeline(&replay)));
         for position in [end, end / 2, 0] {
             replay.go_to(position);
             assert!(!traced::scene(&replay).nodes.is_empty());
@@ -31,7 +31,7 @@ pub fn import(logs: &[u8], patterns: &str) -> Option<Vec<&'static str>> {
         }
     }
     // The page replays a recording from its messages, and draws the first violation.
-    let page = str::from_utf8(logs).ok().filter(|text| text.contains("\"id\"")).and_then(Traced::new);
+    let page = str::from_utf8(logs).ok().filter(|text| text.contains("\"id\"")).and_then(ImportedLogs::new);
     if let Some(mut page) = page {
         page.move_time(TimeMsg::GoToStep(u64::MAX));
     }

@@ -42,7 +42,7 @@ pub mod reports {
         CitedInterval, ElectionRow, SectionReport, report as log_report,
     };
     pub use crate::app::places::check_logs::view::{citation::Citation, findings::Finding, hints::HintRow};
-    pub use crate::app::places::what_if::view::needs::needs;
+    pub use crate::app::places::what_if::view::needs::action_explanations;
     pub use crate::app::stage::callout::view::content::Callout;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
     pub use crate::app::stage::timeline::view::events::nearby_events;

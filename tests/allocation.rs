@@ -7,7 +7,7 @@
     reason = "tests also cover the released calls"
 )]
 
-use raftwerk::raft::{ClientSettings, Family, Form, ProtocolSettings};
+use raftwerk::raft::{ClientSettings, ExecutorMode, Family, ProtocolSettings};
 use raftwerk::sim::{LinkConditions, Sim, SimSettings};
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 use std::alloc::System;
@@ -17,7 +17,7 @@ static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 
 #[test]
 fn a_warm_idle_cluster_allocates_nothing() {
-    for form in [Form::SeparateEvents, Form::OnePoll] {
+    for form in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
         for family in Family::ALL {
             allocates_nothing(ProtocolSettings::of(family), ClientSettings { form, ..ClientSettings::default() });
         }

@@ -49,7 +49,7 @@ mod browser {
     use super::live;
     use super::sleep::Timers;
     use raftwerk::executor::{EventExecutor, Outcome};
-    use raftwerk::raft::{Family, Form};
+    use raftwerk::raft::{ExecutorMode, Family};
     use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
     wasm_bindgen_test_configure!(run_in_browser);
@@ -79,14 +79,14 @@ mod browser {
     #[wasm_bindgen_test]
     async fn three_clients_elect_and_replace_a_leader_with_separate_events() {
         for family in Family::ALL {
-            live::check::<Timers>(family, Form::SeparateEvents).await;
+            live::check::<Timers>(family, ExecutorMode::SeparateEvents).await;
         }
     }
 
     #[wasm_bindgen_test]
     async fn three_clients_elect_and_replace_a_leader_with_one_poll_event() {
         for family in Family::ALL {
-            live::check::<Timers>(family, Form::OnePoll).await;
+            live::check::<Timers>(family, ExecutorMode::OnePoll).await;
         }
     }
 }

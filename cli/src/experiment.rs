@@ -5,7 +5,7 @@ use crate::output::{Output, Verdict, progress};
 use anyhow::Result;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raftwerk::experiment::{
-    Design, Distribution, Ending, Measure, Preset, Report, Setting, Stretch, Study, Summary, Sweep, Trial,
+    Design, Distribution, Ending, Measure, Preset, Report, Setting, Study, Summary, Sweep, SweepInterval, Trial,
 };
 use raftwerk::raft::Family;
 use raftwerk::scenario::{InputError, Run};
@@ -109,7 +109,7 @@ fn table(report: &Report) -> String {
             let _ = writeln!(text, "  {share:5.1}% ({low:.1}-{high:.1}) {name}");
         }
     }
-    for Stretch { from, to, ending, .. } in report.stretches() {
+    for SweepInterval { from, to, ending, .. } in report.stretches() {
         let ending = match ending {
             Some(Ending::Winner(node)) => format!("most trials elect node {node}"),
             Some(Ending::SplitVote) => "most trials have a split vote".to_owned(),

@@ -8,11 +8,11 @@ use crate::output::{Output, Verdict, progress};
 use crate::scenario::violations;
 use anyhow::{Context, Result};
 use clap::builder::PossibleValuesParser;
-use raftwerk::hunt::{All, Bounds, Hunt, Wanted, small};
+use raftwerk::hunt::{Bounds, ExhaustiveSearch, RandomSearch, SearchCriteria, minimal_cluster};
 use raftwerk::raft::{Family, ProtocolSettings, Quorum};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::view::needs;
+use raftwerk::view::action_explanations;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
@@ -117,8 +117,8 @@ fn random(args: &Args, cluster: Option<&Run>) -> Report {
     let (start, bar) = (Instant::now(), progress(args.seconds));
     let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search = |seed: u64| {
-        let mut hunt =
-            Hunt::new(Wanted { off: args.off.clone(), ..Wanted::default() }, seed).in_cluster(cluster.cloned());
+        let mut hunt = RandomSearch::new(SearchCriteria { off: args.off.clone(), ..SearchCriteria::default() }, seed)
+            .in_cluster(cluster.cloned());
         while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
             let before = hunt.events();
             if let Some(violation) = hunt.search(SLICE) {
@@ -149,9 +149,12 @@ fn random(args: &Args, cluster: Option<&Run>) -> Report {
 
 /// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
 fn exhaustive(args: &Args, family: Family) -> Option<Report> {
-    let mut all = All::of(small(family, args.off.as_deref())?.into(), Bounds { epochs: 2, writes: 1, restarts: 1 });
+    let mut all = ExhaustiveSearch::of(
+        minimal_cluster(family, args.off.as_deref())?.into(),
+        Bounds { epochs: 2, writes: 1, restarts: 1 },
+    );
     let (start, bar) = (Instant::now(), progress(args.seconds));
-    let status = |all: &All| format!("{family:?}: {} states up to depth {}", all.states(), all.depth());
+    let status = |all: &ExhaustiveSearch| format!("{family:?}: {} states up to depth {}", all.states(), all.depth());
     let mut found = None;
     while found.is_none() && !all.is_over() && start.elapsed().as_secs() < args.seconds {
         found = all.explore();
@@ -178,7 +181,7 @@ fn describe(record: Run) -> Result<(String, Value)> {
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
     let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
     let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());
-    for need in needs(&session) {
+    for need in action_explanations(&session) {
         text += &timed(need.at_us, &format!("{}  Without it: {}", need.act, need.without));
         actions.push(json!({ "at_us": need.at_us.to_string(), "text": need.act, "without": need.without }));
     }

@@ -160,7 +160,7 @@ fn print_json(session: &Session, out: &mut Output) -> Result<()> {
         "now_us": session.playhead_us().to_string(),
         "leader": session.leader().map(|(id, term)| json!({ "node": id.0 + 1, "term": term })),
         "violations": violations(session).iter().map(Violation::json).collect::<Value>(),
-        "notice": say::altered(session).1,
+        "notice": say::changed_rules_notice(session).1,
         "differs": session.difference().is_some(),
         "fragment": session.run().to_link(),
     });
@@ -174,7 +174,7 @@ fn outcome_text(session: &Session) -> Vec<String> {
         format!("Time: {}", say::language().time(session.playhead_us())),
         format!("Leader: {}", leader.as_deref().unwrap_or("none")),
     ];
-    lines.extend(Some(say::altered(session).1).filter(|notice| !notice.is_empty()));
+    lines.extend(Some(say::changed_rules_notice(session).1).filter(|notice| !notice.is_empty()));
     let violations = violations(session);
     if violations.is_empty() {
         lines.push("No safety property was violated.".into());

@@ -71,13 +71,13 @@ fn request(request: &ClientRequest, first: u64) -> Asking {
 
 /// Delivers the messages in flight between `ends`, and returns their number.
 fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
-    let fits = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::shown(id));
+    let fits = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::display_number(id));
     let keys =
         session.sim().flights().map(|(key, _)| key).filter(|key| fits(ends.from, key.from) && fits(ends.to, key.to));
     let flying: Vec<EventName> = keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
     let mut delivered = 0;
     for event in flying {
-        match session.act_without_undo(Command::RunNow { event }) {
+        match session.perform_without_undo(Command::RunNow { event }) {
             Ok(()) => delivered += 1,
             // The receiver is paused.
             Err(ActError::Command(_)) => {}
@@ -141,8 +141,8 @@ impl Simulation {
         let rows = fields::in_flight_in(STABLE, &self.0, sim, &name).map(|message| message.rows).unwrap_or_default();
         Message {
             name: name.to_string(),
-            from: v1::shown(key.from),
-            to: v1::shown(key.to),
+            from: v1::display_number(key.from),
+            to: v1::display_number(key.to),
             number: key.number,
             is_copy: key.is_copy,
             at_us: flight.held.is_none().then_some(v1::Big(key.at_us)),
@@ -160,7 +160,7 @@ impl Simulation {
         let sim = self.0.sim();
         let first = wording::words(&self.0).first;
         let client = |(number, client): (u8, &crate::sim::ClientState)| Client {
-            client: v1::shown(client_id(number)),
+            client: v1::display_number(client_id(number)),
             requests: client.requests().map(|it| request(it, first)).collect(),
         };
         write(&State {

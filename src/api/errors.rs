@@ -34,7 +34,7 @@ pub fn act_error(session: &Session, problem: &ActError) -> JsValue {
     match problem {
         ActError::Input(inner) => input_error(inner),
         ActError::Command(_) | ActError::TooManyBranches => {
-            error(Code::CannotBeDone.name(), "", &wording::plain(session, &wording::cannot(problem)))
+            error(Code::CannotBeDone.name(), "", &wording::plain(session, &wording::action_error(problem)))
         }
     }
 }

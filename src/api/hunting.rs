@@ -2,11 +2,11 @@
 //! operation in a promise.
 
 use super::shapes::{Need, Wanted};
-use super::{Simulation, error, input_error, no_entry, read, write};
+use super::{Simulation, error, input_error, read, write, zero_index_error};
 use crate::hunt;
-use crate::hunt::{FoundRun, Hunt, Shown, Shrink};
+use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchFinding};
 use crate::raft::{Family, ProtocolSettings};
-use crate::reports::{needs, wording::language};
+use crate::reports::{action_explanations, wording::language};
 use crate::scenario::{Code, from_current, v1};
 use crate::session::{Condition, Session};
 use wasm_bindgen::prelude::*;
@@ -16,7 +16,7 @@ const NODES: u8 = 9;
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Wanted`
+    /// `SearchCriteria`
     #[wasm_bindgen(typescript_type = "Wanted")]
     pub type WantedValue;
     /// `Condition`
@@ -31,7 +31,7 @@ fn simulation(found: &FoundRun) -> Result<Simulation, JsValue> {
     Session::from_run(found.run.clone()).map(Simulation).map_err(|error| input_error(&error))
 }
 
-fn suits(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
+fn validate_condition(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
     let suits = condition.is_none_or(|condition| condition.suits(replicas));
     if suits { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
 }
@@ -39,7 +39,7 @@ fn suits(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
 /// Searches for a run that violates a safety property, or in which a condition holds.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Hunter(Hunt);
+pub struct Hunter(RandomSearch);
 
 #[wasm_bindgen]
 impl Hunter {
@@ -49,11 +49,11 @@ impl Hunter {
     pub fn new(wanted: WantedValue) -> Result<Self, JsValue> {
         let Wanted { scenario, protocol, off, condition, seed } = read("options", &wanted)?;
         let cluster = scenario.map(from_current).transpose().map_err(|error| input_error(&error))?;
-        suits(condition, cluster.as_ref().map_or(NODES, |cluster| cluster.replicas))?;
+        validate_condition(condition, cluster.as_ref().map_or(NODES, |cluster| cluster.replicas))?;
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
         let first = family.map_or(0, |family| language().words(family).first);
-        let condition = condition.map(|it| it.counted_from(first).ok_or_else(no_entry)).transpose()?;
+        let condition = condition.map(|it| it.counted_from(first).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
         if let Some(off) = &off
             && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == off)
@@ -66,7 +66,8 @@ impl Hunter {
         }
         let seed = seed.map_or(0, |seed| seed.0);
         Ok(Self(
-            Hunt::new(hunt::Wanted { family, off, condition, ..hunt::Wanted::default() }, seed).in_cluster(cluster),
+            RandomSearch::new(hunt::SearchCriteria { family, off, condition, ..hunt::SearchCriteria::default() }, seed)
+                .in_cluster(cluster),
         ))
     }
 
@@ -94,7 +95,7 @@ impl Hunter {
 /// Shrinks a run while preserving its violation or condition.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Shrinker(Shrink);
+pub struct Shrinker(RunShrinker);
 
 #[wasm_bindgen]
 impl Shrinker {
@@ -106,7 +107,9 @@ impl Shrinker {
         let condition: Option<Condition> =
             condition.map(|condition| run.condition(read("condition", &condition)?)).transpose()?;
         let found = match condition {
-            Some(condition) => run.0.holds(condition, 0).then(|| FoundRun::new(Shown::Holds(condition), run.0.run())),
+            Some(condition) => {
+                run.0.holds(condition, 0).then(|| FoundRun::new(SearchFinding::Holds(condition), run.0.run()))
+            }
             None => FoundRun::here(&run.0),
         };
         let nothing = || {
@@ -116,7 +119,7 @@ impl Shrinker {
                 "no safety property is violated and no condition holds at this moment",
             )
         };
-        Ok(Self(Shrink::of(found.ok_or_else(nothing)?)))
+        Ok(Self(RunShrinker::of(found.ok_or_else(nothing)?)))
     }
 
     /// Tries one simplification. Returns false if none is left to try.
@@ -146,7 +149,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn needs(&self) -> Result<NeedsValue, JsValue> {
-        let all = needs(&self.0).into_iter();
+        let all = action_explanations(&self.0).into_iter();
         let all = all.map(|need| Need { at_us: v1::Big(need.at_us), act: need.act, without: need.without });
         write(&all.collect::<Vec<_>>())
     }

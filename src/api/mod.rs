@@ -24,7 +24,7 @@ use crate::sim::{Action, Command, EventName};
 use crate::text::STABLE;
 use errors::{act_error, error, input_error, link_error};
 use js_sys::{BigInt, JSON, Object, Reflect};
-use reasons::{notes, refusal};
+use reasons::{notes, rejection_code};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use shapes::{
@@ -132,7 +132,7 @@ fn add_alias(object: &JsValue, key: &str, alias: &str) -> Result<(), JsValue> {
 }
 
 /// The error for index 0 in a protocol whose indexes start at 1.
-fn no_entry() -> JsValue {
+fn zero_index_error() -> JsValue {
     error(Code::Range.name(), "offset", "log indexes start at 1")
 }
 
@@ -199,8 +199,12 @@ impl Simulation {
                 name: item.name.to_string(),
                 at_us: v1::Big(item.at_us),
                 text: item.text,
-                node: v1::shown(item.name.place()),
-                from: if let EventName::Delivery { from, .. } = item.name { Some(v1::shown(from)) } else { None },
+                node: v1::display_number(item.name.place()),
+                from: if let EventName::Delivery { from, .. } = item.name {
+                    Some(v1::display_number(from))
+                } else {
+                    None
+                },
                 number: item.name.number(),
                 run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
             })
@@ -283,7 +287,7 @@ impl Simulation {
         let explanation = explain_step(trace, self.0.is_open());
         write(&Done {
             text: wording::plain(&self.0, &wording::describe(&self.0, trace, self.0.is_open())),
-            refused: explanation.refused.map(|(_, why)| refusal(&why)),
+            refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
             notes: notes(&self.0, trace),
         })
     }
@@ -373,7 +377,7 @@ impl Simulation {
         let (replicas, first) = (self.0.sim().replicas(), wording::words(&self.0).first);
         let question = match read::<Asked>("question", &question)? {
             Asked::WhyNotCommitted { offset } => {
-                Question::WhyNotCommitted { offset: offset.0.checked_sub(first).ok_or_else(no_entry)? }
+                Question::WhyNotCommitted { offset: offset.0.checked_sub(first).ok_or_else(zero_index_error)? }
             }
             Asked::WhyNotElected { node: number } => {
                 Question::WhyNotElected { replica: node("node", number, replicas)? }
@@ -381,7 +385,7 @@ impl Simulation {
             Asked::WhyNobodyElected => Question::WhyNobodyElected,
         };
         let sentence = wording::answer(&self.0, question);
-        let (code, mut args) = reason(&wording::because(&self.0, question));
+        let (code, mut args) = reason(&wording::answer_code(&self.0, question));
         if let Some(start) = args.get_mut("epoch_start") {
             *start = (start.as_u64().unwrap_or(0) + first).into();
         }
@@ -475,7 +479,7 @@ impl Simulation {
         if !condition.suits(self.0.sim().replicas()) {
             return Err(error(Code::NoSuch.name(), "condition", "there is no such node"));
         }
-        condition.counted_from(wording::words(&self.0).first).ok_or_else(no_entry)
+        condition.counted_from(wording::words(&self.0).first).ok_or_else(zero_index_error)
     }
 
     /// Reads the first and last step of a range. A negative start counts back from the last step.

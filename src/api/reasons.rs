@@ -8,7 +8,7 @@ use crate::sim::{StepTrace, TraceEvent, TraceEventKind};
 use serde::Serialize;
 
 /// The reason code for a request that a node rejected.
-pub fn refusal(why: &RequestError) -> String {
+pub fn rejection_code(why: &RequestError) -> String {
     match why {
         RequestError::Append(why) => reason(why).0,
         RequestError::Change(why) => reason(why).0,
@@ -16,7 +16,7 @@ pub fn refusal(why: &RequestError) -> String {
     }
 }
 
-fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::text::Sentence) -> Noted {
+fn note_value(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::text::Sentence) -> Noted {
     let (code, args) = reason(of);
     Noted { node: node.0 + 1, code, args, text: wording::plain(session, says), reference: says.reference }
 }
@@ -25,9 +25,9 @@ fn noted(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let phrases = wording::step_phrases(session, trace.events);
     let note = |event: &TraceEvent| match event.what {
-        TraceEventKind::Note(it) => Some(noted(session, event.replica, &it, &phrases.note(event.replica, &it))),
+        TraceEventKind::Note(it) => Some(note_value(session, event.replica, &it, &phrases.note(event.replica, &it))),
         _ => None,
     };
-    let extended = |(id, it)| noted(session, id, &it, &phrases.extended_note(id, it));
+    let extended = |(id, it)| note_value(session, id, &it, &phrases.extended_note(id, it));
     trace.events.iter().filter_map(note).chain(trace.notes().map(extended)).collect()
 }

@@ -38,7 +38,7 @@ fn count(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-fn refusal(why: ReadError) -> JsValue {
+fn read_error(why: ReadError) -> JsValue {
     let (code, path) = match why {
         ReadError::Nothing | ReadError::Rejected { .. } | ReadError::File { problem: FileProblem::Empty, .. } => {
             ("empty", "text")
@@ -54,12 +54,12 @@ fn refusal(why: ReadError) -> JsValue {
 
 fn add(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
     if let Some(text) = data.as_string() {
-        return importer.add(name, &mut text.as_bytes()).map_err(refusal);
+        return importer.add(name, &mut text.as_bytes()).map_err(read_error);
     }
     let bytes =
         data.dyn_ref::<Uint8Array>().cloned().or_else(|| data.dyn_ref::<ArrayBuffer>().map(|it| Uint8Array::new(it)));
     let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), path, "expected a string or a Uint8Array"))?;
-    importer.add(name, &mut Bytes(bytes)).map_err(refusal)
+    importer.add(name, &mut Bytes(bytes)).map_err(read_error)
 }
 
 /// Lists the elections in a cluster's logs and the lines that prove a violation. Bytes may be gzip or UTF-16.
@@ -71,7 +71,7 @@ fn add(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Resul
 pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Result<JudgementValue, JsValue> {
     let patterns = patterns.map_or(Some(String::new()), |patterns| patterns.as_string());
     let patterns = patterns.ok_or_else(|| error(Code::Shape.name(), "patterns", "expected a string"))?;
-    let mut importer = Importer::new(&patterns).map_err(refusal)?;
+    let mut importer = Importer::new(&patterns).map_err(read_error)?;
     if let Some(files) = text.dyn_ref::<Array>() {
         for (place, file) in files.iter().enumerate() {
             let field = |key: &str| Reflect::get(&file, &key.into()).unwrap_or_default();
@@ -83,7 +83,7 @@ pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Resu
     } else {
         add(&mut importer, "", text, "text")?;
     }
-    let import = importer.finish().map_err(refusal)?;
+    let import = importer.finish().map_err(read_error)?;
     let unread = import.rejections().map(|unread| {
         let at = import.locate(unread.line);
         Unread { file: at.file.into(), line: at.line, why: unread.why.clone() }

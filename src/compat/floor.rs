@@ -1,18 +1,18 @@
 //! The released layout methods that the page does not use: the outlines of a partition, and the placement of a menu.
 
 use super::islands::{heal_labels, outlines};
-use crate::app::stage::cluster::view::layout::{Floor, Spot};
-use crate::app::stage::cluster::view::placement::{Ground, Places, Point};
+use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
+use crate::app::stage::cluster::view::placement::{Placement, Point, StageArea};
 use crate::app::stage::cluster::view::scene::Scene;
 
-impl Floor {
+impl SceneLayout {
     /// Lays out a scene, with an outline around each side of its partition.
     #[must_use]
-    pub fn of(scene: &Scene, ground: &Ground) -> Self {
+    pub fn of(scene: &Scene, ground: &StageArea) -> Self {
         let mut floor = Self::new(scene, ground);
         if !scene.groups.is_empty() {
             let spots = floor.spots.iter().map(|spot| spot.at).collect();
-            let places = Places { spots, radius: floor.radius, low_radius: floor.low_radius, client: floor.client };
+            let places = Placement { spots, radius: floor.radius, low_radius: floor.low_radius, client: floor.client };
             floor.islands = outlines(&scene.groups, &places, ground, scene.nodes.len());
             let (labels, centre) = (heal_labels(), (ground.width / 2.0, ground.height / 2.0));
             floor.mend = floor.islands.room_for(&labels.each_ref().map(String::as_str), centre, ground);
@@ -24,11 +24,11 @@ impl Floor {
     /// the inner side. The menu covers a node only if that is unavoidable.
     #[must_use]
     pub fn beside(&self, (x, y): Point, (width, height): Point) -> Point {
-        let Ground { width: wide, height: high, rem, has_nav, .. } = *self.ground();
+        let StageArea { width: wide, height: high, rem, has_nav, .. } = *self.ground();
         let gap = self.radius * 1.55;
         let is_clear = |&(left, top): &Point| {
             let is_under_nav = has_nav && left + width > wide - rem * 14.2 && top < rem * 2.6;
-            let is_on = |spot: &Spot| {
+            let is_on = |spot: &NodePosition| {
                 let near = (spot.at.0.clamp(left, left + width), spot.at.1.clamp(top, top + height));
                 (near.0 - spot.at.0).hypot(near.1 - spot.at.1) <= spot.radius * 1.5
             };
@@ -45,7 +45,7 @@ impl Floor {
     /// Returns the position at which a menu hides the least. In order of priority, the menu avoids its anchor, covers
     /// few nodes, and stays near the anchor.
     fn freest(&self, (x, y): Point, (width, height): Point) -> Point {
-        let Ground { width: wide, height: high, .. } = *self.ground();
+        let StageArea { width: wide, height: high, .. } = *self.ground();
         let steps = |room: f64| (0..=20).map(move |step| 8.0 + (room - 16.0).max(0.0) * f64::from(step) / 20.0);
         let covers = |(left, top): Point, (ax, ay): Point, radius: f64| {
             let near = (ax.clamp(left, left + width), ay.clamp(top, top + height));

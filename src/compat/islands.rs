@@ -1,21 +1,21 @@
 //! Outlines each side of a network partition, with a margin around it. The page draws dividing lines instead.
 
-use crate::app::stage::cluster::view::partitions::{Group, Island, Islands};
+use crate::app::stage::cluster::view::partitions::{Group, SideOutline, SideOutlines};
 use crate::app::stage::cluster::view::placement::{
-    FULL, Ground, Measures, Places, Point, distance, has_large_places, measures, usual,
+    FULL_RADIUS, Measures, Placement, Point, StageArea, default_measures, distance, has_large_entries, measures,
 };
-use crate::app::stage::cluster::view::shapes::{closed, on, pill};
+use crate::app::stage::cluster::view::shapes::{pill_size, polar_point, polygon_path};
 use crate::label;
 
 /// How far the client extends above and below its position. With small nodes, its button is beside it.
 fn client_extent(radius: f64, rem: f64) -> (f64, f64) {
-    if radius < FULL { (rem * 0.9, rem * 1.1) } else { (rem * 3.4, rem * 2.4) }
+    if radius < FULL_RADIUS { (rem * 0.9, rem * 1.1) } else { (rem * 3.4, rem * 2.4) }
 }
 
 /// Half the width of the client, whose text is "Write" or "Write x = 4".
 #[must_use]
 pub fn client_half(radius: f64, rem: f64) -> f64 {
-    rem * if radius < FULL { 2.9 } else { 3.4 }
+    rem * if radius < FULL_RADIUS { 2.9 } else { 3.4 }
 }
 
 /// A rectangle: left, top, right, bottom.
@@ -39,23 +39,23 @@ fn foot((x, y): Point, radius: f64, it: &Measures) -> Rect {
 /// The gap between two nodes, including their tags.
 #[must_use]
 pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
-    let it = usual(radius, rem);
+    let it = default_measures(radius, rem);
     let (foot_a, foot_b) = (foot(a, radius, &it), foot(b, radius, &it));
     let circles = distance(a, b) - 2.0 * it.outer;
     circles.min(to_rect(a, it.outer, foot_b)).min(to_rect(b, it.outer, foot_a)).min(apart(foot_a, foot_b))
 }
 
-impl Island {
+impl SideOutline {
     /// The outline of the side, as an SVG path.
     #[must_use]
     pub fn land(&self) -> String {
-        closed(&self.line)
+        polygon_path(&self.line)
     }
 
     /// The outer edge of the margin around the side, as an SVG path.
     #[must_use]
     pub fn water(&self) -> String {
-        closed(&self.moat)
+        polygon_path(&self.moat)
     }
 }
 
@@ -72,7 +72,7 @@ fn is_in(line: &[Point], point: Point) -> bool {
 fn outline(rounds: &[(Point, f64)]) -> Vec<Point> {
     let edge = |&((x, y), radius): &(Point, f64)| {
         (0..72).map(move |part| {
-            let (dx, dy) = on(radius, f64::from(part) / 72.0);
+            let (dx, dy) = polar_point(radius, f64::from(part) / 72.0);
             (x + dx, y + dy)
         })
     };
@@ -97,14 +97,14 @@ fn outline(rounds: &[(Point, f64)]) -> Vec<Point> {
 
 /// Outlines the sides of a partition. The last parameter is ignored.
 #[must_use]
-pub fn islands(groups: &[Group], places: &Places, ground: &Ground, _: &[usize]) -> Islands {
+pub fn islands(groups: &[Group], places: &Placement, ground: &StageArea, _: &[usize]) -> SideOutlines {
     outlines(groups, places, ground, places.spots.len())
 }
 
 /// Outlines the sides of a partition, in a cluster whose nodes after the first `voters` are observers.
-pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voters: usize) -> Islands {
+pub(super) fn outlines(groups: &[Group], places: &Placement, ground: &StageArea, voters: usize) -> SideOutlines {
     let (radius, rem) = (places.radius, ground.rem);
-    let it = measures(radius, rem, has_large_places(radius, rem));
+    let it = measures(radius, rem, has_large_entries(radius, rem));
     let mut space = f64::INFINITY;
     for (place, group) in groups.iter().enumerate() {
         for other in groups[place + 1..].iter().flat_map(|group| &group.nodes) {
@@ -133,9 +133,9 @@ pub(super) fn outlines(groups: &[Group], places: &Places, ground: &Ground, voter
         let mut rounds: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| around(node)).collect();
         rounds.extend(places.client.filter(|_| group.has_client).into_iter().flat_map(client));
         let wider: Vec<(Point, f64)> = rounds.iter().map(|&(at, radius)| (at, radius + water)).collect();
-        Island { line: outline(&rounds), moat: outline(&wider) }
+        SideOutline { line: outline(&rounds), moat: outline(&wider) }
     };
-    Islands { all: sorted.into_iter().filter(|group| !group.nodes.is_empty()).map(island).collect(), water }
+    SideOutlines { all: sorted.into_iter().filter(|group| !group.nodes.is_empty()).map(island).collect(), water }
 }
 
 /// The label of the button that heals a partition, in full and shortened.
@@ -143,7 +143,7 @@ pub(super) fn heal_labels() -> [String; 2] {
     [label!("page-heal-partition"), label!("page-heal")]
 }
 
-impl Islands {
+impl SideOutlines {
     /// The distance that the line from `from` to `to` covers before it leaves the side that contains `from`.
     #[must_use]
     pub fn leaves(&self, from: Point, to: Point) -> f64 {
@@ -169,10 +169,10 @@ impl Islands {
     /// Finds a free position outside the sides for a button, as near as possible to `goal`. The button gets the first
     /// of `texts` that fits, and the result includes that text's index.
     #[must_use]
-    pub fn room_for(&self, texts: &[&str], goal: Point, ground: &Ground) -> Option<(usize, Point)> {
-        let Ground { width, height, rem, has_nav, .. } = *ground;
+    pub fn room_for(&self, texts: &[&str], goal: Point, ground: &StageArea) -> Option<(usize, Point)> {
+        let StageArea { width, height, rem, has_nav, .. } = *ground;
         texts.iter().enumerate().find_map(|(place, text)| {
-            let (wide, half_high) = pill(text, rem);
+            let (wide, half_high) = pill_size(text, rem);
             let half = (wide / 2.0 + 8.0, half_high + 8.0);
             let is_free = |(x, y): Point| {
                 let is_under_nav = has_nav && x + half.0 > width - rem * 14.2 && y - half.1 < rem * 2.6;
@@ -201,13 +201,13 @@ impl Islands {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::stage::cluster::view::placement::Crowd;
+    use crate::app::stage::cluster::view::placement::NodesToPlace;
     use crate::app::stage::cluster::view::ring::place;
 
     #[test]
     fn who_is_parted_stands_on_different_islands_with_water_between() {
-        let ground = Ground { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
-        let places = place(&Crowd { voters: 5, ..Crowd::default() }, &ground);
+        let ground = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
+        let places = place(&NodesToPlace { voters: 5, ..NodesToPlace::default() }, &ground);
         let groups = [Group { nodes: vec![3, 4, 0], has_client: false }, Group { nodes: vec![1, 2], has_client: true }];
         let islands = islands(&groups, &places, &ground, &[]);
         let on = |node: usize| islands.at(places.spots[node]);

@@ -1,6 +1,6 @@
 //! The sequence diagram of version 1.0, whose lines end at the scheduled arrival times instead of the actual ones.
 
-use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
+use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::causes::{Part, Thread};
@@ -65,7 +65,7 @@ pub struct Lanes {
 /// Builds the sequence diagram around the current time. It covers `length_us`, mostly in the past, or the whole run if
 /// `length_us` is `None`.
 #[must_use]
-pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: Option<MessageId>) -> Lanes {
+pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, chosen: Option<MessageId>) -> Lanes {
     let sim = session.sim();
     let now_us = session.playhead_us();
     let span_us = match length_us {
@@ -76,7 +76,7 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: O
         }
     };
     let clients = (0..sim.clients().len()).filter_map(|client| u8::try_from(client).ok()).map(client_id);
-    let lane = |id: ReplicaId| Lane { id, name: wording::short(session, id), stretches: Vec::new() };
+    let lane = |id: ReplicaId| Lane { id, name: wording::short_node_name(session, id), stretches: Vec::new() };
     let mut lanes: Vec<Lane> = sim.ids().chain(clients).map(lane).collect();
     fill(session, &mut lanes, span_us);
     let thread = chosen.map_or_else(Thread::default, |chosen| Thread::of(session, chosen));
@@ -92,7 +92,7 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: Kinds, chosen: O
                 term: summary.epoch,
                 is_answer: summary.verdict != Verdict::Asks,
                 is_lost: matches!(fate, SendOutcome::Lost | SendOutcome::Cut),
-                is_quiet: is_quiet(&summary),
+                is_quiet: is_routine_traffic(&summary),
                 part: thread.part((event.replica, to, number)),
             })
         }

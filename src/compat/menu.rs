@@ -1,6 +1,6 @@
 //! The released menu of a subject, derived from its description and its offers.
 
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::{Description, describe};
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::possible_actions::possible_actions;
@@ -16,7 +16,7 @@ pub struct Row {
     /// The key that triggers the row.
     pub letter: char,
     /// The row's action; `None` for the row that opens the inspector.
-    pub act: Option<Act>,
+    pub act: Option<ClusterAction>,
 }
 
 /// The menu of a subject: the reason for its state, followed by its actions.
@@ -32,12 +32,13 @@ pub struct Menu {
 
 /// The menu of a subject; `None` if the subject no longer exists.
 #[must_use]
-pub fn menu(session: &Session, chosen: Chosen) -> Option<Menu> {
+pub fn menu(session: &Session, chosen: Selected) -> Option<Menu> {
     let Description { name, reason } = describe(session, chosen)?;
     let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
-    let details = (chosen != Chosen::Water).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
+    let details =
+        (chosen != Selected::PARTITION).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
     // The released action type can only address the first client.
-    let subject = if let Chosen::Client(_) = chosen { Chosen::Client(0) } else { chosen };
+    let subject = if let Selected::Client(_) = chosen { Selected::Client(0) } else { chosen };
     let rows = possible_actions(session, subject).into_iter().filter_map(row).chain(details).collect();
     Some(Menu { name, reason, rows })
 }

@@ -10,12 +10,12 @@ use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Panel};
+use crate::app::stage::run::model::look::{Panel, ViewMsg};
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::scenario::Record;
@@ -32,9 +32,9 @@ pub enum Msg {
     /// Opens or deletes a run.
     Runs(RunsMsg),
     /// Changes the panel, the selection or the view.
-    Look(LookMsg),
+    Look(ViewMsg),
     /// An action on a node, message, client or partition.
-    Act(Act),
+    Act(ClusterAction),
     /// Applies commands as one undoable action.
     Do(Vec<Command>),
     /// Cancels a scheduled command.
@@ -42,7 +42,7 @@ pub enum Msg {
     /// Schedules the next action for this virtual time, in microseconds.
     Later(Option<u64>),
     /// Undo, redo, or an action on a branch.
-    Futures(FuturesMsg),
+    Futures(BranchMsg),
     /// Renames the run.
     Title(String),
     /// Changes a display preference.
@@ -50,7 +50,7 @@ pub enum Msg {
     /// Shows the cluster that the *New cluster* form describes.
     Preview(Option<Box<Record>>),
     /// Navigates or answers in a lesson.
-    School(SchoolMsg),
+    School(LessonMsg),
     /// Controls *Find a violation*.
     Hunt(HuntMsg),
     /// Controls the import and replay of logs.
@@ -120,7 +120,7 @@ impl Msg {
             PageMsg::Effect(Effect::Time(msg)) => Self::Time(msg),
             PageMsg::Effect(Effect::Lesson(msg)) => Self::School(msg),
             PageMsg::Effect(Effect::Look(msg)) => Self::Look(msg),
-            PageMsg::Effect(Effect::Toggle(_)) => Self::Look(LookMsg::Show(open)),
+            PageMsg::Effect(Effect::Toggle(_)) => Self::Look(ViewMsg::Show(open)),
             PageMsg::CheckLogs(msg) => Self::Trace(msg),
             PageMsg::Choices(msg) => Self::Choices(msg),
             _ => return None,

@@ -1,12 +1,12 @@
 //! Released methods of the features' types that the product does not call.
 
-use crate::app::common::model::environment::Outside;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Hunting};
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};
 use crate::app::stage::run::model::look::Panel;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::scenario::Record;
 
-impl Hunting {
+impl ViolationSearch {
     /// Handles a message. Returns the worker's new task, if it has one; an empty string cancels its work.
     pub fn update(&mut self, msg: HuntMsg, run: &Record) -> Option<String> {
         self.handle(msg, &run.clone().into())
@@ -16,7 +16,7 @@ impl Hunting {
 impl Runs {
     /// The earlier runs with their indexes, newest first. The current run is not included.
     #[must_use]
-    pub fn earlier(&self, outside: &dyn Outside) -> Vec<(usize, Record)> {
+    pub fn earlier(&self, outside: &dyn PageEnvironment) -> Vec<(usize, Record)> {
         self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
     }
 }

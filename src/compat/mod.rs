@@ -14,4 +14,6 @@ mod panels;
 pub mod paths;
 mod scene;
 pub mod situation;
+pub mod text;
+mod variants;
 pub mod worker;

@@ -2,7 +2,7 @@
 
 use super::log_table::{LogTable, log_table};
 use super::message::Msg;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::wording;
@@ -22,9 +22,9 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::changed_entries;
 use crate::app::stage::node_table::view::variables::{Reader, StateTable};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::timeline::view::reigns::Reigns;
+use crate::app::stage::timeline::view::reigns::LeaderTimeline;
 use crate::explain::stored_log;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::{Chapter, Record};
@@ -67,7 +67,7 @@ impl Logs {
         let start = |id: ReplicaId| stored_log(now, id).map_or(0, |log| log.start().end_offset);
         Self {
             table: log_table(now, first, width),
-            nodes: now.ids().map(|id| (wording::short(session, id), start(id))).collect(),
+            nodes: now.ids().map(|id| (wording::short_node_name(session, id), start(id))).collect(),
             names: session.names().to_vec(),
             changed: before.map(|before| changed_entries(session, before)).unwrap_or_default(),
             family: session.settings().protocol.family(),
@@ -87,7 +87,7 @@ pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
 
 impl Page {
     /// Handles a message. `words` is the length of the current narration.
-    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn Outside) -> Draws {
+    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         self.handle(msg.into(), words, outside)
     }
 
@@ -99,13 +99,13 @@ impl Page {
 
     /// Handles a message for the editor that is open.
     #[doc(hidden)]
-    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
+    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn PageEnvironment) {
         self.handle(PageMsg::Document(msg), 0, outside);
     }
 
     /// Handles the undo and redo shortcuts.
     #[doc(hidden)]
-    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
+    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn PageEnvironment) {
         self.handle(PageMsg::HistoryKey(direction, is_in_editor), 0, outside);
     }
 
@@ -153,7 +153,7 @@ impl Page {
 
     /// The leaders over time. A lesson shows only the past, so that it does not reveal an answer.
     #[must_use]
-    pub fn timeline(&self) -> Option<Rc<Reigns>> {
+    pub fn timeline(&self) -> Option<Rc<LeaderTimeline>> {
         self.source().timeline().map(|timeline| timeline.reigns)
     }
 
@@ -176,7 +176,7 @@ impl Page {
     }
 
     /// Handles a request from the embedding page, and returns the response with the request's number.
-    pub fn serve(&mut self, request: &str, outside: &mut dyn Outside) -> Option<String> {
+    pub fn serve(&mut self, request: &str, outside: &mut dyn PageEnvironment) -> Option<String> {
         embed::serve(self, request, outside)
     }
 

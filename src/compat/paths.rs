@@ -1,14 +1,16 @@
 //! The released public paths of the page. Each item is defined in a feature of `app`, or elsewhere in `compat`.
+//! A `self::New as Old` keeps the name under which a renamed item was released.
 
 /// The state and update logic of the page, without a browser.
 pub mod page {
     pub use crate::app::shell::model::page::Page;
-    pub use crate::app::stage::run::model::branch_message::FuturesMsg;
-    pub use crate::app::stage::run::model::effect::Draws;
+    pub use crate::app::stage::run::model::branch_message::BranchMsg;
+    pub use crate::app::stage::run::model::effect::Redraw;
     pub use crate::compat::message::Msg;
 
     pub mod acts {
-        pub use crate::app::stage::cluster::model::actions::{Act, Chosen, commands};
+        pub use self::{ClusterAction as Act, Selected as Chosen};
+        pub use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
         pub use crate::compat::menu::{Menu, Row, menu};
     }
 
@@ -19,11 +21,13 @@ pub mod page {
     }
 
     pub mod beside {
-        pub use crate::app::stage::run::model::comparison::{Beside, Which};
+        pub use self::{ComparedRun as Beside, ComparisonTarget as Which};
+        pub use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
     }
 
     pub mod choices {
-        pub use crate::app::common::model::preferences::{Choices, ChoicesMsg, Wish};
+        pub use self::SystemOverride as Wish;
+        pub use crate::app::common::model::preferences::{Choices, ChoicesMsg, SystemOverride};
     }
 
     #[doc(hidden)]
@@ -32,7 +36,10 @@ pub mod page {
     }
 
     pub mod details {
-        pub use crate::app::panels::inspector::model::details::{Button, Deed, Details, List, Purpose, Table, details};
+        pub use self::ButtonAction as Deed;
+        pub use crate::app::panels::inspector::model::details::{
+            Button, ButtonAction, Details, List, Purpose, Table, details,
+        };
     }
 
     #[doc(hidden)]
@@ -57,14 +64,20 @@ pub mod page {
     }
 
     pub mod fields {
-        pub use crate::app::common::model::fields::{read, shown};
+        pub use self::format_number as shown;
+        pub use crate::app::common::model::fields::{format_number, read};
     }
 
     pub mod host {}
 
     pub mod hunting {
-        pub use crate::app::common::model::worker::{Catch, Task};
-        pub use crate::app::places::what_if::model::find_violation::{AIMS, HuntMsg, Hunting, Progress, Wish};
+        pub use self::{
+            Counterexample as Catch, SEARCH_CONDITIONS as AIMS, SearchOptions as Wish, ViolationSearch as Hunting,
+        };
+        pub use crate::app::common::model::worker::{Counterexample, Task};
+        pub use crate::app::places::what_if::model::find_violation::{
+            HuntMsg, Progress, SEARCH_CONDITIONS, SearchOptions, ViolationSearch,
+        };
         pub use crate::compat::worker::{News, work};
     }
 
@@ -78,7 +91,8 @@ pub mod page {
     }
 
     pub mod look {
-        pub use crate::app::stage::run::model::look::{Asks, Look, LookMsg, Panel, Tab};
+        pub use self::{QuestionDraft as Asks, ViewMsg as LookMsg, ViewState as Look};
+        pub use crate::app::stage::run::model::look::{Panel, QuestionDraft, Tab, ViewMsg, ViewState};
     }
 
     #[doc(hidden)]
@@ -87,7 +101,8 @@ pub mod page {
     }
 
     pub mod outside {
-        pub use crate::app::common::model::environment::{Outside, Slot};
+        pub use self::PageEnvironment as Outside;
+        pub use crate::app::common::model::environment::{PageEnvironment, Slot};
     }
 
     #[doc(hidden)]
@@ -113,17 +128,20 @@ pub mod page {
     }
 
     pub mod school {
-        pub use crate::app::stage::run::model::course::{School, SchoolMsg, finished};
+        pub use self::{LessonMsg as SchoolMsg, LessonPlayer as School, finished_lessons as finished};
+        pub use crate::app::stage::run::model::course::{LessonMsg, LessonPlayer, finished_lessons};
     }
 
     pub mod settings {
+        pub use self::{counterexamples_path as broken_runs, protected_property as keeps};
         pub use crate::app::panels::new_cluster::model::settings::{
-            Draft, Field, Kind, Network, broken_runs, cluster, fields, keeps,
+            Draft, Field, Kind, Network, cluster, counterexamples_path, fields, protected_property,
         };
     }
 
     pub mod share {
-        pub use crate::app::panels::share::model::links::{embed_code, figure, lesson, links};
+        pub use self::embed_run as figure;
+        pub use crate::app::panels::share::model::links::{embed_code, embed_run, lesson, links};
     }
 
     pub mod situation {
@@ -135,27 +153,30 @@ pub mod page {
     }
 
     pub mod time {
-        pub use crate::app::stage::playback::model::player::{Pace, Ticked, Time, TimeMsg};
+        pub use self::{FrameResult as Ticked, PlaybackState as Time};
+        pub use crate::app::stage::playback::model::player::{FrameResult, Pace, PlaybackState, TimeMsg};
     }
 
     pub mod traced {
+        pub use self::{ImportedLogs as Traced, SEARCH_RESULTS_MAX as FOUND_MAX};
         pub use crate::app::places::check_logs::model::state::{
-            EXAMPLE, FINDINGS_MAX, FOUND_MAX, ROWS, TraceMsg, Traced,
+            EXAMPLE, FINDINGS_MAX, ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg,
         };
     }
+    pub use self::{BranchMsg as FuturesMsg, Redraw as Draws};
 }
 
 /// Projections of a run into the numbers and text that the page draws.
 pub mod view {
     pub use crate::app::common::view::answers::Candidacy;
-    pub use crate::app::common::view::counterexample::Need;
-    pub use crate::app::common::view::message_filter::Kinds;
-    pub use crate::app::common::view::message_filter::Sieve;
+    pub use crate::app::common::view::counterexample::RequiredAction;
+    pub use crate::app::common::view::message_filter::EventFilter;
+    pub use crate::app::common::view::message_filter::TrafficKinds;
     pub use crate::app::common::view::rpc::MessageId;
     pub use crate::app::panels::events::view::history::{EventLine, events};
     pub use crate::app::panels::events::view::pending::{PendingItem, QueuedTask, pending, tasks};
     pub use crate::app::panels::inspector::view::causes::{Part, Thread};
-    pub use crate::app::places::what_if::view::needs::needs;
+    pub use crate::app::places::what_if::view::needs::action_explanations;
     pub use crate::compat::log_table::{Cell, CellState, LogRow, LogTable, log_table};
 
     #[doc(hidden)]
@@ -168,8 +189,13 @@ pub mod view {
     }
 
     pub mod draw {
+        pub use self::{
+            pause_bars as bars, pill_size as pill, polar_point as on, polygon_path as closed, text_columns as long,
+            timer_arc as fuse, timer_tip as spark, translation as moved,
+        };
         pub use crate::app::stage::cluster::view::shapes::{
-            bars, closed, cross, fuse, long, moved, on, pill, point, px, rays, shape, spark,
+            cross, pause_bars, pill_size, point, polar_point, polygon_path, px, rays, shape, text_columns, timer_arc,
+            timer_tip, translation,
         };
     }
 
@@ -183,13 +209,16 @@ pub mod view {
     }
 
     pub mod inspect {
+        pub use self::mark_changes as marked;
         pub use crate::app::panels::inspector::view::fields::{
-            MessageView, PeerLine, Row, in_flight, in_flight_in, link, marked, message, peers, replica, replica_in,
+            MessageView, PeerLine, Row, in_flight, in_flight_in, link, mark_changes, message, peers, replica,
+            replica_in,
         };
     }
 
     pub mod islands {
-        pub use crate::app::stage::cluster::view::partitions::{Group, Island, Islands};
+        pub use self::{SideOutline as Island, SideOutlines as Islands};
+        pub use crate::app::stage::cluster::view::partitions::{Group, SideOutline, SideOutlines};
         pub use crate::compat::islands::islands;
     }
 
@@ -198,7 +227,8 @@ pub mod view {
     }
 
     pub mod layout {
-        pub use crate::app::stage::cluster::view::layout::{Floor, Spot, Track};
+        pub use self::{NodePosition as Spot, SceneLayout as Floor};
+        pub use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout, Track};
     }
 
     pub mod log_panels {
@@ -217,13 +247,18 @@ pub mod view {
     }
 
     pub mod narration {
-        pub use crate::app::common::view::changes::{change_at, last_moment};
+        pub use self::last_notable_change as last_moment;
+        pub use crate::app::common::view::changes::{change_at, last_notable_change};
         pub use crate::app::stage::narration::view::summary::{Narration, narration};
     }
 
     pub mod place {
+        pub use self::{
+            FULL_RADIUS as FULL, NodesToPlace as Crowd, Placement as Places, SMALL_RADIUS as SMALL,
+            StageArea as Ground, has_large_entries as has_large_places,
+        };
         pub use crate::app::stage::cluster::view::placement::{
-            Crowd, FULL, Ground, Measures, Places, Point, SMALL, has_large_places, measures,
+            FULL_RADIUS, Measures, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, has_large_entries, measures,
         };
         pub use crate::app::stage::cluster::view::ring::place;
         pub use crate::compat::islands::{between, client_half};
@@ -278,7 +313,10 @@ pub mod view {
     }
 
     pub mod reigns {
-        pub use crate::app::stage::timeline::view::reigns::{Campaign, Reign, Reigns, reigns};
+        pub use self::{LeaderPeriod as Reign, LeaderTimeline as Reigns, leadership_timeline as reigns};
+        pub use crate::app::stage::timeline::view::reigns::{
+            Campaign, LeaderPeriod, LeaderTimeline, leadership_timeline,
+        };
     }
 
     #[doc(hidden)]
@@ -287,24 +325,34 @@ pub mod view {
     }
 
     pub mod say {
+        pub use self::{
+            action_error as cannot, answer_code as because, changed_rules_notice as altered,
+            selected_language as tongue, short_node_name as short, switch_language as speak,
+        };
         pub use crate::app::common::view::wording::{
-            altered, answer, because, cannot, command, entry, language, node, node_reason, plain, sentence, short,
-            speak, step, tongue, violation, who_can_win, words,
+            action_error, answer, answer_code, changed_rules_notice, command, entry, language, node, node_reason,
+            plain, selected_language, sentence, short_node_name, step, switch_language, violation, who_can_win, words,
         };
         pub use crate::compat::labels::labels;
     }
 
     pub mod scene {
-        pub use crate::app::stage::cluster::view::messages::{Flight, Manner};
+        pub use self::{
+            LOG_ENTRIES_MAX as LOG_PLACES, LogCell as Place, LogStrip as Strip, MessageStyle as Manner,
+            TimerRing as Fuse,
+        };
+        pub use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
         pub use crate::app::stage::cluster::view::scene::{
-            Client, Fuse, LOG_PLACES, Link, List, Node, Place, Scene, Strip, next_value,
+            Client, LOG_ENTRIES_MAX, Link, List, LogCell, LogStrip, Node, Scene, TimerRing, next_value,
         };
         pub use crate::compat::scene::scene;
     }
 
     pub mod traced {
+        pub use self::leadership_timeline as reigns;
         pub use crate::app::places::check_logs::view::duration::duration;
-        pub use crate::app::places::check_logs::view::replay::{narration, plain, reigns, words};
+        pub use crate::app::places::check_logs::view::replay::{leadership_timeline, narration, plain, words};
         pub use crate::compat::scene::imported_scene as scene;
     }
+    pub use self::{EventFilter as Sieve, RequiredAction as Need, TrafficKinds as Kinds, action_explanations as needs};
 }

@@ -3,32 +3,32 @@
 
 use crate::app::common::view::wording::language;
 use crate::app::places::check_logs::view::replay;
-use crate::app::stage::cluster::view::scene::{self as current, LOG_PLACES, List, Place, Scene, Strip};
+use crate::app::stage::cluster::view::scene::{self as current, LOG_ENTRIES_MAX, List, LogCell, LogStrip, Scene};
 use crate::app::stage::narration::view::brief::is_lost;
 use crate::explain::stored_log;
 use crate::raft::{Log, Payload, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
 use crate::sim::Sim;
-use crate::trace::{Mind, Replay};
+use crate::trace::{InferredNode, Replay};
 use std::rc::Rc;
 
-fn strip(sim: &Sim, id: ReplicaId, end: u64) -> Strip {
-    let Some(log) = stored_log(sim, id) else { return Strip::default() };
-    let first = end.saturating_sub(LOG_PLACES as u64);
+fn strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
+    let Some(log) = stored_log(sim, id) else { return LogStrip::default() };
+    let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let committed = sim.status(id).and_then(|status| status.committed).unwrap_or(0);
     let place = |offset: u64| {
         if offset < log.start().end_offset {
-            return Some(Place { term: log.start().epoch, is_done: true, is_cut: false, is_folded: true });
+            return Some(LogCell { term: log.start().epoch, is_done: true, is_cut: false, is_folded: true });
         }
         let entry = log.get(offset)?;
         let is_done = offset < committed;
-        Some(Place { term: entry.epoch, is_done, is_cut: !is_done && is_lost(sim, offset, entry), is_folded: false })
+        Some(LogCell { term: entry.epoch, is_done, is_cut: !is_done && is_lost(sim, offset, entry), is_folded: false })
     };
     let news = end.checked_sub(1).and_then(|last| log.get(last)).and_then(|entry| match entry.payload {
         Payload::Set { key, value } => Some(language().write(key, value)),
         _ => None,
     });
-    Strip { places: (first..end).map(place).collect(), first, behind: end.saturating_sub(log.end_offset()), news }
+    LogStrip { places: (first..end).map(place).collect(), first, behind: end.saturating_sub(log.end_offset()), news }
 }
 
 /// The nodes, messages and logs of a run at its current moment.
@@ -47,14 +47,19 @@ pub fn scene(session: &Session) -> Scene {
     scene
 }
 
-fn printed_strip(mind: &Mind, last: u64, end: u64) -> Strip {
-    let first = end.saturating_sub(LOG_PLACES as u64);
+fn printed_strip(mind: &InferredNode, last: u64, end: u64) -> LogStrip {
+    let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let place = |index: u64| {
         let term = mind.log.get(&index).copied();
         let is_done = mind.commit.is_some_and(|commit| index <= commit);
-        (index <= last).then_some(Place { term: term.unwrap_or(0), is_done, is_cut: false, is_folded: term.is_none() })
+        (index <= last).then_some(LogCell {
+            term: term.unwrap_or(0),
+            is_done,
+            is_cut: false,
+            is_folded: term.is_none(),
+        })
     };
-    Strip { places: (first + 1..=end).map(place).collect(), first, behind: end.saturating_sub(last), news: None }
+    LogStrip { places: (first + 1..=end).map(place).collect(), first, behind: end.saturating_sub(last), news: None }
 }
 
 /// The nodes, messages and logs of an imported log at the replay's position.

@@ -2,7 +2,7 @@
 
 use crate::app::common::model::fields::read;
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::model::actions::{Act, commands};
+use crate::app::stage::cluster::model::actions::{ClusterAction, commands};
 use crate::explain::Question;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::{Code, InputError, Record, Start};
@@ -106,10 +106,10 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
         all.map(|(id, _)| id).collect::<ReplicaSet>()
     };
     let (down, leaders, apart) = (are(Part::IsDown), are(Part::Leads), are(Part::IsCutOff));
-    down.iter().for_each(|id| do_it(&mut session, Act::Crash(id)));
+    down.iter().for_each(|id| do_it(&mut session, ClusterAction::Crash(id)));
     // A partitioned node may have a higher term than the leader, so the partition precedes the election.
     if !apart.is_empty() {
-        do_it(&mut session, Act::CutOff { nodes: apart, with_client: false });
+        do_it(&mut session, ClusterAction::CutOff { nodes: apart, with_client: false });
     }
     for id in leaders.iter() {
         // If another node has a higher term, the first attempt only makes the candidate adopt it.
@@ -123,7 +123,7 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
     Ok(session)
 }
 
-fn do_it(session: &mut Session, act: Act) {
+fn do_it(session: &mut Session, act: ClusterAction) {
     let all = commands(session, act);
     // These actions are valid for any node that has just started, so they cannot fail.
     let _ = session.act_all(&all);
@@ -160,7 +160,7 @@ mod tests {
         let mut session = typed(&[("", "", "", Part::Runs); 5]).expect("it can be");
         assert!(session.elect(ReplicaId(0)));
         let apart = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
-        do_it(&mut session, Act::CutOff { nodes: apart, with_client: false });
+        do_it(&mut session, ClusterAction::CutOff { nodes: apart, with_client: false });
         assert!(session.elect(ReplicaId(2)));
         let all = lines(&session);
         let parts: Vec<_> = all.iter().map(|line| line.part).collect();

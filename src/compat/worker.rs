@@ -1,7 +1,7 @@
 //! The released view of the worker's protocol, which covers only *Find a violation*.
 
-use crate::app::common::model::worker::{Catch, Report, Task};
-use crate::app::places::what_if::view::needs::needs;
+use crate::app::common::model::worker::{Counterexample, Report, Task};
+use crate::app::places::what_if::view::needs::action_explanations;
 use crate::app::shell::model::worker;
 use crate::scenario::Run;
 use crate::scenario::link::LinkError;
@@ -14,9 +14,9 @@ pub enum News {
     /// Nothing has been found yet.
     Looks { events: u64, runs: u64 },
     /// A run was found or shrunk.
-    Has(Catch),
+    Has(Counterexample),
     /// The run cannot be shrunk further.
-    Done(Catch),
+    Done(Counterexample),
     /// The current run has nothing to shrink.
     Nothing,
 }
@@ -31,7 +31,10 @@ pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
         Report::Shrinking(catch) => tell(News::Has(catch)),
         Report::Shrunk(catch) => {
             let session = Run::from_link(&catch.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
-            tell(News::Done(Catch { needs: session.as_ref().map(needs).unwrap_or_default(), ..catch }));
+            tell(News::Done(Counterexample {
+                needs: session.as_ref().map(action_explanations).unwrap_or_default(),
+                ..catch
+            }));
         }
         Report::NothingToShrink => tell(News::Nothing),
         _ => {}

@@ -6,7 +6,7 @@
 //! apparent from the rest of their event.
 
 use crate::explain::is_forced_timeout;
-use crate::raft::{Ask, ProtocolSettings, QUORUM};
+use crate::raft::{ProtocolSettings, QUORUM, StateMachineRequest};
 use crate::sim::{Command, TraceEvent, TraceEventKind};
 
 /// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
@@ -61,7 +61,7 @@ impl Rules {
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
         let has = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
         let is_read = |what| match what {
-            TraceEventKind::Command(Command::Ask { ask: Ask::Read { .. }, .. }) => true,
+            TraceEventKind::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) => true,
             TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
             _ => false,
         };

@@ -5,7 +5,7 @@
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
 use super::changed_rules::Rules;
-use super::sentence::{Art, Part, Sentence, Thing};
+use super::sentence::{GlossaryTerm, Part, Referent, Sentence};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use std::borrow::Cow;
@@ -181,17 +181,17 @@ pub(super) fn first_lesson(code: &str) -> &'static str {
     wording(index(code)).or_else(|| wording(0)).and_then(<[_]>::last).copied().unwrap_or_default()
 }
 
-fn glossary_term(key: &str) -> Option<Art> {
+fn glossary_term(key: &str) -> Option<GlossaryTerm> {
     Some(match key {
-        "candidate" => Art::Candidate,
-        "committed" => Art::Committed,
-        "election-timeout" => Art::Patience,
-        "follower" => Art::Follower,
-        "high-watermark" => Art::HighWatermark,
-        "leader" => Art::Leader,
-        "log" => Art::Log,
-        "majority" => Art::Majority,
-        "vote" => Art::Vote,
+        "candidate" => GlossaryTerm::Candidate,
+        "committed" => GlossaryTerm::Committed,
+        "election-timeout" => GlossaryTerm::ELECTION_TIMEOUT,
+        "follower" => GlossaryTerm::Follower,
+        "high-watermark" => GlossaryTerm::HighWatermark,
+        "leader" => GlossaryTerm::Leader,
+        "log" => GlossaryTerm::Log,
+        "majority" => GlossaryTerm::Majority,
+        "vote" => GlossaryTerm::Vote,
         _ => return None,
     })
 }
@@ -279,7 +279,7 @@ pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&st
             if position % 2 == 1
                 && let Some(term) = glossary_term(key) =>
         {
-            Part::Thing(Thing::Art(term), text.to_owned().into()).into()
+            Part::Thing(Referent::Art(term), text.to_owned().into()).into()
         }
         _ => substitute(section, arguments),
     });

@@ -3,8 +3,8 @@
 //! `catalogue` implements these traits once for all languages. Callers use a `&dyn Language`, which has the methods of
 //! all of them.
 
-use super::{Art, Marks, PageTexts, Sentence, Words};
-use crate::explain::{Because, Explanation, Question};
+use super::{GlossaryTerm, Marks, PageTexts, Sentence, Terminology};
+use crate::explain::{Explanation, Question, QuestionAnswer};
 use crate::raft::{
     AnyKind, AnyNote, CompletedTask, Family, Fault, MessageSummary, Payload, ReplicaId, ReplicaSet, RoleKind,
     ShutdownOutcome, TaskKind, Timer, Value,
@@ -20,7 +20,7 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
         "en"
     }
 
-    fn words(&self, family: Family) -> &'static Words;
+    fn words(&self, family: Family) -> &'static Terminology;
 
     /// The short name of a message, for lists and labels.
     fn message(&self, summary: &MessageSummary<AnyKind>) -> String;
@@ -29,7 +29,7 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
     fn rule_of(&self, note: &AnyNote) -> &'static str;
 
     /// The vocabulary of the protocol that a run uses.
-    fn words_of(&self, sim: &Sim) -> &'static Words {
+    fn words_of(&self, sim: &Sim) -> &'static Terminology {
         self.words(sim.settings().protocol.family())
     }
 
@@ -47,7 +47,7 @@ pub trait Traces {
     fn wrong(&self, fault: &trace::Fault) -> Sentence;
 
     /// The rule that was violated, and its source.
-    fn rule_broken(&self, wrong: trace::Wrong) -> &'static str;
+    fn rule_broken(&self, wrong: trace::FaultKind) -> &'static str;
 
     /// One short sentence about an event.
     fn happened(&self, event: &trace::Event) -> Sentence;
@@ -67,7 +67,7 @@ pub trait Traces {
 
 pub trait Events {
     /// Describes a step in one or two sentences, with a reference.
-    fn step(&self, words: &Words, explanation: &Explanation) -> Sentence;
+    fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence;
 
     /// Describes one action or decision of a node, and its reason.
     fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence;
@@ -76,7 +76,7 @@ pub trait Events {
     fn command(&self, done: &Command) -> Sentence;
 
     /// Explains why a replica stopped with a fatal error.
-    fn fault(&self, words: &Words, id: ReplicaId, fault: Fault) -> Sentence;
+    fn fault(&self, words: &Terminology, id: ReplicaId, fault: Fault) -> Sentence;
 
     /// Explains why a command cannot be executed.
     fn cannot(&self, why: &CommandError) -> Sentence;
@@ -88,20 +88,20 @@ pub trait Events {
 /// Answers to questions, the safety properties, and the glossary.
 pub trait Answers {
     /// The answer to a question about the current state, with a reference.
-    fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence;
+    fn because(&self, words: &Terminology, question: Question, because: &QuestionAnswer) -> Sentence;
 
     /// The name of a property and its meaning in one sentence.
-    fn property(&self, words: &Words, property: Property) -> (&'static str, String);
+    fn property(&self, words: &Terminology, property: Property) -> (&'static str, String);
 
     /// A glossary term, and its definition in one or two sentences.
-    fn art(&self, words: &Words, art: Art) -> (&'static str, String);
+    fn art(&self, words: &Terminology, art: GlossaryTerm) -> (&'static str, String);
 
     /// Links the first occurrence of each glossary term in a text. Terms that occur in `before`, the preceding texts,
     /// are not linked.
-    fn with_arts(&self, words: &Words, before: &[&str], text: &str) -> Sentence;
+    fn with_arts(&self, words: &Terminology, before: &[&str], text: &str) -> Sentence;
 
     /// Reports which safety property was violated: at which event, by which nodes, and at which entry.
-    fn violation(&self, words: &Words, violation: &Violation) -> Sentence;
+    fn violation(&self, words: &Terminology, violation: &Violation) -> Sentence;
 }
 
 /// Names and short labels.
@@ -140,16 +140,16 @@ pub trait Labels {
     fn waits(&self, is_held: bool) -> &'static str;
 
     /// Names a node's new role and its epoch.
-    fn became(&self, words: &Words, role: RoleKind, epoch: u32) -> Sentence;
+    fn became(&self, words: &Terminology, role: RoleKind, epoch: u32) -> Sentence;
 
     /// The word for the state of a replica: its role, or why it is down.
-    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str;
+    fn condition(&self, words: &Terminology, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str;
 
     /// The accessible name of a replica: `Node 3, leader, epoch 2`. `word` is the word for its state, and `group` the
     /// letter of its group while there is a partition. The epoch and the group are left out if they are `None`.
     fn replica_name(
         &self,
-        words: &Words,
+        words: &Terminology,
         id: ReplicaId,
         word: &'static str,
         epoch: Option<u32>,
@@ -162,10 +162,10 @@ pub trait Labels {
 
     /// Describes an entry of the log table: its content, its epoch, its state and the reason for that state. `state` is
     /// a `view::CellState` as a number.
-    fn record(&self, words: &Words, payload: Payload, epoch: u32, state: usize, why: Sentence) -> Sentence;
+    fn record(&self, words: &Terminology, payload: Payload, epoch: u32, state: usize, why: Sentence) -> Sentence;
 
     /// Describes the last leader change of which a state machine was notified.
-    fn told(&self, words: &Words, epoch: u32, leader: Option<ReplicaId>) -> Sentence;
+    fn told(&self, words: &Terminology, epoch: u32, leader: Option<ReplicaId>) -> Sentence;
 
     /// The position in a run: `event 12 + 1 task of 40`.
     fn position(&self, steps: u64, tasks: u32, length: u64) -> String;
@@ -225,7 +225,7 @@ pub trait Details {
     }
 
     /// The text for the value of a field.
-    fn value(&self, words: &Words, value: Value) -> Sentence;
+    fn value(&self, words: &Terminology, value: Value) -> Sentence;
 
     /// The content of an entry, in a few characters.
     fn short_payload(&self, payload: Payload) -> String;
@@ -250,5 +250,5 @@ pub trait Details {
     fn lost(&self) -> &'static str;
 
     /// Describes a node's response to a client.
-    fn reply(&self, words: &Words, says: ReplyStatus) -> Sentence;
+    fn reply(&self, words: &Terminology, says: ReplyStatus) -> Sentence;
 }

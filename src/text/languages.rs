@@ -30,7 +30,7 @@ pub static STABLE: &dyn Language = &Locale::standard(PACKAGE);
 
 /// A language of the page.
 #[derive(Debug)]
-pub struct Tongue {
+pub struct LanguageInfo {
     /// The code that browsers and links use. It also names the language's files.
     pub code: &'static str,
     /// The language's name for itself.
@@ -47,13 +47,13 @@ static LOCALES: [Locale; LANGUAGES.len()] = {
     locales
 };
 
-const fn tongue(index: usize) -> Tongue {
+const fn tongue(index: usize) -> LanguageInfo {
     let Source { code, name, .. } = LANGUAGES[index];
-    Tongue { code, name, catalogue: &LOCALES[index] }
+    LanguageInfo { code, name, catalogue: &LOCALES[index] }
 }
 
 /// All languages of the page. The first is the fallback.
-pub static TONGUES: [Tongue; LANGUAGES.len()] = {
+pub static TONGUES: [LanguageInfo; LANGUAGES.len()] = {
     let (mut tongues, mut index) = ([const { tongue(0) }; LANGUAGES.len()], 1);
     while index < tongues.len() {
         tongues[index] = tongue(index);
@@ -73,6 +73,6 @@ pub(crate) fn select_language(code: &str) {
 }
 
 #[must_use]
-pub fn current_language() -> &'static Tongue {
+pub fn current_language() -> &'static LanguageInfo {
     &TONGUES[CURRENT.load(Ordering::Relaxed)]
 }

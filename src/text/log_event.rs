@@ -1,14 +1,14 @@
 //! Chooses the Fluent message for an event of an imported log.
 
 use super::language::Language;
-use super::sentence::{Part, Sentence, Thing};
+use super::sentence::{Part, Referent, Sentence};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::tr;
-use crate::trace::{Event, Kind, Note, What};
+use crate::trace::{Event, EventKind, Kind, Note};
 
 /// A node, which is replaced with its name from the log when the sentence is shown.
 pub(crate) fn node(id: ReplicaId) -> Sentence {
-    Part::Thing(Thing::Nodes(ReplicaSet::only(id)), id.to_string().into()).into()
+    Part::Thing(Referent::Nodes(ReplicaSet::only(id)), id.to_string().into()).into()
 }
 
 /// Describes an event. `term_word` is the protocol's word for a term.
@@ -20,7 +20,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
     let named = |term: u32| format!("{term_word} {term}");
     let now = &event.now;
     match event.what {
-        What::Note(note) => match note {
+        EventKind::Note(note) => match note {
             Note::Timeout { .. } => event!("trace-event-timeout"),
             Note::LostLeader(peer) if peer == event.node => event!("trace-event-steps-down"),
             Note::LostLeader(peer) => event!("trace-event-lost-leader", peer = node(peer)),
@@ -49,14 +49,16 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::TransferFailed => event!("trace-event-transfer-failed"),
             Note::ForcedNewCluster => event!("trace-event-forced"),
             Note::Pause { .. } => event!("trace-event-pause"),
-            Note::Announced => describe(language, term_word, &Event { what: What::State, ..event.clone() }),
+            Note::Announced => describe(language, term_word, &Event { what: EventKind::State, ..event.clone() }),
             _ => unreachable!("the note has no sentence"),
         },
-        What::Send(ref message) | What::Receive(ref message) if message.from == message.to => match message.kind {
-            Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),
-            Kind::Append | Kind::Heartbeat | Kind::Snapshot => event!("trace-event-own-entries"),
-        },
-        What::State => match (now.role, now.term, now.leader) {
+        EventKind::Send(ref message) | EventKind::Receive(ref message) if message.from == message.to => {
+            match message.kind {
+                Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),
+                Kind::Append | Kind::Heartbeat | Kind::Snapshot => event!("trace-event-own-entries"),
+            }
+        }
+        EventKind::State => match (now.role, now.term, now.leader) {
             (Some(RoleKind::Leader), Some(term), _) => event!("trace-event-leads", term = named(term)),
             (Some(RoleKind::Leader), None, _) => event!("trace-event-is-leader"),
             (Some(RoleKind::Candidate), Some(term), _) => event!("trace-event-campaigns", term = named(term)),
@@ -70,10 +72,10 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
                 count => event!("trace-event-configuration", count = count),
             },
         },
-        What::Start => event!("trace-event-start"),
-        What::Stop => event!("trace-event-stop"),
-        What::Apply(index) => event!("trace-event-apply", index = index),
-        What::Send(ref message) => {
+        EventKind::Start => event!("trace-event-start"),
+        EventKind::Stop => event!("trace-event-stop"),
+        EventKind::Apply(index) => event!("trace-event-apply", index = index),
+        EventKind::Send(ref message) => {
             let id = match (message.is_answer, message.ok) {
                 (false, _) => "trace-event-sends",
                 (true, Some(true)) if message.kind == Kind::Vote => "trace-event-votes",
@@ -83,7 +85,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             };
             event!(id, rpc = rpc_name(message.kind), peer = node(message.to))
         }
-        What::Receive(ref message) => {
+        EventKind::Receive(ref message) => {
             let id = if message.is_answer { "trace-event-receives-reply" } else { "trace-event-receives" };
             event!(id, rpc = rpc_name(message.kind), peer = node(message.from))
         }

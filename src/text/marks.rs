@@ -2,7 +2,7 @@
 
 /// A symbol on the page that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sign {
+pub enum LegendSymbol {
     Follower,
     Candidate,
     Leader,
@@ -35,12 +35,12 @@ pub enum Sign {
 }
 
 /// A section of the legend: its heading, and its symbols, each with its name and meaning.
-pub type Signs = (&'static str, &'static [(Sign, &'static str, &'static str)]);
+pub type LegendSection = (&'static str, &'static [(LegendSymbol, &'static str, &'static str)]);
 
 /// The texts of the legend.
 pub trait Marks {
     /// All symbols, grouped under headings.
-    fn signs(&self) -> &'static [Signs];
+    fn signs(&self) -> &'static [LegendSection];
 
     /// A heading, and each keyboard shortcut with its effect.
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]);

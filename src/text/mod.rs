@@ -26,20 +26,21 @@ mod stable;
 mod traces;
 mod words;
 
-pub use self::page::{Around, PageTexts};
+pub use self::page::{ChangeContext, PageTexts};
+pub use crate::compat::text::*;
 pub use failure::Failure;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
 #[doc(hidden)]
 pub use languages::current_language;
 pub(crate) use languages::select_language;
-pub use languages::{Chinese, English, STABLE, TONGUES, Tongue};
-pub use marks::{Marks, Sign, Signs};
+pub use languages::{Chinese, English, LanguageInfo, STABLE, TONGUES};
+pub use marks::{LegendSection, LegendSymbol, Marks};
 pub use notice::Notice;
 pub(crate) use phrases::Phrases;
 pub use released_labels::{
     ActLabel, ActLabels, CostLabels, DetailLabels, HuntLabels, PageLabels, PanelLabels, SchoolLabels, TraceLabels,
 };
-pub use sentence::{Art, Part, Sentence, Thing, capital, holes};
+pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital, holes};
 #[doc(hidden)]
 pub use stable::stable_section_title;
-pub use words::Words;
+pub use words::Terminology;

@@ -1,9 +1,9 @@
 //! The page's own text: its buttons, the headline, and the short sentences in the cluster view.
 
 use super::released_labels::PageLabels;
-use super::{Notice, Sentence, Words};
+use super::{Notice, Sentence, Terminology};
 use crate::explain::{Change, Headline, Reason, Write};
-use crate::lesson::Guess;
+use crate::lesson::StudentResponse;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet, RoleKind};
 use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
@@ -12,7 +12,7 @@ use crate::sim::{ClientState, Command, CommandError, Outcome, Plan, RequestResul
 
 /// The context that the line below the headline needs, in addition to the change that it describes.
 #[derive(Clone, Copy, Debug)]
-pub struct Around {
+pub struct ChangeContext {
     /// The number of votes that elect a leader.
     pub need: u32,
     /// The number of voters.
@@ -50,16 +50,16 @@ pub trait PageTexts {
     fn wrong_input(&self, error: &InputError) -> String;
 
     /// The headline for a moment, in a few words.
-    fn headline(&self, words: &Words, headline: &Headline) -> Sentence;
+    fn headline(&self, words: &Terminology, headline: &Headline) -> Sentence;
 
     /// The line below the headline: one short sentence about the last change.
-    fn brief(&self, words: &Words, change: Change, around: &Around) -> Sentence;
+    fn brief(&self, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence;
 
     /// Introduces the cluster before anything has happened. `of` is the number of voters.
-    fn start(&self, words: &Words, of: u32) -> Sentence;
+    fn start(&self, words: &Terminology, of: u32) -> Sentence;
 
     /// Explains why a node is in its current state.
-    fn reason(&self, words: &Words, reason: Reason) -> Sentence;
+    fn reason(&self, words: &Terminology, reason: Reason) -> Sentence;
 
     /// Describes a partition by the nodes on each side.
     fn water(&self, islands: &[ReplicaSet]) -> Sentence;
@@ -102,7 +102,7 @@ pub trait PageTexts {
     fn must_agree(&self, is_new: bool, need: u32, of: u32) -> String;
 
     /// The labels for a leader's bar in the timeline, the longest first.
-    fn reign(&self, words: &Words, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
+    fn reign(&self, words: &Terminology, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
 
     /// Warns that some programs truncate a URL of this length.
     fn link_is_long(&self, letters: usize) -> String;
@@ -120,10 +120,10 @@ pub trait PageTexts {
     fn client_fields(&self, state: &ClientState) -> Vec<(&'static str, String)>;
 
     /// The outcome of a request, as its client knows it.
-    fn outcome(&self, words: &Words, outcome: Outcome) -> String;
+    fn outcome(&self, words: &Terminology, outcome: Outcome) -> String;
 
     /// The actual result of a request that a node accepted.
-    fn truth(&self, words: &Words, fate: RequestResult, offset: u64) -> String;
+    fn truth(&self, words: &Terminology, fate: RequestResult, offset: u64) -> String;
 
     /// Reports how many nodes store an entry.
     fn on_nodes(&self, count: u32) -> String;
@@ -138,7 +138,7 @@ pub trait PageTexts {
     fn switch(&self, name: &str) -> &'static str;
 
     /// Reports which rules are changed, in a short and a full form. Both are empty under the standard rules.
-    fn altered(&self, words: &Words, rules: &[&str]) -> (String, String);
+    fn altered(&self, words: &Terminology, rules: &[&str]) -> (String, String);
 
     /// The options of the setting at `path`.
     fn setting_choices(&self, path: &str) -> &'static [&'static str];
@@ -157,7 +157,7 @@ pub trait PageTexts {
     fn run(&self, record: &crate::scenario::Record) -> String;
 
     /// Describes a learner's answer or action in a lesson. `choices` are the texts of the options.
-    fn guess(&self, guess: Guess, choices: &[String]) -> Sentence;
+    fn guess(&self, guess: StudentResponse, choices: &[String]) -> Sentence;
     /// Lists a learner's answers in a lesson on one line, by chapter.
     fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String;
     /// The heading above the answers of a printed lesson.

@@ -3,14 +3,14 @@
 use super::changed_rules::Rules;
 use super::fluent::{Argument, format_under};
 use super::language::Language;
-use super::sentence::{Part, Sentence, Thing};
-use super::words::Words;
+use super::sentence::{Part, Referent, Sentence};
+use super::words::Terminology;
 use crate::raft::ReplicaSet;
 use crate::sim::Sim;
 use crate::{label, tr};
 
 #[derive(Clone, Copy)]
-pub struct Phrases<'a>(pub &'a dyn Language, pub &'a Words, pub(super) Rules);
+pub struct Phrases<'a>(pub &'a dyn Language, pub &'a Terminology, pub(super) Rules);
 
 impl<'a> Phrases<'a> {
     pub fn of(language: &'a dyn Language, sim: &Sim) -> Self {
@@ -18,7 +18,7 @@ impl<'a> Phrases<'a> {
     }
 
     /// For text about the unchanged protocol, such as an imported log.
-    pub const fn standard(language: &'a dyn Language, words: &'a Words) -> Self {
+    pub const fn standard(language: &'a dyn Language, words: &'a Terminology) -> Self {
         Self(language, words, Rules::STANDARD)
     }
 
@@ -31,7 +31,7 @@ impl<'a> Phrases<'a> {
         let numbers = set.iter().map(|id| id.to_string());
         let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
         let text = label!(for self, "answer-nodes", count = set.len(), list = list.unwrap_or_default());
-        Part::Thing(Thing::Nodes(set), text.into()).into()
+        Part::Thing(Referent::Nodes(set), text.into()).into()
     }
 
     /// Like [`nodes`](Self::nodes), with "and" before the last one.
@@ -40,15 +40,15 @@ impl<'a> Phrases<'a> {
         let last = numbers.pop().unwrap_or_default();
         let others = numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
         let text = others.map(|others| label!(for self, "name-nodes", others = others, last = last));
-        text.map_or_else(|| self.nodes(set), |text| Part::Thing(Thing::Nodes(set), text.into()).into())
+        text.map_or_else(|| self.nodes(set), |text| Part::Thing(Referent::Nodes(set), text.into()).into())
     }
 
     pub fn term(self, term: u32) -> Sentence {
-        Part::Thing(Thing::Term(term), format!("{} {term}", self.1.epoch).into()).into()
+        Part::Thing(Referent::Term(term), format!("{} {term}", self.1.epoch).into()).into()
     }
 
     pub fn entry(self, offset: u64) -> Sentence {
-        Part::Thing(Thing::Entry(offset), format!("{} {}", self.1.entry, self.1.number(offset)).into()).into()
+        Part::Thing(Referent::Entry(offset), format!("{} {}", self.1.entry, self.1.number(offset)).into()).into()
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.

@@ -2,10 +2,10 @@
 
 use super::catalogue::Locale;
 use super::language::{Answers, Events};
-use super::page::{Around, PageTexts};
+use super::page::{ChangeContext, PageTexts};
 use super::phrases::Phrases;
 use super::sentence::Sentence;
-use crate::explain::{Because, Change, Explanation, Headline, Question, Reason};
+use crate::explain::{Change, Explanation, Headline, Question, QuestionAnswer, Reason};
 use crate::raft::{AnyNote, ReplicaId};
 use crate::sim::{TraceEvent, Violation};
 
@@ -29,7 +29,7 @@ impl Phrases<'_> {
         self.locale().step(self.1, explanation)
     }
 
-    pub fn because(self, question: Question, because: &Because) -> Sentence {
+    pub fn because(self, question: Question, because: &QuestionAnswer) -> Sentence {
         self.locale().because(self.1, question, because)
     }
 
@@ -37,7 +37,7 @@ impl Phrases<'_> {
         self.locale().reason(self.1, reason)
     }
 
-    pub fn brief(self, change: Change, around: &Around) -> Sentence {
+    pub fn brief(self, change: Change, around: &ChangeContext) -> Sentence {
         self.locale().brief(self.1, change, around)
     }
 

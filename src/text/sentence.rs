@@ -10,7 +10,7 @@ use std::borrow::Cow;
 
 /// A glossary term, which the page defines when it is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Art {
+pub enum GlossaryTerm {
     Node,
     Leader,
     Follower,
@@ -32,7 +32,7 @@ pub enum Art {
 
 /// A subject that a sentence can name and the user can select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum Referent {
     /// One node or several.
     Nodes(ReplicaSet),
     /// A client of the cluster, counted from 0.
@@ -44,7 +44,7 @@ pub enum Thing {
     /// A message in flight.
     Message(FlightName),
     /// A glossary term.
-    Art(Art),
+    Art(GlossaryTerm),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub enum Part {
     /// Plain text.
     Words(Cow<'static, str>),
     /// A subject, and the text to show if it has no custom name.
-    Thing(Thing, Cow<'static, str>),
+    Thing(Referent, Cow<'static, str>),
 }
 
 /// One or two sentences, with a reference to their source.
@@ -163,7 +163,7 @@ impl Part {
     pub fn shown(&self, names: &[String]) -> Cow<'_, str> {
         match self {
             Self::Words(words) => Cow::Borrowed(words),
-            Self::Thing(Thing::Nodes(ids), words) => {
+            Self::Thing(Referent::Nodes(ids), words) => {
                 let name = |id: ReplicaId| names.get(id.index()).filter(|name| !name.is_empty()).map(String::as_str);
                 let named: Option<Vec<&str>> = ids.iter().map(name).collect();
                 named.filter(|named| !named.is_empty()).map_or(Cow::Borrowed(words), |named| named.join(", ").into())
@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     fn node(id: u8) -> Part {
-        Part::Thing(Thing::Nodes(ReplicaSet::only(ReplicaId(id))), format!("node {}", id + 1).into())
+        Part::Thing(Referent::Nodes(ReplicaSet::only(ReplicaId(id))), format!("node {}", id + 1).into())
     }
 
     #[test]
@@ -220,7 +220,7 @@ mod tests {
     #[test]
     fn names_take_the_place_of_numbers_and_of_nothing_else() {
         let names = ["S1", "", "node 1"].map(str::to_owned);
-        let both = Part::Thing(Thing::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
+        let both = Part::Thing(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
         let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), both);
         assert_eq!(sentence.plain(&names), "S1, node 2, S1, node 1 and “node 1”");
     }

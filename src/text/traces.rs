@@ -4,9 +4,9 @@ use super::catalogue::Localized;
 use super::fluent;
 use super::language::{Language, Traces};
 use super::log_event::{describe, node, rpc_name};
-use super::sentence::{Part, Sentence, Thing};
+use super::sentence::{Part, Referent, Sentence};
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::{Event, Fault, Message, Trace, Wrong};
+use crate::trace::{Event, Fault, FaultKind, Message, Trace};
 use crate::{label, tr};
 
 fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
@@ -14,57 +14,59 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
         ($id:literal $($arguments:tt)*) => { tr!(in language, $id, node = node(fault.node) $($arguments)*) };
     }
     match fault.wrong {
-        Wrong::VotedTwice { term, first, second } => {
+        FaultKind::VotedTwice { term, first, second } => {
             fault!("trace-fault-voted-twice", term = term, first = node(first), second = node(second))
         }
-        Wrong::VotedForOlderLog { to } => fault!("trace-fault-older-log", peer = node(to)),
-        Wrong::KeptVote { term, to } => fault!("trace-fault-kept-vote", term = term, peer = node(to)),
-        Wrong::LedWithoutMajority { term, have, need } => {
+        FaultKind::VotedForOlderLog { to } => fault!("trace-fault-older-log", peer = node(to)),
+        FaultKind::KeptVote { term, to } => fault!("trace-fault-kept-vote", term = term, peer = node(to)),
+        FaultKind::LedWithoutMajority { term, have, need } => {
             fault!("trace-fault-no-majority", term = term, have = have, need = need)
         }
-        Wrong::SecondLeader { term, first } => fault!("trace-fault-second-leader", term = term, peer = node(first)),
-        Wrong::TermFell { from, to } => fault!("trace-fault-term-fell", from = from, to = to),
-        Wrong::IgnoredTerm { told, term } => fault!("trace-fault-ignored-term", told = told, term = term),
-        Wrong::ObeyedOldLeader { old, term } => fault!("trace-fault-old-leader", old = old, term = term),
-        Wrong::TookWithoutMatch { index } => fault!("trace-fault-no-match", index = index),
-        Wrong::CutLog { from, to } => fault!("trace-fault-cut-log", from = from, to = to),
-        Wrong::CommittedTooFar { index, agrees } => {
+        FaultKind::SecondLeader { term, first } => fault!("trace-fault-second-leader", term = term, peer = node(first)),
+        FaultKind::TermFell { from, to } => fault!("trace-fault-term-fell", from = from, to = to),
+        FaultKind::IgnoredTerm { told, term } => fault!("trace-fault-ignored-term", told = told, term = term),
+        FaultKind::ObeyedOldLeader { old, term } => fault!("trace-fault-old-leader", old = old, term = term),
+        FaultKind::TookWithoutMatch { index } => fault!("trace-fault-no-match", index = index),
+        FaultKind::CutLog { from, to } => fault!("trace-fault-cut-log", from = from, to = to),
+        FaultKind::CommittedTooFar { index, agrees } => {
             fault!("trace-fault-commit-too-far", index = index, agrees = agrees)
         }
-        Wrong::CommittedOldTerm { index } => fault!("trace-fault-commit-old-term", index = index),
-        Wrong::CommittedWithoutMajority { index, have, need } => {
+        FaultKind::CommittedOldTerm { index } => fault!("trace-fault-commit-old-term", index = index),
+        FaultKind::CommittedWithoutMajority { index, have, need } => {
             fault!("trace-fault-commit-no-majority", index = index, have = have, need = need)
         }
-        Wrong::CommittedOther { index } => fault!("trace-fault-commit-other", index = index),
-        Wrong::ForgotTerm { from, to } => fault!("trace-fault-forgot-term", from = from, to = to),
-        Wrong::ForgotVote { term } => fault!("trace-fault-forgot-vote", term = term),
-        Wrong::ForgotLog { from, to } => fault!("trace-fault-forgot-log", from = from, to = to),
-        Wrong::AppliedOutOfOrder { index, next } => fault!("trace-fault-apply-order", index = index, next = next),
-        Wrong::AppliedTooEarly { index, commit } => fault!("trace-fault-apply-early", index = index, commit = commit),
+        FaultKind::CommittedOther { index } => fault!("trace-fault-commit-other", index = index),
+        FaultKind::ForgotTerm { from, to } => fault!("trace-fault-forgot-term", from = from, to = to),
+        FaultKind::ForgotVote { term } => fault!("trace-fault-forgot-vote", term = term),
+        FaultKind::ForgotLog { from, to } => fault!("trace-fault-forgot-log", from = from, to = to),
+        FaultKind::AppliedOutOfOrder { index, next } => fault!("trace-fault-apply-order", index = index, next = next),
+        FaultKind::AppliedTooEarly { index, commit } => {
+            fault!("trace-fault-apply-early", index = index, commit = commit)
+        }
     }
 }
 
-const fn rule(wrong: Wrong) -> &'static str {
+const fn rule(wrong: FaultKind) -> &'static str {
     match wrong {
-        Wrong::VotedTwice { .. } => "trace-rule-one-vote",
-        Wrong::VotedForOlderLog { .. } => "trace-rule-up-to-date",
-        Wrong::KeptVote { .. } => "trace-rule-new-vote",
-        Wrong::LedWithoutMajority { .. } => "trace-rule-majority",
-        Wrong::SecondLeader { .. } => "trace-rule-one-leader",
-        Wrong::TermFell { .. } => "trace-rule-monotonic",
-        Wrong::IgnoredTerm { .. } => "trace-rule-adopt",
-        Wrong::ObeyedOldLeader { .. } => "trace-rule-stale",
-        Wrong::TookWithoutMatch { .. } => "trace-rule-consistency",
-        Wrong::CutLog { .. } => "trace-rule-conflict",
-        Wrong::CommittedTooFar { .. } => "trace-rule-follower-commit",
-        Wrong::CommittedOldTerm { .. } => "trace-rule-current-term",
-        Wrong::CommittedWithoutMajority { .. } => "trace-rule-commit",
-        Wrong::CommittedOther { .. } => "trace-rule-durable",
-        Wrong::ForgotTerm { .. } => "trace-rule-persist",
-        Wrong::ForgotVote { .. } => "trace-rule-persist",
-        Wrong::ForgotLog { .. } => "trace-rule-persist",
-        Wrong::AppliedOutOfOrder { .. } => "trace-rule-apply-order",
-        Wrong::AppliedTooEarly { .. } => "trace-rule-apply-committed",
+        FaultKind::VotedTwice { .. } => "trace-rule-one-vote",
+        FaultKind::VotedForOlderLog { .. } => "trace-rule-up-to-date",
+        FaultKind::KeptVote { .. } => "trace-rule-new-vote",
+        FaultKind::LedWithoutMajority { .. } => "trace-rule-majority",
+        FaultKind::SecondLeader { .. } => "trace-rule-one-leader",
+        FaultKind::TermFell { .. } => "trace-rule-monotonic",
+        FaultKind::IgnoredTerm { .. } => "trace-rule-adopt",
+        FaultKind::ObeyedOldLeader { .. } => "trace-rule-stale",
+        FaultKind::TookWithoutMatch { .. } => "trace-rule-consistency",
+        FaultKind::CutLog { .. } => "trace-rule-conflict",
+        FaultKind::CommittedTooFar { .. } => "trace-rule-follower-commit",
+        FaultKind::CommittedOldTerm { .. } => "trace-rule-current-term",
+        FaultKind::CommittedWithoutMajority { .. } => "trace-rule-commit",
+        FaultKind::CommittedOther { .. } => "trace-rule-durable",
+        FaultKind::ForgotTerm { .. } => "trace-rule-persist",
+        FaultKind::ForgotVote { .. } => "trace-rule-persist",
+        FaultKind::ForgotLog { .. } => "trace-rule-persist",
+        FaultKind::AppliedOutOfOrder { .. } => "trace-rule-apply-order",
+        FaultKind::AppliedTooEarly { .. } => "trace-rule-apply-committed",
     }
 }
 
@@ -73,7 +75,7 @@ impl<L: Localized> Traces for L {
         violation(self, fault)
     }
 
-    fn rule_broken(&self, wrong: Wrong) -> &'static str {
+    fn rule_broken(&self, wrong: FaultKind) -> &'static str {
         fluent::constant(self.code(), rule(wrong))
     }
 
@@ -83,7 +85,7 @@ impl<L: Localized> Traces for L {
 
     fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence {
         let numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
-        let voters = Part::Thing(Thing::Nodes(voters), numbers.join(", ").into());
+        let voters = Part::Thing(Referent::Nodes(voters), numbers.join(", ").into());
         tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters)
     }
 

@@ -1,9 +1,9 @@
 //! The words that differ between the protocols, such as epoch and term. Each language fills them in.
 
-use crate::raft::{RoleKind, TRAFFIC_PARTS};
+use crate::raft::{RoleKind, TRAFFIC_CATEGORIES};
 
 #[derive(Debug)]
-pub struct Words {
+pub struct Terminology {
     /// The name of the protocol.
     pub protocol: &'static str,
     /// The protocol's word for a term: epoch or term.
@@ -33,10 +33,10 @@ pub struct Words {
     pub observer: &'static str,
     /// The names of the message categories, in the order of [`Traffic`](crate::raft::Traffic). A name is empty if the
     /// protocol has no such category.
-    pub traffic: [&'static str; TRAFFIC_PARTS],
+    pub traffic: [&'static str; TRAFFIC_CATEGORIES],
 }
 
-impl Words {
+impl Terminology {
     /// The word for a role.
     #[must_use]
     pub const fn role(&self, role: RoleKind) -> &'static str {

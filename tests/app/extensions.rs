@@ -4,8 +4,8 @@ use crate::slow_disks::with_every_disk_action;
 use crate::storage::tab::{Origin, Tab};
 use crate::unsynced::{commit, crash, elected, lost_write, set_interval, wait};
 use raftwerk::lesson::walkthrough::Step;
-use raftwerk::page::look::LookMsg;
-use raftwerk::page::{FuturesMsg, Msg, store};
+use raftwerk::page::look::ViewMsg;
+use raftwerk::page::{BranchMsg, Msg, store};
 use raftwerk::raft::Family;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -13,7 +13,7 @@ use raftwerk::setup::{Table, evaluate};
 use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::mirror::Mirror;
 use raftwerk::view::protocol::narration::last_event;
-use raftwerk::view::{Sieve, events, export, needs, say};
+use raftwerk::view::{EventFilter, action_explanations, events, export, say};
 
 fn branches(session: &Session) -> Vec<Run> {
     session.branches().iter().map(|it| session.beside(it.id).as_ref().unwrap_or(session).run()).collect()
@@ -26,7 +26,7 @@ fn a_saved_run_keeps_its_extensions_in_every_branch() {
         let session = tab.page.runs.session_mut().unwrap();
         session.seek(20);
         session.perform(set_interval(2, 77)).unwrap();
-        tab.send(Msg::Futures(FuturesMsg::Name(1, "short".into())));
+        tab.send(Msg::Futures(BranchMsg::Name(1, "short".into())));
         let expected = branches(tab.session());
         assert_eq!((expected.len(), expected[1].commands.last().unwrap().command), (2, set_interval(2, 77)));
         tab.reload();
@@ -73,7 +73,7 @@ fn an_action_and_a_note_are_described_wherever_steps_are() {
             (note, format!("Node 2 loses what it wrote after its last sync at {time}, including {entries}.")),
         ] {
             session.seek(step);
-            let listed = events(&session, &Sieve { kind: 6, ..Sieve::default() }, 1, 0).remove(0).text;
+            let listed = events(&session, &EventFilter { kind: 6, ..EventFilter::default() }, 1, 0).remove(0).text;
             let exported = export::lines(&session, step, step).remove(0).text;
             let shown = [narration(&session, true).full, last_event(&session)].map(|it| say::plain(&session, &it));
             for text in shown.into_iter().chain([listed, exported]) {
@@ -81,7 +81,7 @@ fn an_action_and_a_note_are_described_wherever_steps_are() {
             }
         }
         assert!(export::mermaid(&session, action, action).contains("Note over n2: Node 2 now acknowledges"));
-        assert!(needs(&session).iter().any(|need| need.act.starts_with("Node 2 now acknowledges")));
+        assert!(action_explanations(&session).iter().any(|need| need.act.starts_with("Node 2 now acknowledges")));
     }
 }
 
@@ -90,7 +90,7 @@ fn the_protocol_view_follows_a_run_with_extensions_in_both_executor_modes() {
     for family in Family::ALL {
         let mut session = lost_write(family);
         let mut tab = Tab::at(&Origin::default(), &session.run().to_link());
-        tab.send(Msg::Look(LookMsg::Closer));
+        tab.send(Msg::Look(ViewMsg::Closer));
         let mut mirror = Mirror::new(&session);
         for step in 0..=session.position() {
             session.seek(step);
@@ -106,7 +106,7 @@ fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
     for family in Family::ALL {
         let mut session = with_every_disk_action(family);
         let mut tab = Tab::at(&Origin::default(), &session.run().to_link());
-        tab.send(Msg::Look(LookMsg::Closer));
+        tab.send(Msg::Look(ViewMsg::Closer));
         let (mut mirror, mut ends) = (Mirror::new(&session), 0);
         for step in 1..=session.position() {
             session.seek(step);

@@ -1,6 +1,6 @@
-//! An environment with only the required methods of `Outside`, as a program written for the first release has.
+//! An environment with only the required methods of `PageEnvironment`, as a program written for the first release has.
 
-use raftwerk::page::outside::{Outside, Slot};
+use raftwerk::page::outside::{PageEnvironment, Slot};
 use std::collections::BTreeMap;
 
 /// A browser's storage. One that is full keeps nothing more.
@@ -12,7 +12,7 @@ pub struct Storage {
     pub task: String,
 }
 
-impl Outside for Storage {
+impl PageEnvironment for Storage {
     fn read(&self, slot: Slot) -> Option<String> {
         self.kept.get(&(slot as u8)).cloned()
     }

@@ -1,16 +1,16 @@
 //! The page without a browser: the open run, the state that persists between visits, and the effects of actions.
 
 use crate::outside::Storage;
-use raftwerk::lesson::{self, Guess, Lesson, LessonStart, Stage, Words};
-use raftwerk::page::acts::{Act, Chosen, menu};
-use raftwerk::page::hunting::{HuntMsg, Task, Wish, work};
-use raftwerk::page::look::{LookMsg, Panel};
-use raftwerk::page::outside::{Outside, Slot};
+use raftwerk::lesson::{self, Lesson, LessonStart, LessonWording, Stage, StudentResponse};
+use raftwerk::page::acts::{ClusterAction, Selected, menu};
+use raftwerk::page::hunting::{HuntMsg, SearchOptions, Task, work};
+use raftwerk::page::look::{Panel, ViewMsg};
+use raftwerk::page::outside::{PageEnvironment, Slot};
 use raftwerk::page::runs::{Run, RunsMsg};
-use raftwerk::page::school::SchoolMsg;
+use raftwerk::page::school::LessonMsg;
 use raftwerk::page::time::{Pace, TimeMsg};
 use raftwerk::page::traced::TraceMsg;
-use raftwerk::page::{Draws, FuturesMsg, Msg, Page};
+use raftwerk::page::{BranchMsg, Msg, Page, Redraw};
 use raftwerk::raft::{ReplicaId, ReplicaSet};
 use raftwerk::scenario::{Chapter, Record, link};
 use raftwerk::session::Session;
@@ -56,7 +56,7 @@ fn a_new_visit_restores_the_previous_run() {
 fn a_storage_failure_is_reported_once() {
     let mut outside = Storage { is_full: true, ..Storage::default() };
     let mut page = Page::new("", &mut outside);
-    page.update(Msg::Act(Act::Crash(ReplicaId(1))), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::Crash(ReplicaId(1))), 0, &mut outside);
     page.update(Msg::Leave, 0, &mut outside);
     assert_eq!(page.notice, Some(Notice::NotKept));
     page.update(Msg::Time(TimeMsg::Step { is_event: true }), 0, &mut outside);
@@ -72,7 +72,7 @@ fn opening_another_link_resets_playback_the_notice_and_the_panel() {
     page.update(Msg::Time(TimeMsg::Pace(Pace::Fast)), 0, &mut outside);
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
     page.update(Msg::Tell(Notice::NothingLeft), 0, &mut outside);
-    page.update(Msg::Look(LookMsg::Show(Panel::Safety)), 0, &mut outside);
+    page.update(Msg::Look(ViewMsg::Show(Panel::Safety)), 0, &mut outside);
     page.update(Msg::Runs(RunsMsg::Address(link::encode(&Record::newcomer()))), 0, &mut outside);
     assert_eq!((page.time.pace(), page.time.is_going()), (Pace::Flowing, false));
     assert_eq!((page.notice.clone(), page.look.panel), (None, Panel::Narration));
@@ -87,7 +87,7 @@ fn a_linked_run_is_saved_only_after_an_action_and_the_users_own_run_is_kept() {
     assert!(page.runs.is_guest());
     page.update(Msg::Leave, 0, &mut outside);
     assert_eq!(outside.read(Slot::Run), Some(own.clone()), "looking keeps nothing");
-    page.update(Msg::Act(Act::Crash(ReplicaId(1))), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::Crash(ReplicaId(1))), 0, &mut outside);
     assert!(!page.runs.is_guest());
     let earlier = page.runs.earlier(&outside);
     assert!(earlier.iter().any(|(_, record)| link::encode(record) == own), "one's own is among the earlier runs");
@@ -114,10 +114,10 @@ fn playback_pauses_while_a_menu_is_open_and_resumes_after_an_action() {
     let leader = leader(&page).expect("just elected");
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
     assert!(page.is_moving());
-    page.update(Msg::Look(LookMsg::Choose(Some(Chosen::Node(leader)))), 0, &mut outside);
+    page.update(Msg::Look(ViewMsg::Choose(Some(Selected::Node(leader)))), 0, &mut outside);
     assert!(!page.is_moving());
-    assert_eq!(page.update(Msg::Tick(16.0), 0, &mut outside), Draws::Nothing);
-    page.update(Msg::Act(Act::Crash(leader)), 0, &mut outside);
+    assert_eq!(page.update(Msg::Tick(16.0), 0, &mut outside), Redraw::Nothing);
+    page.update(Msg::Act(ClusterAction::Crash(leader)), 0, &mut outside);
     assert!(page.is_moving(), "as before");
     until(&mut page, &mut outside, "the next leader", |page| page.session().is_some_and(|it| it.leader().is_some()));
 }
@@ -128,10 +128,10 @@ fn an_action_in_the_past_keeps_the_old_branch_and_switching_returns_to_it() {
     let mut page = elected(&mut outside);
     let own = moment(&page);
     page.update(Msg::Time(TimeMsg::GoToStep(2)), 0, &mut outside);
-    page.update(Msg::Act(Act::Crash(ReplicaId(0))), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::Crash(ReplicaId(0))), 0, &mut outside);
     let Some(Notice::OtherFuture(before)) = page.notice else { panic!("{:?}", page.notice) };
     assert_eq!(page.session().map(|session| session.branches().len()), Some(2));
-    page.update(Msg::Futures(FuturesMsg::Switch(before)), 0, &mut outside);
+    page.update(Msg::Futures(BranchMsg::Switch(before)), 0, &mut outside);
     page.update(Msg::Time(TimeMsg::GoToStep(u64::MAX)), 0, &mut outside);
     assert_eq!(moment(&page), own);
 }
@@ -140,16 +140,16 @@ fn an_action_in_the_past_keeps_the_old_branch_and_switching_returns_to_it() {
 fn reconnecting_each_isolated_node_heals_the_partition() {
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
-    let cut = Act::CutOff { nodes: [1, 2].map(ReplicaId).into_iter().collect(), with_client: true };
+    let cut = ClusterAction::CutOff { nodes: [1, 2].map(ReplicaId).into_iter().collect(), with_client: true };
     page.update(Msg::Act(cut), 0, &mut outside);
     let groups = page.session().expect("a run").sim().groups();
     let [home, away] = [0, 1].map(|node| groups.of(ReplicaId(node)));
     assert!(home != away && groups.of(client_id(0)) == away, "the client was cut off with nodes 2 and 3");
     for node in [1, 2].map(ReplicaId) {
         let session = page.session().expect("a run");
-        let all = menu(session, Chosen::Node(node)).expect("its menu").rows;
+        let all = menu(session, Selected::Node(node)).expect("its menu").rows;
         assert!(all.iter().any(|row| row.text == "Connect to node 1"), "{all:?}");
-        page.update(Msg::Act(Act::Join { node, with: ReplicaId(0) }), 0, &mut outside);
+        page.update(Msg::Act(ClusterAction::Join { node, with: ReplicaId(0) }), 0, &mut outside);
     }
     assert!(page.session().is_some_and(|session| session.sim().is_whole()));
 }
@@ -180,8 +180,8 @@ fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
 fn a_hunt_finds_the_violation_of_a_disabled_rule_and_explains_each_action() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
-    page.update(Msg::Look(LookMsg::Show(Panel::Hunt)), 0, &mut outside);
-    let wish = Wish { off: Some("one_vote"), ..Wish::default() };
+    page.update(Msg::Look(ViewMsg::Show(Panel::Hunt)), 0, &mut outside);
+    let wish = SearchOptions { off: Some("one_vote"), ..SearchOptions::default() };
     page.update(Msg::Hunt(HuntMsg::Wish(wish)), 0, &mut outside);
     page.update(Msg::Hunt(HuntMsg::Go(1, 0.0)), 0, &mut outside);
     assert!(page.hunting.is_going());
@@ -207,10 +207,10 @@ fn a_hunt_finds_the_violation_of_a_disabled_rule_and_explains_each_action() {
 fn a_hunt_ends_when_it_is_stopped_or_its_panel_or_tab_is_hidden() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
-    let ends = [Msg::Hunt(HuntMsg::Stop), Msg::Look(LookMsg::Show(Panel::Hunt)), Msg::Hidden(true)];
+    let ends = [Msg::Hunt(HuntMsg::Stop), Msg::Look(ViewMsg::Show(Panel::Hunt)), Msg::Hidden(true)];
     for end in ends {
         page.update(Msg::Hidden(false), 0, &mut outside);
-        page.update(Msg::Look(LookMsg::Show(Panel::Hunt)), 0, &mut outside);
+        page.update(Msg::Look(ViewMsg::Show(Panel::Hunt)), 0, &mut outside);
         page.update(Msg::Hunt(HuntMsg::Go(1, 0.0)), 0, &mut outside);
         assert!(page.hunting.is_going() && !outside.task.is_empty(), "before {end:?}");
         page.update(end.clone(), 0, &mut outside);
@@ -227,7 +227,9 @@ fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
     let log = "{\"node\":1,\"term\":1}\n{\"node\":2,\"term\":1}";
     page.update(Msg::Runs(RunsMsg::Given(log.into())), 0, &mut outside);
     assert!(page.traced.is_some() && page.session().is_none());
-    for msg in [Msg::Futures(FuturesMsg::Undo), Msg::Act(Act::Crash(ReplicaId(0))), Msg::Time(TimeMsg::GoTo(0))] {
+    for msg in
+        [Msg::Futures(BranchMsg::Undo), Msg::Act(ClusterAction::Crash(ReplicaId(0))), Msg::Time(TimeMsg::GoTo(0))]
+    {
         page.update(msg, 0, &mut outside);
     }
     page.update(Msg::Trace(TraceMsg::Close), 0, &mut outside);
@@ -237,14 +239,14 @@ fn actions_do_not_change_the_run_while_an_imported_log_is_open() {
     assert!(page.traced.is_none() && matches!(page.notice, Some(Notice::CannotOpen(_))), "{:?}", page.notice);
 }
 
-fn lessons() -> Vec<(Lesson, Words)> {
+fn lessons() -> Vec<(Lesson, LessonWording)> {
     lesson::all(include_str!("../../lessons/all.json"), include_str!("../../lessons/en.json")).expect("good files")
 }
 
 /// The message that begins a lesson.
 fn begin(name: &str) -> Msg {
     let files = lessons().into_iter().find(|(lesson, _)| lesson.name == name).expect("a lesson");
-    Msg::School(SchoolMsg::Begin(Box::new(files), LessonStart::default()))
+    Msg::School(LessonMsg::Begin(Box::new(files), LessonStart::default()))
 }
 
 /// Time that simply went on would leave the lesson behind, and its answer would change under the reader's eyes.
@@ -254,9 +256,9 @@ fn play_continues_a_lesson_to_its_next_chapter() {
     let mut page = Page::new("", &mut outside);
     page.update(begin("two-leaders"), 0, &mut outside);
     let at = |page: &Page| page.school.course().map(|course| (course.place().0, course.stage(), course.outcome()));
-    page.update(Msg::School(SchoolMsg::Guess(Guess::Choice(2))), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Guess(StudentResponse::Choice(2))), 0, &mut outside);
     until(&mut page, &mut outside, "the answer", |page| !page.time.is_going());
-    let two = Guess::Choice(2);
+    let two = StudentResponse::Choice(2);
     assert_eq!(at(&page), Some((0, Stage::Shown(two), (Some(two), true))));
     page.update(Msg::Time(TimeMsg::Step { is_event: false }), 0, &mut outside);
     until(&mut page, &mut outside, "the next moment", |page| !page.time.is_going());
@@ -272,9 +274,9 @@ fn play_after_a_pause_leads_to_the_same_chapter() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(begin("two-leaders"), 0, &mut outside);
-    page.update(Msg::School(SchoolMsg::Guess(Guess::Choice(2))), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Guess(StudentResponse::Choice(2))), 0, &mut outside);
     until(&mut page, &mut outside, "the answer", |page| !page.time.is_going());
-    page.update(Msg::School(SchoolMsg::Next), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Next), 0, &mut outside);
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
     assert!(!page.time.is_going(), "it is paused on the way");
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
@@ -289,7 +291,7 @@ fn leaving_a_lesson_discards_its_remaining_scripted_actions() {
     let mut page = Page::new("", &mut outside);
     page.update(begin("who-leads"), 0, &mut outside);
     assert!(page.session().expect("a run").has_future());
-    page.update(Msg::School(SchoolMsg::Leave), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Leave), 0, &mut outside);
     assert!(!page.session().expect("a run").has_future());
 }
 
@@ -314,14 +316,14 @@ fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_d
     let mut outside = Storage::default();
     let mut page = elected(&mut outside);
     let old = leader(&page).expect("a leader");
-    let alone = Act::CutOff { nodes: ReplicaSet::only(old), with_client: false };
+    let alone = ClusterAction::CutOff { nodes: ReplicaSet::only(old), with_client: false };
     page.update(Msg::Act(alone), 0, &mut outside);
-    page.update(Msg::Act(Act::WriteHere(old)), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::WriteHere(old)), 0, &mut outside);
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
     until(&mut page, &mut outside, "another leader", |page| leader(page).is_some_and(|id| id != old));
     let new = leader(&page).expect("a leader");
-    page.update(Msg::Act(Act::WriteHere(new)), 0, &mut outside);
-    page.update(Msg::Act(Act::Mend), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::WriteHere(new)), 0, &mut outside);
+    page.update(Msg::Act(ClusterAction::HEAL), 0, &mut outside);
     let told = |says: &str| {
         let says = says.to_owned();
         let brief = |session: &Session| narration(session, false).brief.plain(session.names());
@@ -348,7 +350,7 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
                 assert_eq!(course.outcome().0, Some(truth), "{name:?}, chapter {chapter}");
                 answers += 1;
             }
-            page.update(Msg::School(SchoolMsg::Next), 0, &mut outside);
+            page.update(Msg::School(LessonMsg::Next), 0, &mut outside);
             until(&mut page, &mut outside, "the end of the chapter", |page| {
                 page.school.course().is_none() || !page.time.is_going()
             });
@@ -363,11 +365,11 @@ fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
     page.update(begin("two-leaders"), 0, &mut outside);
-    page.update(Msg::School(SchoolMsg::Leave), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Leave), 0, &mut outside);
     assert!(page.school.latest().is_some(), "its run is still there");
     page.update(Msg::Runs(RunsMsg::Begin(Box::new(Record::newcomer()))), 0, &mut outside);
     assert!(page.school.latest().is_none() && page.school.has_left());
-    page.update(Msg::School(SchoolMsg::Resume), 0, &mut outside);
+    page.update(Msg::School(LessonMsg::Resume), 0, &mut outside);
     assert!(page.school.latest().is_some());
 }
 
@@ -382,7 +384,7 @@ fn a_nodes_hint_states_its_election_timeout_and_its_side_of_a_partition() {
     let hint = |page: &Page, place: usize| page.scene.as_ref().expect("a stage").nodes[place].hint.clone();
     let patience = hint(&page, 0);
     assert!(patience.starts_with("times out at ") && patience.ends_with(" s"), "{patience}");
-    let alone = Act::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
+    let alone = ClusterAction::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
     page.update(Msg::Act(alone), 0, &mut outside);
     assert_eq!(hint(&page, 0), format!("{patience}, partition side: Ada"));
     assert!(hint(&page, 1).ends_with(", partition side: Bo, Cy"), "{}", hint(&page, 1));

@@ -6,11 +6,11 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, Groups, TraceEventKind};
 use raftwerk::view::costs::{Costs, costs};
 use raftwerk::view::export::lines;
-use raftwerk::view::layout::Floor;
+use raftwerk::view::layout::SceneLayout;
 use raftwerk::view::narration::narration;
-use raftwerk::view::place::Ground;
+use raftwerk::view::place::StageArea;
 use raftwerk::view::scene::scene;
-use raftwerk::view::{CellState, Kinds, Part, Sieve, Thread, events, inspect, log_table};
+use raftwerk::view::{CellState, EventFilter, Part, Thread, TrafficKinds, events, inspect, log_table};
 use std::collections::BTreeMap;
 
 #[test]
@@ -45,8 +45,8 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
     for ((width, height, has_nav), count) in
         grounds.into_iter().flat_map(|ground| (1..=25).map(move |count| (ground, count)))
     {
-        let ground = Ground { width, height, rem: 16.0, has_nav, has_client: true };
-        let floor = Floor::of(&scene(&session(count, 1)), &ground);
+        let ground = StageArea { width, height, rem: 16.0, has_nav, has_client: true };
+        let floor = SceneLayout::of(&scene(&session(count, 1)), &ground);
         assert_eq!(floor.spots.len(), usize::from(count));
         for (place, spot) in floor.spots.iter().enumerate() {
             let ((x, y), r) = (spot.at, spot.radius);
@@ -61,20 +61,20 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
 
 #[test]
 fn a_partition_draws_one_area_per_side_and_healing_removes_them() {
-    let ground = Ground { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
+    let ground = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
     let mut session = session(5, 1);
-    let whole = Floor::of(&scene(&session), &ground);
+    let whole = SceneLayout::of(&scene(&session), &ground);
     assert!(whole.islands.all.is_empty() && whole.mend.is_none());
     let mut groups = Groups::default();
     groups.put(ReplicaId(1), 1);
     groups.put(ReplicaId(2), 1);
     groups.put(ReplicaId(3), 2);
     session.act(Command::Partition { groups }).expect("anybody can be parted");
-    let parted = Floor::of(&scene(&session), &ground);
+    let parted = SceneLayout::of(&scene(&session), &ground);
     assert_eq!(parted.islands.all.len(), 3);
     assert!(parted.mend.is_some(), "it can be mended on the stage");
     session.act(Command::Heal).expect("it is parted");
-    assert!(Floor::of(&scene(&session), &ground).islands.all.is_empty());
+    assert!(SceneLayout::of(&scene(&session), &ground).islands.all.is_empty());
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn hidden_message_types_are_not_drawn() {
     for _ in 0..200 {
         session.step();
         let all = scene(&session);
-        let rest = all.clone().without(Kinds::default().toggled(0));
+        let rest = all.clone().without(TrafficKinds::default().toggled(0));
         votes += all.flights.len() - rest.flights.len();
         others += rest.flights.len();
         assert!(
@@ -132,15 +132,15 @@ fn the_event_list_shows_past_and_upcoming_events_and_can_be_filtered() {
     }
     let end = session.position();
     session.seek(end / 2);
-    let all = events(&session, &Sieve::default(), 60, 6);
+    let all = events(&session, &EventFilter::default(), 60, 6);
     assert_eq!(all.iter().filter(|line| line.is_here).count(), 1);
     assert_eq!(all.iter().filter(|line| line.is_ahead).count(), 6);
     assert!(all.windows(2).all(|pair| pair[0].step > pair[1].step), "the newest first");
     session.seek(end);
-    let search = Sieve { search: "LEADER OF EPOCH".into(), ..Sieve::default() };
+    let search = EventFilter { search: "LEADER OF EPOCH".into(), ..EventFilter::default() };
     let found = events(&session, &search, 60, 0);
     assert!(!found.is_empty() && found.iter().all(|line| line.text.contains("leader of epoch")));
-    let changes = Sieve { kind: 1, replica: Some(ReplicaId(0)), ..Sieve::default() };
+    let changes = EventFilter { kind: 1, replica: Some(ReplicaId(0)), ..EventFilter::default() };
     for line in events(&session, &changes, 60, 0) {
         let (_, trace) = session.recent().find(|&(step, _)| step == line.step).expect("it is remembered");
         assert!(trace.iter().any(|event| event.replica == ReplicaId(0)));
@@ -156,7 +156,10 @@ fn fields_changed_by_the_last_step_are_marked_after_stepping_forward_or_back() {
     let (leader, _) = session.leader().expect("it has one");
     let marked = |session: &Session| {
         let before = session.before().expect("it is kept");
-        inspect::marked(inspect::replica(session, session.sim(), leader), &inspect::replica(session, before, leader))
+        inspect::mark_changes(
+            inspect::replica(session, session.sim(), leader),
+            &inspect::replica(session, before, leader),
+        )
     };
     let forward = marked(&session);
     assert!(forward.iter().any(|row| row.name == "role" && row.is_changed));

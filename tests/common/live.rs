@@ -8,9 +8,9 @@ use raftwerk::executor::{DefaultEventExecutor, EventExecutor, Outcome, Phase};
 use raftwerk::raft::classic::{self, ClassicSettings};
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::raft::{
-    AppendError, ClientSettings, DiskContents, DriverState, Effects, Environment, Failure, Family, Form, LocalClock,
-    ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Replica, ReplicaId, RequestError, RoleKind,
-    ShutdownOutcome, Task, TaskError, UserRequest,
+    AppendError, ClientSettings, DiskContents, DriverState, Effects, Environment, ExecutorMode, Failure, Family,
+    LocalClock, ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Replica, ReplicaId, RequestError,
+    RoleKind, ShutdownOutcome, Task, TaskError, UserRequest,
 };
 use raftwerk::sim::{Stream, scale};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -86,7 +86,7 @@ fn settings(family: Family) -> ProtocolSettings {
     }
 }
 
-fn start(family: Family, form: Form) -> Vec<Member> {
+fn start(family: Family, form: ExecutorMode) -> Vec<Member> {
     let settings = settings(family);
     let executors: Vec<Executor> = (0..MEMBERS).map(|_| Executor::new(10_000)).collect();
     let member = |id: u8| {
@@ -144,7 +144,7 @@ async fn until<W: Sleep>(clock: &Executor, what: &str, mut is_so: impl FnMut() -
 
 /// Three clients elect a leader and commit a thousand records; the leader shuts down gracefully; a successor takes over, in
 /// KRaft at once, in the paper's Raft after its election timeout.
-pub async fn check<W: Sleep>(family: Family, form: Form) {
+pub async fn check<W: Sleep>(family: Family, form: ExecutorMode) {
     let members = start(family, form);
     let clock = members[0].executor.clone();
     let follows = |member: &Member, leader: ReplicaId, epoch: u32| {

@@ -3,7 +3,7 @@
 use raftwerk::executor::NEVER;
 use raftwerk::hunt;
 #[allow(unused_imports, reason = "not every test draws settings")]
-pub use raftwerk::hunt::any_record as record;
+pub use raftwerk::hunt::random_record as record;
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -31,7 +31,7 @@ fn run(seed: u64, steps: u64, with_tasks: bool) -> Session {
             let count = u32::from(session.sim().replicas());
             let any = |random: &mut Stream| ReplicaId(u8::try_from(scale(random.draw(), count)).expect("small"));
             let (replica, from, to) = (any(&mut random), any(&mut random), any(&mut random));
-            let command = hunt::any_command(session.sim(), &mut random, (replica, from, to), with_tasks);
+            let command = hunt::random_command(session.sim(), &mut random, (replica, from, to), with_tasks);
             let (now_us, next_us) = (session.sim().now_us(), session.next_due_us());
             if next_us != NEVER {
                 session.set_playhead(now_us + (next_us - now_us) / 2);

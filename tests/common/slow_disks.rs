@@ -3,7 +3,7 @@
 #![allow(dead_code, reason = "each test crate uses some of these functions")]
 
 use crate::unsynced::{commit, crash, elected, wait};
-use raftwerk::hunt::{any_command, any_record};
+use raftwerk::hunt::{random_command, random_record};
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -93,7 +93,7 @@ impl Faults {
 
     /// Even seeds run KRaft.
     pub fn cluster(&mut self, seed: u64) -> Run {
-        let mut run = Run::from(any_record(seed).with_latest_behaviour());
+        let mut run = Run::from(random_record(seed).with_latest_behaviour());
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
             raft.off.set_pipelining(self.below(2) == 0);
         }
@@ -117,7 +117,7 @@ impl Faults {
             4..=6 => sim.first_unsynced(replica, sim.now_us()).map(|_| bounce(replica)).unwrap_or_default(),
             7 if self.below(4) == 0 => sim.ids().flat_map(bounce).collect(),
             8..=15 => vec![write(sim.leader().map_or(replica, |(leader, _)| leader).0, sim.steps()).into()],
-            16..=23 => match any_command(sim, &mut self.0, (replica, from, to), true) {
+            16..=23 => match random_command(sim, &mut self.0, (replica, from, to), true) {
                 // Leases assume that clocks and timers are right.
                 Command::SetClock { .. } | Command::RunNow { .. } | Command::SpaceTimers { .. }
                     if sim.settings().protocol.has_leases() =>

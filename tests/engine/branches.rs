@@ -39,7 +39,7 @@ fn a_fork_equals_a_replay_for_10_000_commands_at_random_positions() {
             let count = u32::from(session.sim().replicas());
             let any = |random: &mut Stream| ReplicaId(u8::try_from(scale(random.draw(), count)).expect("small"));
             let who = (any(&mut random), any(&mut random), any(&mut random));
-            let command = raftwerk::hunt::any_command(session.sim(), &mut random, who, false);
+            let command = raftwerk::hunt::random_command(session.sim(), &mut random, who, false);
             if session.act(command).is_err() {
                 assert_eq!(session.digests().state, before, "seed {seed}: a refused command changes nothing");
                 assert_eq!(session.branch(), home);

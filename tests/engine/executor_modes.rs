@@ -7,13 +7,13 @@
 use crate::common;
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::KRaftReplica;
-use raftwerk::raft::{ClientSettings, Form, ProtocolSettings, ReplicaId, TaskKind};
+use raftwerk::raft::{ClientSettings, ExecutorMode, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, Writes};
 use std::collections::BTreeMap;
 
-const ONE_POLL: ClientSettings = ClientSettings { form: Form::OnePoll, poll_state_max_age_ms: 0 };
+const ONE_POLL: ClientSettings = ClientSettings { form: ExecutorMode::OnePoll, poll_state_max_age_ms: 0 };
 
 /// Per replica and per directed link what happened, in words that differ when anything differs.
 #[derive(Debug, Default, PartialEq)]
@@ -173,7 +173,7 @@ fn a_poll_precedes_a_message_of_the_same_instant() {
                 }
             }
         }
-        assert!(seen > 500 || client.form == Form::OnePoll);
+        assert!(seen > 500 || client.form == ExecutorMode::OnePoll);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::seeds::seeds;
 use raftwerk::experiment::{Distribution, Measure, Report, Study, Summary};
-use raftwerk::hunt::{Hunt, Wanted};
+use raftwerk::hunt::{RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, Impact, Variant};
 use raftwerk::scenario::{Code, InputError, Record, from_json, link, to_json};
 use raftwerk::session::Session;
@@ -134,7 +134,7 @@ fn a_change_survives_files_and_links_and_marks_the_run() {
         assert_eq!(record.protocol.changes().len(), 1, "{settings}");
         assert_eq!(from_json(&to_json(&record)).as_ref(), Ok(&record));
         assert_eq!(link::decode(&link::encode(&record)), Ok(Some(record)));
-        assert_eq!(say::altered(&run).0, "not Raft: changed rules");
+        assert_eq!(say::changed_rules_notice(&run).0, "not Raft: changed rules");
     }
 }
 
@@ -175,8 +175,8 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
 #[test]
 fn the_other_variants_survive_a_search() {
     for variant in Variant::ALL.iter().filter(|it| it.impact() != Impact::Unsafe) {
-        let wanted = Wanted { off: Some(variant.name().to_owned()), ..Wanted::default() };
-        let found = Hunt::new(wanted, 1 << 40).go(20_000 * seeds(5).count() as u64);
+        let wanted = SearchCriteria { off: Some(variant.name().to_owned()), ..SearchCriteria::default() };
+        let found = RandomSearch::new(wanted, 1 << 40).go(20_000 * seeds(5).count() as u64);
         assert!(found.is_none(), "{variant:?}: #{}", link::encode(&found.unwrap().record));
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::unsynced::{HOUR_US, elected, lost_write, power_failure, set_interval, wait};
 use raftwerk::experiment::{Design, Preset, Setting, Study};
-use raftwerk::hunt::{Found, FoundRun, Hunt, Wanted};
+use raftwerk::hunt::{Found, FoundRun, RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::scenario::v1::ProtocolName;
@@ -90,7 +90,7 @@ fn a_search_uses_the_extensions_of_its_cluster() {
     for family in Family::ALL {
         let search = |interval_us| {
             let cluster = elected(family, interval_us).base().clone();
-            Hunt::new(Wanted::default(), 0).in_cluster(Some(cluster)).search(30_000)
+            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster)).search(30_000)
         };
         assert!(search(0).is_none());
         assert_eq!(search(HOUR_US).unwrap().run.extensions.disk.sync_interval_us, HOUR_US);

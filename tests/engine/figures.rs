@@ -1,6 +1,6 @@
 //! Builds Figures 7 and 8 of the paper as the files in `scenarios/`, and steps through them.
 
-use raftwerk::explain::{Because, Question, ask};
+use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::{Record, Start, from_json, to_json};
@@ -196,7 +196,7 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
     assert_eq!((0..5).map(|id| commit(&session, id)).max(), Some(1));
     let question = Question::WhyNotCommitted { offset: 1 };
     let because = ask(session.sim(), session.playhead_us(), [], question);
-    assert_eq!(because, Because::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
+    assert_eq!(because, QuestionAnswer::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
     let says = say::answer(&session, question);
     assert!(
         says.plain(session.names()).contains("S1 must commit the first entry of its own term, at index 3")

@@ -4,10 +4,13 @@
 //! reproduces it.
 
 use crate::seeds::{cases, sample};
-use raftwerk::hunt::{All, Bounds, Found, Run, Shown, any_record, any_record_without, shrink, small};
+use raftwerk::hunt::{
+    Bounds, ExhaustiveSearch, Found, RandomRun, SearchFinding, minimal_cluster, random_record,
+    random_record_without_rule, shrink,
+};
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
-use raftwerk::raft::{Answer, Either, Family, ProtocolSettings, RoleKind};
+use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, RoleKind};
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientNote, ClientOperation, Command, Placed, Property, TraceEventKind};
@@ -28,7 +31,7 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
             scope.spawn(|| {
                 while checked.load(Ordering::Relaxed) < wanted {
                     let seed = seeds.fetch_add(1, Ordering::Relaxed);
-                    let mut run = Run::new(any_record(seed));
+                    let mut run = RandomRun::new(random_record(seed));
                     if let Some(found) = run.go(RUN) {
                         panic!("seed {seed}: {:?}\n#{}", found.shows, link::encode(&found.record));
                     }
@@ -43,9 +46,9 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
 #[test]
 fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
     for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
-        let mut record = any_record(seed);
+        let mut record = random_record(seed);
         record.protocol.switch(rule, false);
-        let found = Run::new(record).go(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
+        let found = RandomRun::new(record).go(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
         let (shows, acts) = (found.shows, found.record.commands.len());
         let least = shrink(found).record;
         assert!(least.commands.len() < 10 && least.commands.len() < acts, "{rule}: {} acts", least.commands.len());
@@ -62,7 +65,7 @@ fn the_random_runs_cover_the_intended_protocol_events() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     // This test only counts what the runs reach, so it uses the same seeds in both tiers.
     for seed in 0..100 {
-        let mut run = Run::new(any_record(seed));
+        let mut run = RandomRun::new(random_record(seed));
         while run.events() < RUN && run.step() {
             for event in run.sim().last_step() {
                 let what = match event.what {
@@ -90,8 +93,12 @@ fn the_random_runs_cover_the_intended_protocol_events() {
                         classic::Note::SnapshotInstalled { .. } => "Raft: a snapshot was installed",
                         classic::Note::SnapshotKnown { .. } => "Raft: a snapshot brought nothing new",
                         classic::Note::Overwrote { .. } => "Raft: a log was cut",
-                        classic::Note::Answered { answer: Answer::Done { .. } } => "Raft: a client was answered",
-                        classic::Note::Answered { answer: Answer::Unknown } => "Raft: a client was left in doubt",
+                        classic::Note::Answered { answer: ClientResponse::Done { .. } } => {
+                            "Raft: a client was answered"
+                        }
+                        classic::Note::Answered { answer: ClientResponse::Unknown } => {
+                            "Raft: a client was left in doubt"
+                        }
                         _ => continue,
                     },
                     TraceEventKind::Call(ClientNote::Heard { want: ClientOperation::Read, .. }) => {
@@ -114,13 +121,14 @@ fn the_random_runs_cover_the_intended_protocol_events() {
 fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
     let bounds = Bounds { epochs: 2, writes: 1, restarts: 1 };
     for family in Family::ALL {
-        let mut all = All::new(small(family, None).expect("a cluster"), bounds);
+        let mut all = ExhaustiveSearch::new(minimal_cluster(family, None).expect("a cluster"), bounds);
         assert!((0..5).all(|_| all.deepen().is_none()), "{family:?}");
         assert!(all.states() > 1_000, "{family:?}: {} states", all.states());
-        let mut all = All::new(small(family, Some("one_vote")).expect("both have this rule"), bounds);
+        let mut all =
+            ExhaustiveSearch::new(minimal_cluster(family, Some("one_vote")).expect("both have this rule"), bounds);
         let found = (0..6).find_map(|_| all.deepen()).expect("two leaders in one term");
         // Two stand, one votes for both, and both hear of it. Fewer choices are not enough.
-        assert_eq!((found.shows, found.record.commands.len()), (Shown::Broken(Property::ElectionSafety), 6));
+        assert_eq!((found.shows, found.record.commands.len()), (SearchFinding::Broken(Property::ElectionSafety), 6));
         let session = Session::open(found.record).expect("a run");
         assert_eq!(session.sim().violations()[0].property, Property::ElectionSafety);
     }
@@ -133,8 +141,8 @@ fn disabled_rules_cause_violations_but_no_panics() {
     let mut violated = BTreeSet::new();
     for rule in rules {
         let mut events = 0;
-        for record in (0..200).filter_map(|seed| any_record_without(rule, seed)) {
-            let mut run = Run::new(record);
+        for record in (0..200).filter_map(|seed| random_record_without_rule(rule, seed)) {
+            let mut run = RandomRun::new(record);
             // The run continues after a violation, because inconsistent states must not cause a panic either.
             while run.events() < 500 && run.step() {}
             events += run.events();

@@ -4,19 +4,19 @@
 mod cluster;
 use crate::sleep;
 
-use raftwerk::raft::{Family, Form};
+use raftwerk::raft::{ExecutorMode, Family};
 use sleep::{Blocks, ready};
 
 #[test]
 fn three_clients_elect_and_replace_a_leader_with_separate_events() {
     for family in Family::ALL {
-        ready(cluster::check::<Blocks>(family, Form::SeparateEvents));
+        ready(cluster::check::<Blocks>(family, ExecutorMode::SeparateEvents));
     }
 }
 
 #[test]
 fn three_clients_elect_and_replace_a_leader_with_one_poll_event() {
     for family in Family::ALL {
-        ready(cluster::check::<Blocks>(family, Form::OnePoll));
+        ready(cluster::check::<Blocks>(family, ExecutorMode::OnePoll));
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::seeds::seeds;
 use crate::unsynced::{HOUR_US, commit, crash, elected, lost_write, power_failure, restart, set_interval};
-use raftwerk::hunt::{any_command, any_record};
+use raftwerk::hunt::{random_command, random_record};
 use raftwerk::raft::{Family, Log, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -65,7 +65,7 @@ fn a_crash_leaves_the_disk_as_it_was_at_the_last_sync() {
     let mut losses = 0;
     for seed in seeds(400) {
         let mut random = Stream::of_link(seed, ReplicaId(22), ReplicaId(23));
-        let mut run = Run::from(any_record(seed));
+        let mut run = Run::from(random_record(seed));
         let mut plain = Session::from_run(run.clone()).unwrap().sim().clone();
         let interval_us = 200_000 + scale(random.draw(), 2_000_000);
         run.extensions.disk.sync_interval_us = interval_us;
@@ -99,7 +99,7 @@ fn random_faults_with_periodic_syncs_replay_from_their_links() {
     let mut losses = 0;
     for seed in seeds(400) {
         let mut random = Stream::of_link(seed, ReplicaId(22), ReplicaId(23));
-        let mut run = Run::from(any_record(seed));
+        let mut run = Run::from(random_record(seed));
         run.extensions.disk.sync_interval_us = scale(random.draw(), 3) * 700_000;
         let mut session = Session::from_run(run).unwrap();
         for _ in 0..400 {
@@ -109,7 +109,7 @@ fn random_faults_with_periodic_syncs_replay_from_their_links() {
             let _ = match scale(random.draw(), 40) {
                 0 => session.perform(set_interval(who.0.0, scale(random.draw(), 4) * 500_000)),
                 1 => session.act_all(&[crash(who.0.0), restart(who.0.0)]),
-                2..=4 => session.act(any_command(session.sim(), &mut random, who, false)),
+                2..=4 => session.act(random_command(session.sim(), &mut random, who, false)),
                 _ => {
                     session.step();
                     Ok(())

@@ -1,6 +1,6 @@
 //! Questions about a moment of a run, such as why a record is not committed or why a vote was rejected.
 
-use raftwerk::explain::{Because, Question, ask};
+use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::Note;
 use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
@@ -15,7 +15,7 @@ fn ids(all: &[u8]) -> ReplicaSet {
     set
 }
 
-fn why(session: &Session, offset: u64) -> Because {
+fn why(session: &Session, offset: u64) -> QuestionAnswer {
     ask(session.sim(), session.playhead_us(), [], Question::WhyNotCommitted { offset })
 }
 
@@ -29,20 +29,20 @@ fn three() -> Session {
 #[test]
 fn the_reason_that_a_record_is_not_committed_follows_its_replication() {
     let mut session = three();
-    assert_eq!(why(&session, 0), Because::NoLeader { holders: ids(&[0, 1, 2]) });
-    assert_eq!(why(&session, 7), Because::NoSuchEntry);
+    assert_eq!(why(&session, 0), QuestionAnswer::NoLeader { holders: ids(&[0, 1, 2]) });
+    assert_eq!(why(&session, 7), QuestionAnswer::NoSuchEntry);
     while session.leader().is_none() {
         assert!(session.step());
     }
-    assert_eq!(why(&session, 0), Because::TooFewHaveIt { told: ids(&[0]), need: 2 });
+    assert_eq!(why(&session, 0), QuestionAnswer::TooFewHaveIt { told: ids(&[0]), need: 2 });
     // Once another has fetched from offset 2, a majority has the old records, and not the leader's first.
     let mut was_older = false;
     while session.sim().status(ReplicaId(0)).and_then(|it| it.committed).is_none() {
-        was_older |= why(&session, 0) == Because::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 };
+        was_older |= why(&session, 0) == QuestionAnswer::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 };
         assert!(session.step());
     }
     assert!(was_older, "the moment that Raft 5.4.2 is about");
-    assert_eq!(why(&session, 2), Because::IsCommitted { holders: ids(&[0, 1, 2]) });
+    assert_eq!(why(&session, 2), QuestionAnswer::IsCommitted { holders: ids(&[0, 1, 2]) });
 }
 
 #[test]
@@ -60,11 +60,14 @@ fn a_record_that_only_a_former_leader_has_is_reported_as_missing_from_the_leader
         session.step();
     }
     let end = session.sim().status(ReplicaId(0)).expect("it runs").end_offset;
-    assert!(matches!(why(&session, end - 1), Because::TooFewHaveIt { .. }));
+    assert!(matches!(why(&session, end - 1), QuestionAnswer::TooFewHaveIt { .. }));
     while session.leader().is_none_or(|(leader, _)| leader == ReplicaId(0)) {
         assert!(session.step());
     }
-    assert_eq!(why(&session, end - 1), Because::NotInTheLeadersLog { leader: session.leader().expect("just seen").0 });
+    assert_eq!(
+        why(&session, end - 1),
+        QuestionAnswer::NotInTheLeadersLog { leader: session.leader().expect("just seen").0 }
+    );
 }
 
 #[test]
@@ -85,14 +88,14 @@ fn a_rejected_vote_is_explained_by_the_voters_note() {
         let steps: Vec<_> = session.recent().map(|(_, trace)| trace).collect();
         let because =
             ask(session.sim(), session.playhead_us(), steps.into_iter().rev(), Question::WhyRefused { by, to, number });
-        let Because::Refused { by: who, note } = because else { panic!("{because:?}") };
+        let QuestionAnswer::Refused { by: who, note } = because else { panic!("{because:?}") };
         assert_eq!(who, by);
         assert!(matches!(note, Either::KRaft(Note::Refused { to: whom, .. }) if whom == to), "{note:?}");
         found += 1;
     }
     assert!(found > 0);
     let nobody = Question::WhyRefused { by: ReplicaId(0), to: ReplicaId(1), number: 9_999 };
-    assert_eq!(ask(session.sim(), session.playhead_us(), [], nobody), Because::Forgotten);
+    assert_eq!(ask(session.sim(), session.playhead_us(), [], nobody), QuestionAnswer::Forgotten);
 }
 
 #[test]
@@ -109,7 +112,7 @@ fn candidates_that_have_all_voted_cannot_win_their_term() {
         assert!(session.step());
     }
     let why = ask(session.sim(), session.playhead_us(), [], Question::WhyNotElected { replica: ReplicaId(0) });
-    assert_eq!(why, Because::VotesAreGone { gone: ids(&[1, 2, 3, 4]), need: 3 });
+    assert_eq!(why, QuestionAnswer::VotesAreGone { gone: ids(&[1, 2, 3, 4]), need: 3 });
 }
 
 #[test]
@@ -147,9 +150,9 @@ fn a_record_committed_before_all_nodes_restarted_is_still_reported_as_committed(
     }
     let mut was_committed = false;
     for _ in 0..5_000 {
-        was_committed |= matches!(why(&session, 0), Because::WasCommitted { .. });
-        assert!(!matches!(why(&session, 0), Because::OfAnOlderEpoch { .. }));
+        was_committed |= matches!(why(&session, 0), QuestionAnswer::WasCommitted { .. });
+        assert!(!matches!(why(&session, 0), QuestionAnswer::OfAnOlderEpoch { .. }));
         assert!(session.step());
     }
-    assert!(was_committed && matches!(why(&session, 0), Because::IsCommitted { .. }));
+    assert!(was_committed && matches!(why(&session, 0), QuestionAnswer::IsCommitted { .. }));
 }

@@ -3,9 +3,9 @@
 //! A random search misses the rare schedules, such as Figure 8 with a joining node. These tests replay the known ones.
 
 use crate::seeds::{is_quick, sample};
-use raftwerk::page::settings::keeps;
+use raftwerk::page::settings::protected_property;
 use raftwerk::raft::classic::{ClassicSettings, Reads};
-use raftwerk::raft::{Family, Form, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
+use raftwerk::raft::{ExecutorMode, Family, Impact, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Placed;
@@ -16,8 +16,9 @@ use std::collections::BTreeMap;
 
 /// These standard settings with each change that is not unsafe, where the two can be combined.
 fn with_safe_changes(standard: &ProtocolSettings, nodes: u8) -> Vec<ProtocolSettings> {
-    let is_safe =
-        |name: &&str| Variant::named(name).map_or_else(|| keeps(name).is_none(), |it| it.impact() != Impact::Unsafe);
+    let is_safe = |name: &&str| {
+        Variant::named(name).map_or_else(|| protected_property(name).is_none(), |it| it.impact() != Impact::Unsafe)
+    };
     let named = ProtocolSettings::possible_changes(standard.family()).into_iter().filter(is_safe).map(|name| {
         let mut protocol = standard.clone();
         assert!(protocol.apply_change(name));
@@ -79,7 +80,7 @@ impl Schedule {
 
     /// The link to the run, if it violates a safety property or a node stops with a fault.
     fn violation(&self, protocol: ProtocolSettings) -> Option<String> {
-        let mut play = Play::of(self.nodes, Form::SeparateEvents, protocol);
+        let mut play = Play::of(self.nodes, ExecutorMode::SeparateEvents, protocol);
         play.play_possible(&self.events);
         (!play.broken().is_empty() || !play.faults.is_empty()).then(|| play.link())
     }
@@ -140,7 +141,7 @@ fn no_safe_change_fails_on_a_stored_counterexample_or_a_figure() {
     });
     for (name, run) in stored.chain(figures) {
         let is_counterexample = Variant::named(&name).is_some()
-            || ProtocolSettings::rules(Family::PAPER).contains(&name.as_str()) && keeps(&name).is_some();
+            || ProtocolSettings::rules(Family::PAPER).contains(&name.as_str()) && protected_property(&name).is_some();
         assert!(!is_counterexample || is_violated(&run, run.protocol.clone()), "{name} does not replay");
         for snapshot_every in [None, Some(1)] {
             let mut standard = run.protocol.clone();

@@ -66,6 +66,13 @@ fn merge_crates(workspace: &Path) -> Result<()> {
             fs_err::write(&manifest, add_dependencies(&fs_err::read_to_string(&manifest)?, &merged_manifest))?;
             fs_err::write(&library, mount_modules(&fs_err::read_to_string(&library)?, name))?;
         }
+        // The mounted modules import their former names from `crate::compat`, which is now the library's.
+        if directory.join("src/compat.rs").is_file() {
+            let compat = workspace.join("src/compat/mod.rs");
+            let path = format!("../../crates/{name}/src/compat.rs");
+            let mount = format!("#[path = {path:?}] mod {name}_names;\npub use {name}_names::*;\n");
+            fs_err::write(&compat, fs_err::read_to_string(&compat)? + &mount)?;
+        }
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ use raftwerk_engine::{executor, raft, sim};
 
 #[doc(hidden)]
 pub mod cause;
+mod compat;
 #[doc(hidden)]
 pub mod decision;
 pub mod experiment;

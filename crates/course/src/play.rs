@@ -20,8 +20,8 @@
 
 use raftwerk::raft::classic::{ChangeEnd, ClassicReplica, ClassicSettings, Note, Rules, WhenRefused};
 use raftwerk::raft::{
-    Answer, AppendError, Ask, ChangeError, ClientSettings, Either, Form, MemberChange, ProtocolSettings, Replica,
-    ReplicaId, ReplicaSet, RequestError, RoleKind, Timer, TimerKind,
+    AppendError, ChangeError, ClientResponse, ClientSettings, Either, ExecutorMode, MemberChange, ProtocolSettings,
+    Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, StateMachineRequest, Timer, TimerKind,
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -74,7 +74,7 @@ pub fn usual() -> ClassicSettings {
 
 /// The same run in both forms of the clients' work.
 pub fn both(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
-    [Form::SeparateEvents, Form::OnePoll].map(|form| Play::new(servers, form, &change))
+    [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|form| Play::new(servers, form, &change))
 }
 
 /// Three servers, and nothing unusual.
@@ -88,7 +88,7 @@ pub fn of_which(members: u8, servers: u8) -> [Play; 2] {
 }
 
 impl Play {
-    pub fn new(servers: u8, form: Form, change: impl Fn(&mut ClassicSettings)) -> Self {
+    pub fn new(servers: u8, form: ExecutorMode, change: impl Fn(&mut ClassicSettings)) -> Self {
         let mut raft = usual();
         change(&mut raft);
         Self::of(servers, form, ProtocolSettings::Classic(raft))
@@ -97,7 +97,7 @@ impl Play {
     /// The run of a script as people see it: with a little time between its events, and messages that fly. It begins at the
     /// moment before the first promise is broken, or before the last event.
     pub fn shown(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
-        let mut play = Self::of(servers, Form::SeparateEvents, protocol);
+        let mut play = Self::of(servers, ExecutorMode::SeparateEvents, protocol);
         let mut settings = play.session.base().clone();
         settings.links = LinkConditions::default();
         play.session = Session::from_run(settings).expect("good settings");
@@ -111,7 +111,7 @@ impl Play {
     }
 
     /// Servers of any protocol.
-    pub fn of(servers: u8, form: Form, protocol: ProtocolSettings) -> Self {
+    pub fn of(servers: u8, form: ExecutorMode, protocol: ProtocolSettings) -> Self {
         let links = LinkConditions { latency_min_us: FAR_US, latency_max_us: FAR_US, ..LinkConditions::default() };
         let client = ClientSettings { form, ..ClientSettings::default() };
         let mut record = Run::new(protocol, servers, 1);
@@ -293,7 +293,7 @@ impl Play {
                     self.act(Command::Append { replica: first(), key: 0, value: self.value, count: 1 });
                 }
             }
-            "R" => self.act(Command::Ask { replica: first(), ask: Ask::Read { key: 0 } }),
+            "R" => self.act(Command::Ask { replica: first(), ask: StateMachineRequest::Read { key: 0 } }),
             "snap" => self.act(Command::TakeSnapshot { replica: first() }),
             "clock" => {
                 let percent: u32 = times.parse().expect("percent");
@@ -397,12 +397,12 @@ impl Play {
 fn request(replica: ReplicaId, what: &str) -> Command {
     if let Some((session, number)) = what.split_once('#') {
         let [session, number] = [session, number].map(|text| text.parse().expect("a number"));
-        return Command::Ask { replica, ask: Ask::Add { session, number, key: 0, by: 1 } };
+        return Command::Ask { replica, ask: StateMachineRequest::Add { session, number, key: 0, by: 1 } };
     }
     let (verb, who) = what.split_at(what.find(|c: char| c.is_ascii_digit()).unwrap_or(what.len()));
     let change = |how| Command::ChangeMembers { replica, how, who: set(who) };
     match verb {
-        "reg" => Command::Ask { replica, ask: Ask::Register },
+        "reg" => Command::Ask { replica, ask: StateMachineRequest::Register },
         "to" => Command::Transfer { replica, to: set(who).iter().next() },
         "add" => change(MemberChange::Add),
         "rm" => change(MemberChange::Remove),
@@ -427,13 +427,13 @@ fn refused(why: RequestError) -> String {
     }
 }
 
-fn answered(answer: Answer) -> String {
+fn answered(answer: ClientResponse) -> String {
     match answer {
-        Answer::Done { value: Some(value), .. } => value.to_string(),
-        Answer::Done { value: None, .. } => "not set".into(),
-        Answer::NotLeader { .. } => "NOT_LEADER".into(),
-        Answer::Transferring { to } => format!("TRANSFERRING({to})"),
-        Answer::Unknown => "UNKNOWN".into(),
-        Answer::Expired => "SESSION_EXPIRED".into(),
+        ClientResponse::Done { value: Some(value), .. } => value.to_string(),
+        ClientResponse::Done { value: None, .. } => "not set".into(),
+        ClientResponse::NotLeader { .. } => "NOT_LEADER".into(),
+        ClientResponse::Transferring { to } => format!("TRANSFERRING({to})"),
+        ClientResponse::Unknown => "UNKNOWN".into(),
+        ClientResponse::Expired => "SESSION_EXPIRED".into(),
     }
 }

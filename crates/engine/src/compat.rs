@@ -1,4 +1,4 @@
-//! The names under which earlier releases exported some types. They stay valid, but new code uses the successors.
+//! The names under which earlier releases exported some items. They stay valid, but new code uses the successors.
 
 pub mod executor {
     pub use crate::executor::DequeuedTask as Turn;
@@ -6,8 +6,9 @@ pub mod executor {
 
 pub mod raft {
     pub use crate::raft::{
-        CompletedTask as Ran, NextWork as Upcoming, NoteCategory as Theme, ShutdownOutcome as Ended,
-        TimerState as Armed,
+        ClientResponse as Answer, CompletedTask as Ran, ExecutorMode as Form, NextWork as Upcoming,
+        NoteCategory as Theme, ShutdownOutcome as Ended, StateMachineRequest as Ask,
+        TRAFFIC_CATEGORIES as TRAFFIC_PARTS, TimerState as Armed,
     };
 }
 
@@ -15,10 +16,14 @@ pub mod classic {
     pub use crate::raft::classic::{LogPosition as Place, RuleOptions as Off};
 }
 
+pub mod kraft {
+    pub use crate::raft::kraft::{CHUNK_RECORDS as PIECE, ResponseHeader as Answer};
+}
+
 pub mod sim {
     pub use crate::sim::{
         AppendedAt as Taken, ClientNote as CallNote, ClientOperation as Want, ClientTimer as Alarm, MarkKind as Marked,
-        NetworkMessage as Mail, ReplyStatus as Says, RequestResult as CallFate, SendOutcome as Fate,
-        TraceEventKind as What,
+        NetworkMessage as Mail, ReplyStatus as Says, RequestMessage as Ask, RequestResult as CallFate,
+        SendOutcome as Fate, TraceEventKind as What,
     };
 }

@@ -5,6 +5,7 @@
 
 use raftwerk_engine::raft;
 
+mod compat;
 pub mod trace;
 
 #[cfg(test)]

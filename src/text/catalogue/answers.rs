@@ -2,13 +2,13 @@
 
 use super::glossary;
 use super::locale::Localized;
-use crate::explain::{Because, Question};
+use crate::explain::{Question, QuestionAnswer};
 use crate::raft::ReplicaSet;
 use crate::sim::{Property, Violation};
-use crate::text::{Answers, Art, Events, Phrases, Sentence, Words};
+use crate::text::{Answers, Events, GlossaryTerm, Phrases, Sentence, Terminology};
 
 impl<L: Localized> Answers for L {
-    fn because(&self, words: &Words, question: Question, because: &Because) -> Sentence {
+    fn because(&self, words: &Terminology, question: Question, because: &QuestionAnswer) -> Sentence {
         let entry = match question {
             Question::WhyNotCommitted { offset } => offset,
             Question::WhyNotElected { .. } | Question::WhyNobodyElected | Question::WhyRefused { .. } => 0,
@@ -17,18 +17,18 @@ impl<L: Localized> Answers for L {
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
         let phrases = Phrases(self, words, self.locale().1);
         match *because {
-            Because::IsCommitted { holders } => {
+            QuestionAnswer::IsCommitted { holders } => {
                 say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)
             }
-            Because::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(words, entry)),
-            Because::NoLeader { holders } => {
+            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(words, entry)),
+            QuestionAnswer::NoLeader { holders } => {
                 say!(self, "because-no-leader", entry = self.locale().entry(words, entry), holders).by(words.source)
             }
-            Because::NotInTheLeadersLog { leader } => {
+            QuestionAnswer::NotInTheLeadersLog { leader } => {
                 say!(self, "because-not-in-the-leaders-log", leader, entry = self.locale().entry(words, entry))
                     .by(replication)
             }
-            Because::WasCommitted { leader, epoch_start: start } => say!(
+            QuestionAnswer::WasCommitted { leader, epoch_start: start } => say!(
                 self,
                 "because-was-committed",
                 entry = self.locale().entry(words, entry),
@@ -38,7 +38,7 @@ impl<L: Localized> Answers for L {
                 start = self.locale().index(words, start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2")),
-            Because::OfAnOlderEpoch { leader, epoch_start: start } => say!(
+            QuestionAnswer::OfAnOlderEpoch { leader, epoch_start: start } => say!(
                 self,
                 "because-older-term",
                 entry = self.locale().entry(words, entry),
@@ -48,18 +48,18 @@ impl<L: Localized> Answers for L {
                 start = self.locale().index(words, start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2 · figure 8")),
-            Because::TooFewHaveIt { told: holders, need } if words.pulls => {
+            QuestionAnswer::TooFewHaveIt { told: holders, need } if words.pulls => {
                 say!(self, "because-too-few-fetched", entry = self.locale().entry(words, entry), need, holders)
                     .by(replication)
             }
-            Because::TooFewHaveIt { told: holders, need } => {
+            QuestionAnswer::TooFewHaveIt { told: holders, need } => {
                 say!(self, "because-too-few-matched", entry = self.locale().entry(words, entry), need, holders)
                     .by(replication)
             }
-            Because::Leads => say!(self, "because-leads"),
-            Because::IsPaused => say!(self, "because-is-paused"),
-            Because::IsDown => say!(self, "because-is-down"),
-            Because::Standings { leading, free, stopped, apart, behind, refused, need } => {
+            QuestionAnswer::Leads => say!(self, "because-leads"),
+            QuestionAnswer::IsPaused => say!(self, "because-is-paused"),
+            QuestionAnswer::IsDown => say!(self, "because-is-down"),
+            QuestionAnswer::Standings { leading, free, stopped, apart, behind, refused, need } => {
                 let outlook = match (free.is_empty(), leading.is_empty()) {
                     (true, true) => say!(self, "because-no-winner", need),
                     (true, false) => say!(self, "because-no-other-winner", need),
@@ -77,19 +77,19 @@ impl<L: Localized> Answers for L {
                 ];
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by("Raft §5.2 · §5.4.1")
             }
-            Because::IsObserver => say!(self, "because-is-observer").by(cite("KIP-595", "D §4.2.2")),
-            Because::TooFewInReach { reach, need }
+            QuestionAnswer::IsObserver => say!(self, "because-is-observer").by(cite("KIP-595", "D §4.2.2")),
+            QuestionAnswer::TooFewInReach { reach, need }
                 if matches!(question, Question::WhyNotElected { replica } if reach.iter().all(|id| id == replica)) =>
             {
                 say!(self, "because-reaches-no-voter", need).by("Raft §5.2")
             }
-            Because::TooFewInReach { reach, need } => {
+            QuestionAnswer::TooFewInReach { reach, need } => {
                 say!(self, "because-too-few-in-reach", need, reach).by("Raft §5.2")
             }
-            Because::LogBehind { ahead, rest, need } => {
+            QuestionAnswer::LogBehind { ahead, rest, need } => {
                 say!(self, "because-log-behind", need, ahead, count = ahead.len(), rest).by("Raft §5.4.1")
             }
-            Because::OthersFollow { refusing, leader } => {
+            QuestionAnswer::OthersFollow { refusing, leader } => {
                 let voters = refusing.without(ReplicaSet::only(leader));
                 let sentences = [
                     refusing.contains(leader).then(|| say!(self, "because-leader-rejects", leader)),
@@ -97,22 +97,22 @@ impl<L: Localized> Answers for L {
                 ];
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(cite("KIP-996 · KAFKA-17641", "D §9.6"))
             }
-            Because::VotesAreGone { gone: voters, need } => {
+            QuestionAnswer::VotesAreGone { gone: voters, need } => {
                 say!(self, "because-votes-cast", need, voters, term_word = words.epoch).by("Raft §5.2")
             }
-            Because::Refused { by, note } => self.note(by, &note),
-            Because::DisksReplaced { wiped, need } => phrases.disks_replaced(wiped, need),
-            Because::LeaseActive { refusing } => phrases.about("answer-lease-active", refusing).by("D §4.2.3"),
-            Because::TooSlow { round_trip_us, timeout_us } => phrases.too_slow(round_trip_us, timeout_us),
-            Because::Unknown => say!(self, "answer-unknown"),
-            Because::NotRefused => say!(self, "because-not-rejected"),
-            Because::Forgotten => say!(self, "because-forgotten"),
-            Because::Nothing => say!(self, "because-can-win"),
+            QuestionAnswer::Refused { by, note } => self.note(by, &note),
+            QuestionAnswer::DisksReplaced { wiped, need } => phrases.disks_replaced(wiped, need),
+            QuestionAnswer::LeaseActive { refusing } => phrases.about("answer-lease-active", refusing).by("D §4.2.3"),
+            QuestionAnswer::TooSlow { round_trip_us, timeout_us } => phrases.too_slow(round_trip_us, timeout_us),
+            QuestionAnswer::Unknown => say!(self, "answer-unknown"),
+            QuestionAnswer::NotRefused => say!(self, "because-not-rejected"),
+            QuestionAnswer::Forgotten => say!(self, "because-forgotten"),
+            QuestionAnswer::Nothing => say!(self, "because-can-win"),
         }
         .capital()
     }
 
-    fn property(&self, words: &Words, property: Property) -> (&'static str, String) {
+    fn property(&self, words: &Terminology, property: Property) -> (&'static str, String) {
         let name = match property {
             Property::ElectionSafety => self.label("property-election-safety"),
             Property::LeaderAppendOnly => self.label("property-leader-append-only"),
@@ -152,15 +152,15 @@ impl<L: Localized> Answers for L {
         (name, meaning)
     }
 
-    fn art(&self, words: &Words, art: Art) -> (&'static str, String) {
+    fn art(&self, words: &Terminology, art: GlossaryTerm) -> (&'static str, String) {
         glossary::define(self.locale(), words, art)
     }
 
-    fn with_arts(&self, _: &Words, before: &[&str], text: &str) -> Sentence {
+    fn with_arts(&self, _: &Terminology, before: &[&str], text: &str) -> Sentence {
         glossary::link_terms(self.locale(), before, text)
     }
 
-    fn violation(&self, words: &Words, violation: &Violation) -> Sentence {
+    fn violation(&self, words: &Terminology, violation: &Violation) -> Sentence {
         let locale = self.locale();
         let (property, meaning) = self.property(words, violation.property);
         let nodes = [violation.replica].into_iter().chain(violation.other).map(|id| locale.node(id));

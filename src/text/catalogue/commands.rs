@@ -1,16 +1,16 @@
 //! Describes the user's commands, and why one cannot be executed.
 
 use super::locale::{Locale, Localized, selectable};
-use crate::raft::{Ask, MemberChange, StateEdit};
+use crate::raft::{MemberChange, StateEdit, StateMachineRequest};
 use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAITING_MAX, Writes};
 use crate::text::keys::key_name;
-use crate::text::{Labels, Sentence, Thing};
+use crate::text::{Labels, Referent, Sentence};
 
 /// The name of an event, such as `link 2>3 #17`.
 fn named(event: EventName) -> Sentence {
     match event {
         EventName::Delivery { from, to, number, is_copy } => {
-            selectable(Thing::Message((from, to, number, is_copy)), event.to_string())
+            selectable(Referent::Message((from, to, number, is_copy)), event.to_string())
         }
         EventName::Timer { .. } | EventName::Task { .. } | EventName::Client { .. } => event.to_string().into(),
     }
@@ -21,7 +21,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         say!(
             locale,
             "command-message",
-            noun = selectable(Thing::Message(name), locale.label("label-message").into()),
+            noun = selectable(Referent::Message(name), locale.label("label-message").into()),
             from = name.0,
             to = name.1
         )
@@ -41,10 +41,12 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Transfer { replica: node, to: Some(to) } => say!(locale, "command-transfer-to", node, to),
         Command::Transfer { replica: node, to: None } => say!(locale, "command-transfer", node),
         Command::Ask { replica: node, ask } => match ask {
-            Ask::Read { key } => say!(locale, "command-read", node, key = key_name(key)),
-            Ask::Register => say!(locale, "command-register", node),
-            Ask::Add { session: 0, key, by, .. } => say!(locale, "command-add", node, by, key = key_name(key)),
-            Ask::Add { session, number, key, by } => {
+            StateMachineRequest::Read { key } => say!(locale, "command-read", node, key = key_name(key)),
+            StateMachineRequest::Register => say!(locale, "command-register", node),
+            StateMachineRequest::Add { session: 0, key, by, .. } => {
+                say!(locale, "command-add", node, by, key = key_name(key))
+            }
+            StateMachineRequest::Add { session, number, key, by } => {
                 say!(locale, "command-add-in-session", node, by, key = key_name(key), session, number)
             }
         },

@@ -6,7 +6,7 @@ use crate::raft::{Payload, Value};
 use crate::says;
 use crate::sim::ReplyStatus;
 use crate::text::keys::key_name;
-use crate::text::{Details, Field, Labels, PageTexts, Sentence, Words};
+use crate::text::{Details, Field, Labels, PageTexts, Sentence, Terminology};
 
 impl<L: Localized> Details for L {
     fn field(&self, field: Field) -> &'static str {
@@ -68,7 +68,7 @@ impl<L: Localized> Details for L {
         }
     }
 
-    fn value(&self, words: &Words, value: Value) -> Sentence {
+    fn value(&self, words: &Terminology, value: Value) -> Sentence {
         match value {
             Value::Number(number) => number.into(),
             Value::Signed(number) => number.to_string().into(),
@@ -140,7 +140,7 @@ impl<L: Localized> Details for L {
         self.label("link-state-lost-in-transit")
     }
 
-    fn reply(&self, words: &Words, result: ReplyStatus) -> Sentence {
+    fn reply(&self, words: &Terminology, result: ReplyStatus) -> Sentence {
         match result {
             ReplyStatus::Committed { offset } => {
                 say!(self, "result-committed", offset = self.locale().index(words, offset))

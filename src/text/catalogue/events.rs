@@ -1,15 +1,15 @@
 //! Describes one step of a run.
 
-use super::labels::{alarm_name, timer_name};
+use super::labels::{client_timer_name, timer_name};
 use super::locale::{Locale, Localized, selectable};
 use super::{commands, shared};
 use crate::explain::{Explanation, Trigger};
 use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError};
 use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX};
-use crate::text::{Events, Labels, Language, Sentence, Thing, Words};
+use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
 impl<L: Localized> Events for L {
-    fn step(&self, words: &Words, explanation: &Explanation) -> Sentence {
+    fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence {
         let locale = self.locale();
         if let Some((node, fault)) = explanation.fault {
             return self.fault(words, node, fault);
@@ -50,7 +50,7 @@ impl<L: Localized> Events for L {
         commands::describe(self.locale(), command)
     }
 
-    fn fault(&self, words: &Words, node: ReplicaId, fault: Fault) -> Sentence {
+    fn fault(&self, words: &Terminology, node: ReplicaId, fault: Fault) -> Sentence {
         match fault {
             Fault::ContradictoryLeader { epoch: term } => {
                 say!(self, "halt-contradictory-leader", node, term = self.locale().term(words, term))
@@ -82,7 +82,7 @@ impl<L: Localized> Events for L {
 fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
-            let message = selectable(Thing::Message((from, to, number, false)), locale.message(summary));
+            let message = selectable(Referent::Message((from, to, number, false)), locale.message(summary));
             if is_wasted {
                 say!(locale, "event-receiver-down", message, from, to)
             } else if explanation.is_open {
@@ -99,7 +99,7 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
         }
         Trigger::Task { replica: node, kind: None } => say!(locale, "event-task-queued", node),
         Trigger::Client { client, alarm } => {
-            say!(locale, "event-timer", owner = locale.client(client), timer = alarm_name(locale, alarm))
+            say!(locale, "event-timer", owner = locale.client(client), timer = client_timer_name(locale, alarm))
         }
         Trigger::Began | Trigger::Command(_) => Sentence::default(),
     }
@@ -107,7 +107,7 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
 }
 
 /// Describes the progress of a client request at `actor`, which is a client or a node.
-fn call(locale: Locale, words: &Words, actor: ReplicaId, note: ClientNote) -> Sentence {
+fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote) -> Sentence {
     match note {
         ClientNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
         ClientNote::Asked { number, attempt, to } => {
@@ -169,7 +169,7 @@ fn call(locale: Locale, words: &Words, actor: ReplicaId, note: ClientNote) -> Se
     .capital()
 }
 
-pub fn rejected(locale: Locale, words: &Words, node: ReplicaId, error: RequestError) -> Sentence {
+pub fn rejected(locale: Locale, words: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
     let reason = match error {
         RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {
             say!(locale, "request-not-leader", term = locale.term(words, term))

@@ -1,37 +1,41 @@
 //! Defines technical terms and finds them in a text.
 
 use super::locale::{Locale, Localized, selectable};
-use crate::text::{Art, Sentence, Thing, Words};
+use crate::text::{GlossaryTerm, Referent, Sentence, Terminology};
 
-pub fn define(locale: Locale, words: &Words, term: Art) -> (&'static str, String) {
+pub fn define(locale: Locale, words: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
     match term {
-        Art::Node => (locale.label("glossary-node"), locale.label("glossary-node-meaning").into()),
-        Art::Leader => (locale.label("glossary-leader"), locale.label("glossary-leader-meaning").into()),
-        Art::Follower => (locale.label("glossary-follower"), locale.label("glossary-follower-meaning").into()),
-        Art::Candidate => (locale.label("glossary-candidate"), locale.label("glossary-candidate-meaning").into()),
-        Art::Log => (locale.label("glossary-log"), locale.label("glossary-log-meaning").into()),
-        Art::Majority => (locale.label("glossary-majority"), locale.label("glossary-majority-meaning").into()),
-        Art::Patience => {
+        GlossaryTerm::Node => (locale.label("glossary-node"), locale.label("glossary-node-meaning").into()),
+        GlossaryTerm::Leader => (locale.label("glossary-leader"), locale.label("glossary-leader-meaning").into()),
+        GlossaryTerm::Follower => (locale.label("glossary-follower"), locale.label("glossary-follower-meaning").into()),
+        GlossaryTerm::Candidate => {
+            (locale.label("glossary-candidate"), locale.label("glossary-candidate-meaning").into())
+        }
+        GlossaryTerm::Log => (locale.label("glossary-log"), locale.label("glossary-log-meaning").into()),
+        GlossaryTerm::Majority => (locale.label("glossary-majority"), locale.label("glossary-majority-meaning").into()),
+        GlossaryTerm::ELECTION_TIMEOUT => {
             (locale.label("glossary-election-timeout"), locale.label("glossary-election-timeout-meaning").into())
         }
-        Art::Committed => (
+        GlossaryTerm::Committed => (
             locale.label("glossary-committed"),
             text!(locale, "glossary-committed-meaning", entries_word = words.entries, term_word = words.epoch),
         ),
-        Art::Vote => (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word = words.epoch)),
-        Art::Term => (
+        GlossaryTerm::Vote => {
+            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word = words.epoch))
+        }
+        GlossaryTerm::Term => (
             if words.pulls { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
             text!(locale, "glossary-term-meaning", term_word = words.epoch),
         ),
-        Art::Entry => (
+        GlossaryTerm::Entry => (
             if words.pulls { locale.label("glossary-record") } else { locale.label("glossary-entry") },
             text!(locale, "glossary-entry-meaning", term_word = words.epoch),
         ),
-        Art::Offset => (
+        GlossaryTerm::Offset => (
             if words.pulls { locale.label("glossary-offset") } else { locale.label("glossary-index") },
             text!(locale, "glossary-index-meaning", first = words.first),
         ),
-        Art::HighWatermark => (
+        GlossaryTerm::HighWatermark => (
             if words.pulls { locale.label("glossary-high-watermark") } else { locale.label("glossary-commit-index") },
             locale.label("glossary-commit-index-meaning").into(),
         ),
@@ -66,18 +70,18 @@ pub fn further_terms(locale: Locale) -> Vec<(&'static str, &'static str)> {
 /// Makes the first use of each term selectable, unless one of the texts in `before` already uses it.
 pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
     let terms = [
-        (Art::Leader, locale.label("forms-leader")),
-        (Art::Follower, locale.label("forms-follower")),
-        (Art::Candidate, locale.label("forms-candidate")),
-        (Art::Term, locale.label("forms-term")),
-        (Art::Vote, locale.label("forms-vote")),
-        (Art::Log, locale.label("forms-log")),
-        (Art::Entry, locale.label("forms-entry")),
-        (Art::Committed, locale.label("forms-committed")),
-        (Art::Majority, locale.label("forms-majority")),
-        (Art::Patience, locale.label("forms-election-timeout")),
+        (GlossaryTerm::Leader, locale.label("forms-leader")),
+        (GlossaryTerm::Follower, locale.label("forms-follower")),
+        (GlossaryTerm::Candidate, locale.label("forms-candidate")),
+        (GlossaryTerm::Term, locale.label("forms-term")),
+        (GlossaryTerm::Vote, locale.label("forms-vote")),
+        (GlossaryTerm::Log, locale.label("forms-log")),
+        (GlossaryTerm::Entry, locale.label("forms-entry")),
+        (GlossaryTerm::Committed, locale.label("forms-committed")),
+        (GlossaryTerm::Majority, locale.label("forms-majority")),
+        (GlossaryTerm::ELECTION_TIMEOUT, locale.label("forms-election-timeout")),
     ];
-    let first_use = |(term, forms): (Art, &str)| {
+    let first_use = |(term, forms): (GlossaryTerm, &str)| {
         let find = |text: &str| forms.split(',').filter_map(|form| find_word(text, form.trim())).min();
         find(text).filter(|_| before.iter().all(|text| find(text).is_none())).map(|range| (range, term))
     };
@@ -88,7 +92,7 @@ pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
         if start >= rest {
             sentence = sentence
                 .and(text[rest..start].to_owned().into())
-                .and(selectable(Thing::Art(term), text[start..end].to_owned()));
+                .and(selectable(Referent::Art(term), text[start..end].to_owned()));
             rest = end;
         }
     }

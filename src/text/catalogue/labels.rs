@@ -7,7 +7,7 @@ use crate::raft::{
 };
 use crate::sim::{ClientTimer, EventName, client_number};
 use crate::text::keys::key_name;
-use crate::text::{Labels, Language, PageTexts, Sentence, Thing, Words};
+use crate::text::{Labels, Language, PageTexts, Referent, Sentence, Terminology};
 
 pub fn timer_name(locale: Locale, timer: Timer) -> Sentence {
     let name = match timer.kind {
@@ -29,7 +29,7 @@ pub fn timer_name(locale: Locale, timer: Timer) -> Sentence {
     timer.peer.map_or_else(|| name.into(), |peer| say!(locale, "timer-for-peer", name, peer))
 }
 
-pub fn alarm_name(locale: Locale, alarm: ClientTimer) -> &'static str {
+pub fn client_timer_name(locale: Locale, alarm: ClientTimer) -> &'static str {
     match alarm {
         ClientTimer::Timeout => locale.label("timer-timeout"),
         ClientTimer::Retry => locale.label("timer-retry"),
@@ -50,8 +50,8 @@ impl<L: Localized> Labels for L {
 
     fn mark(&self, id: ReplicaId) -> Sentence {
         match client_number(id) {
-            Some(client) => selectable(Thing::Client(client), format!("c{}", client + 1)),
-            None => selectable(Thing::Nodes(ReplicaSet::only(id)), id.to_string()),
+            Some(client) => selectable(Referent::Client(client), format!("c{}", client + 1)),
+            None => selectable(Referent::Nodes(ReplicaSet::only(id)), id.to_string()),
         }
     }
 
@@ -120,7 +120,7 @@ impl<L: Localized> Labels for L {
                 self,
                 "label-pending",
                 owner = self.locale().client(client),
-                event = alarm_name(self.locale(), alarm)
+                event = client_timer_name(self.locale(), alarm)
             )
             .capital(),
         }
@@ -134,11 +134,11 @@ impl<L: Localized> Labels for L {
         if is_held { self.label("label-held") } else { self.label("label-queued") }
     }
 
-    fn became(&self, words: &Words, role: RoleKind, term: u32) -> Sentence {
+    fn became(&self, words: &Terminology, role: RoleKind, term: u32) -> Sentence {
         say!(self, "value-in-term", subject = words.role(role), term = self.locale().term(words, term))
     }
 
-    fn condition(&self, words: &Words, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str {
+    fn condition(&self, words: &Terminology, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str {
         match (role, ended) {
             (Some(role), _) => words.role(role),
             (None, Some(_)) => self.label("value-shut-down"),
@@ -148,7 +148,7 @@ impl<L: Localized> Labels for L {
 
     fn replica_name(
         &self,
-        words: &Words,
+        words: &Terminology,
         id: ReplicaId,
         state: &'static str,
         term: Option<u32>,
@@ -194,7 +194,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
-    fn record(&self, words: &Words, payload: Payload, term: u32, state: usize, reason: Sentence) -> Sentence {
+    fn record(&self, words: &Terminology, payload: Payload, term: u32, state: usize, reason: Sentence) -> Sentence {
         // In the order of `view::CellState`.
         let state = match state {
             0 => self.label("cell-uncommitted"),
@@ -213,7 +213,7 @@ impl<L: Localized> Labels for L {
         )
     }
 
-    fn told(&self, words: &Words, term: u32, leader: Option<ReplicaId>) -> Sentence {
+    fn told(&self, words: &Terminology, term: u32, leader: Option<ReplicaId>) -> Sentence {
         let subject = leader.map_or_else(|| say!(self, "value-no-nodes"), |id| self.who(id));
         say!(self, "value-in-term", subject, term = self.locale().term(words, term))
     }

@@ -1,72 +1,96 @@
 //! The symbols and keyboard shortcuts on the help page.
 
 use super::locale::{Locale, Localized};
-use crate::text::{Sign, Signs};
+use crate::text::{LegendSection, LegendSymbol};
 
 /// Built once per language, so the sections can be leaked.
-pub fn signs(locale: Locale) -> Vec<Signs> {
-    let section = |heading, signs: Vec<_>| -> Signs { (heading, signs.leak()) };
+pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
+    let section = |heading, signs: Vec<_>| -> LegendSection { (heading, signs.leak()) };
     vec![
         section(
             locale.label("legend-nodes"),
             vec![
-                (Sign::Follower, locale.label("legend-follower"), locale.label("legend-follower-meaning")),
-                (Sign::Candidate, locale.label("legend-candidate"), locale.label("legend-candidate-meaning")),
-                (Sign::Leader, locale.label("legend-leader"), locale.label("legend-leader-meaning")),
-                (Sign::Down, locale.label("legend-crashed"), locale.label("legend-crashed-meaning")),
-                (Sign::Paused, locale.label("legend-paused"), locale.label("legend-paused-meaning")),
-                (Sign::Patience, locale.label("legend-election-timer"), locale.label("legend-election-timer-meaning")),
-                (Sign::Unattached, locale.label("legend-unattached"), locale.label("legend-unattached-meaning")),
-                (Sign::Prospective, locale.label("legend-prospective"), locale.label("legend-prospective-meaning")),
-                (Sign::Resigned, locale.label("legend-resigned"), locale.label("legend-resigned-meaning")),
+                (LegendSymbol::Follower, locale.label("legend-follower"), locale.label("legend-follower-meaning")),
+                (LegendSymbol::Candidate, locale.label("legend-candidate"), locale.label("legend-candidate-meaning")),
+                (LegendSymbol::Leader, locale.label("legend-leader"), locale.label("legend-leader-meaning")),
+                (LegendSymbol::Down, locale.label("legend-crashed"), locale.label("legend-crashed-meaning")),
+                (LegendSymbol::Paused, locale.label("legend-paused"), locale.label("legend-paused-meaning")),
+                (
+                    LegendSymbol::ELECTION_TIMEOUT,
+                    locale.label("legend-election-timer"),
+                    locale.label("legend-election-timer-meaning"),
+                ),
+                (
+                    LegendSymbol::Unattached,
+                    locale.label("legend-unattached"),
+                    locale.label("legend-unattached-meaning"),
+                ),
+                (
+                    LegendSymbol::Prospective,
+                    locale.label("legend-prospective"),
+                    locale.label("legend-prospective-meaning"),
+                ),
+                (LegendSymbol::Resigned, locale.label("legend-resigned"), locale.label("legend-resigned-meaning")),
             ],
         ),
         section(
             locale.label("legend-messages"),
             vec![
-                (Sign::Question, locale.label("legend-request"), locale.label("legend-request-meaning")),
-                (Sign::Answer, locale.label("legend-response"), locale.label("legend-response-meaning")),
-                (Sign::Entries, locale.label("legend-entries"), locale.label("legend-entries-meaning")),
-                (Sign::Heartbeat, locale.label("legend-heartbeat"), locale.label("legend-heartbeat-meaning")),
-                (Sign::Lost, locale.label("legend-lost"), locale.label("legend-lost-meaning")),
-                (Sign::Held, locale.label("legend-held"), locale.label("legend-held-meaning")),
+                (LegendSymbol::REQUEST, locale.label("legend-request"), locale.label("legend-request-meaning")),
+                (LegendSymbol::RESPONSE, locale.label("legend-response"), locale.label("legend-response-meaning")),
+                (LegendSymbol::Entries, locale.label("legend-entries"), locale.label("legend-entries-meaning")),
+                (LegendSymbol::Heartbeat, locale.label("legend-heartbeat"), locale.label("legend-heartbeat-meaning")),
+                (LegendSymbol::Lost, locale.label("legend-lost"), locale.label("legend-lost-meaning")),
+                (LegendSymbol::Held, locale.label("legend-held"), locale.label("legend-held-meaning")),
             ],
         ),
         section(
             locale.label("legend-logs"),
             vec![
-                (Sign::Done, locale.label("legend-committed"), locale.label("legend-committed-meaning")),
-                (Sign::NotDone, locale.label("legend-uncommitted"), locale.label("legend-uncommitted-meaning")),
-                (Sign::Missing, locale.label("legend-missing"), locale.label("legend-missing-meaning")),
-                (Sign::WillBeCut, locale.label("legend-conflicting"), locale.label("legend-conflicting-meaning")),
+                (LegendSymbol::COMMITTED, locale.label("legend-committed"), locale.label("legend-committed-meaning")),
+                (
+                    LegendSymbol::UNCOMMITTED,
+                    locale.label("legend-uncommitted"),
+                    locale.label("legend-uncommitted-meaning"),
+                ),
+                (LegendSymbol::Missing, locale.label("legend-missing"), locale.label("legend-missing-meaning")),
+                (
+                    LegendSymbol::CONFLICTING,
+                    locale.label("legend-conflicting"),
+                    locale.label("legend-conflicting-meaning"),
+                ),
             ],
         ),
         section(
             locale.label("legend-network"),
             vec![
-                (Sign::Island, locale.label("legend-partition"), locale.label("legend-partition-meaning")),
-                (Sign::Slow, locale.label("legend-slow-link"), locale.label("legend-slow-link-meaning")),
+                (LegendSymbol::PARTITION, locale.label("legend-partition"), locale.label("legend-partition-meaning")),
+                (LegendSymbol::Slow, locale.label("legend-slow-link"), locale.label("legend-slow-link-meaning")),
                 (
-                    Sign::CutOneWay,
+                    LegendSymbol::BLOCKED_ONE_WAY,
                     locale.label("legend-blocked-one-way"),
                     locale.label("legend-blocked-one-way-meaning"),
                 ),
-                (Sign::Client, locale.label("legend-client"), locale.label("legend-client-meaning")),
+                (LegendSymbol::Client, locale.label("legend-client"), locale.label("legend-client-meaning")),
             ],
         ),
         section(
             locale.label("legend-timeline"),
             vec![
-                (Sign::Reign, locale.label("legend-leadership"), locale.label("legend-leadership-meaning")),
-                (Sign::Asked, locale.label("legend-election"), locale.label("legend-election-meaning")),
-                (Sign::Act, locale.label("legend-your-action"), locale.label("legend-your-action-meaning")),
-                (Sign::Ahead, locale.label("legend-later-events"), locale.label("legend-later-events-meaning")),
                 (
-                    Sign::Broken,
+                    LegendSymbol::LEADERSHIP,
+                    locale.label("legend-leadership"),
+                    locale.label("legend-leadership-meaning"),
+                ),
+                (LegendSymbol::ELECTION, locale.label("legend-election"), locale.label("legend-election-meaning")),
+                (LegendSymbol::ACTION, locale.label("legend-your-action"), locale.label("legend-your-action-meaning")),
+                (LegendSymbol::Ahead, locale.label("legend-later-events"), locale.label("legend-later-events-meaning")),
+                (
+                    LegendSymbol::VIOLATION,
                     locale.label("legend-safety-violation"),
                     locale.label("legend-safety-violation-meaning"),
                 ),
-                (Sign::Terms, locale.label("legend-terms"), locale.label("legend-terms-meaning")),
+                (LegendSymbol::Terms, locale.label("legend-terms"), locale.label("legend-terms-meaning")),
             ],
         ),
     ]

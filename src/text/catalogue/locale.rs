@@ -4,7 +4,7 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
 use crate::text::changed_rules::Rules;
 use crate::text::fluent::{self, Argument};
-use crate::text::{Part, Sentence, Thing, Words};
+use crate::text::{Part, Referent, Sentence, Terminology};
 use std::fmt::Debug;
 
 /// A language, identified by its folder in `locales/`, and the rules that it describes.
@@ -51,7 +51,7 @@ impl IntoArgument for ReplicaSet {
 }
 
 /// Text that selects `thing` when it is clicked.
-pub fn selectable(thing: Thing, text: String) -> Sentence {
+pub fn selectable(thing: Referent, text: String) -> Sentence {
     Part::Thing(thing, text.into()).into()
 }
 
@@ -82,26 +82,26 @@ impl Locale {
                 text!(self, "name-nodes", others = self.list(others.iter().cloned()), last = last.as_str())
             }
         };
-        selectable(Thing::Nodes(set), text)
+        selectable(Referent::Nodes(set), text)
     }
 
     /// `client` counts from 0.
     pub fn client(self, client: u8) -> Sentence {
-        selectable(Thing::Client(client), text!(self, "name-client", number = client + 1))
+        selectable(Referent::Client(client), text!(self, "name-client", number = client + 1))
     }
 
-    pub fn term(self, words: &Words, number: u32) -> Sentence {
-        selectable(Thing::Term(number), self.numbered(words.epoch, number.into()))
+    pub fn term(self, words: &Terminology, number: u32) -> Sentence {
+        selectable(Referent::Term(number), self.numbered(words.epoch, number.into()))
     }
 
     /// `entry 5` or `record 4`.
-    pub fn entry(self, words: &Words, offset: u64) -> Sentence {
-        selectable(Thing::Entry(offset), self.numbered(words.entry, words.number(offset)))
+    pub fn entry(self, words: &Terminology, offset: u64) -> Sentence {
+        selectable(Referent::Entry(offset), self.numbered(words.entry, words.number(offset)))
     }
 
     /// `index 5` or `offset 4`.
-    pub fn index(self, words: &Words, offset: u64) -> Sentence {
-        selectable(Thing::Entry(offset), self.numbered(words.place, words.number(offset)))
+    pub fn index(self, words: &Terminology, offset: u64) -> Sentence {
+        selectable(Referent::Entry(offset), self.numbered(words.place, words.number(offset)))
     }
 
     pub fn numbered(self, noun: &str, number: u64) -> String {
@@ -109,7 +109,7 @@ impl Locale {
     }
 
     /// `4 entries` or `1 record`.
-    pub fn entries(self, words: &Words, count: impl Into<u64>) -> String {
+    pub fn entries(self, words: &Terminology, count: impl Into<u64>) -> String {
         let count: u64 = count.into();
         if words.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }
     }

@@ -37,7 +37,7 @@ mod tables;
 
 pub(crate) use locale::{Locale, Localized};
 
-use super::{Language, Sentence, Words, fluent};
+use super::{Language, Sentence, Terminology, fluent};
 use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId};
 use std::sync::OnceLock;
 
@@ -46,8 +46,8 @@ impl<L: Localized> Language for L {
         self.locale().0
     }
 
-    fn words(&self, family: Family) -> &'static Words {
-        static WORDS: [OnceLock<[Words; 2]>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
+    fn words(&self, family: Family) -> &'static Terminology {
+        static WORDS: [OnceLock<[Terminology; 2]>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
         let locale = self.locale();
         let [kraft, classic] =
             WORDS[fluent::index(locale.0)].get_or_init(|| [kraft::words(locale), classic::words(locale)]);

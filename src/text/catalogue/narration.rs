@@ -5,14 +5,14 @@ use super::locale::{Locale, Localized, selectable};
 use crate::explain::{Change, Headline, Reason, Write};
 use crate::raft::RoleKind;
 use crate::sim::Property;
-use crate::text::{Around, Events, PageTexts, Phrases, Sentence, Thing, Words};
+use crate::text::{ChangeContext, Events, PageTexts, Phrases, Referent, Sentence, Terminology};
 
 /// `x = 3`, linked to its log entry.
 fn written(locale: Locale, write: Write) -> Sentence {
-    selectable(Thing::Entry(write.offset), locale.write(write.key, write.value))
+    selectable(Referent::Entry(write.offset), locale.write(write.key, write.value))
 }
 
-fn violation(locale: Locale, words: &Words, property: Property, term: u32, missing: Option<Write>) -> Sentence {
+fn violation(locale: Locale, words: &Terminology, property: Property, term: u32, missing: Option<Write>) -> Sentence {
     if let Some(write) = missing {
         return say!(locale, "violated-write-lost", write = written(locale, write));
     }
@@ -37,7 +37,7 @@ fn violation(locale: Locale, words: &Words, property: Property, term: u32, missi
     }
 }
 
-pub fn headline(locale: Locale, words: &Words, headline: &Headline) -> Sentence {
+pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sentence {
     match *headline {
         Headline::Broken { property, epoch, lacks, .. } => {
             say!(locale, "headline-violation", violation = violation(locale, words, property, epoch, lacks))
@@ -87,8 +87,8 @@ pub fn headline(locale: Locale, words: &Words, headline: &Headline) -> Sentence 
     }
 }
 
-pub fn brief(locale: Locale, words: &Words, change: Change, around: &Around) -> Sentence {
-    let Around { need, of: voters, left, role, epoch: term, leader, write, .. } = *around;
+pub fn brief(locale: Locale, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence {
+    let ChangeContext { need, of: voters, left, role, epoch: term, leader, write, .. } = *around;
     match change {
         Change::Elected { .. } if voters == 1 => say!(locale, "brief-elected-alone"),
         Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need, voters),
@@ -136,7 +136,7 @@ pub fn brief(locale: Locale, words: &Words, change: Change, around: &Around) -> 
     .capital()
 }
 
-pub fn introduction(locale: Locale, words: &Words, count: u32) -> Sentence {
+pub fn introduction(locale: Locale, words: &Terminology, count: u32) -> Sentence {
     match count {
         1 => say!(locale, "brief-start-alone"),
         _ if words.pulls => say!(locale, "brief-start-kraft", count),
@@ -144,7 +144,7 @@ pub fn introduction(locale: Locale, words: &Words, count: u32) -> Sentence {
     }
 }
 
-pub fn reason(locale: Locale, words: &Words, reason: Reason) -> Sentence {
+pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
     match reason {
         Reason::Down { epoch: term, entries: 0 } => say!(locale, "reason-down-empty", term = locale.term(words, term)),
         Reason::Down { epoch: term, entries } => {

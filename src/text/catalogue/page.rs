@@ -4,14 +4,16 @@ use super::locale::{Locale, Localized};
 use super::tables::tables;
 use super::{narration, notices, settings};
 use crate::explain::{Change, Headline, Reason};
-use crate::lesson::Guess;
+use crate::lesson::StudentResponse;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, ReplicaSet};
 use crate::scenario::InputError;
 use crate::scenario::link::LinkError;
 use crate::session::Fork;
 use crate::sim::{ClientState, Command, CommandError, EventName, Outcome, Plan, RequestResult};
 use crate::text::keys::key_name;
-use crate::text::{Around, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Words, fluent};
+use crate::text::{
+    ChangeContext, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Terminology, fluent,
+};
 
 fn large_number(locale: Locale, count: f64) -> String {
     if count < 1e6 {
@@ -50,19 +52,19 @@ impl<L: Localized> PageTexts for L {
         super::message_label(self.locale(), summary)
     }
 
-    fn headline(&self, words: &Words, headline: &Headline) -> Sentence {
+    fn headline(&self, words: &Terminology, headline: &Headline) -> Sentence {
         narration::headline(self.locale(), words, headline)
     }
 
-    fn brief(&self, words: &Words, change: Change, around: &Around) -> Sentence {
+    fn brief(&self, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence {
         narration::brief(self.locale(), words, change, around)
     }
 
-    fn start(&self, words: &Words, voters: u32) -> Sentence {
+    fn start(&self, words: &Terminology, voters: u32) -> Sentence {
         narration::introduction(self.locale(), words, voters)
     }
 
-    fn reason(&self, words: &Words, reason: Reason) -> Sentence {
+    fn reason(&self, words: &Terminology, reason: Reason) -> Sentence {
         narration::reason(self.locale(), words, reason)
     }
 
@@ -152,7 +154,7 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-message", message, from, to)
     }
 
-    fn reign(&self, words: &Words, leader: ReplicaId, term: u32) -> [Sentence; 3] {
+    fn reign(&self, words: &Terminology, leader: ReplicaId, term: u32) -> [Sentence; 3] {
         [self.told(words, term, Some(leader)), self.locale().term(words, term), term.into()]
     }
 
@@ -172,7 +174,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "view-on-nodes", count)
     }
 
-    fn altered(&self, words: &Words, rules: &[&str]) -> (String, String) {
+    fn altered(&self, words: &Terminology, rules: &[&str]) -> (String, String) {
         if rules.is_empty() {
             return Default::default();
         }
@@ -233,7 +235,7 @@ impl<L: Localized> PageTexts for L {
         ]
     }
 
-    fn outcome(&self, words: &Words, outcome: Outcome) -> String {
+    fn outcome(&self, words: &Terminology, outcome: Outcome) -> String {
         match outcome {
             Outcome::Waits => self.label("client-queued").into(),
             Outcome::Asked => self.label("client-no-response-yet").into(),
@@ -245,7 +247,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    fn truth(&self, words: &Words, fate: RequestResult, offset: u64) -> String {
+    fn truth(&self, words: &Terminology, fate: RequestResult, offset: u64) -> String {
         let outcome = match fate {
             RequestResult::Committed => self.label("client-committed"),
             RequestResult::Overwritten => self.label("client-overwritten"),
@@ -264,12 +266,12 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    fn guess(&self, guess: Guess, choices: &[String]) -> Sentence {
+    fn guess(&self, guess: StudentResponse, choices: &[String]) -> Sentence {
         match guess {
-            Guess::Node(id) => self.who(id),
-            Guess::Choice(index) => choices.get(index).cloned().unwrap_or_default().into(),
-            Guess::ShowMe => say!(self, "quiz-shown"),
-            Guess::Did => say!(self, "quiz-solved"),
+            StudentResponse::Node(id) => self.who(id),
+            StudentResponse::Choice(index) => choices.get(index).cloned().unwrap_or_default().into(),
+            StudentResponse::ShowMe => say!(self, "quiz-shown"),
+            StudentResponse::Did => say!(self, "quiz-solved"),
         }
     }
 

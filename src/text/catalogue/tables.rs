@@ -2,13 +2,13 @@
 
 use super::locale::{Locale, Localized};
 use super::{glossary, legend, settings};
-use crate::text::{Marks, PageLabels, Signs, fluent};
+use crate::text::{LegendSection, Marks, PageLabels, fluent};
 use std::sync::OnceLock;
 
 pub struct Tables {
     pub page: PageLabels,
     pub choices: Vec<(&'static str, Vec<&'static str>)>,
-    signs: Vec<Signs>,
+    signs: Vec<LegendSection>,
     keys: Vec<(&'static str, &'static str)>,
 }
 
@@ -17,13 +17,13 @@ pub fn tables(locale: Locale) -> &'static Tables {
     TABLES[fluent::index(locale.0)].get_or_init(|| Tables {
         page: PageLabels::translated(&|id| locale.label(id)),
         choices: settings::choices(locale),
-        signs: legend::signs(locale),
+        signs: legend::legend_sections(locale),
         keys: legend::keys(locale),
     })
 }
 
 impl<L: Localized> Marks for L {
-    fn signs(&self) -> &'static [Signs] {
+    fn signs(&self) -> &'static [LegendSection] {
         &tables(self.locale()).signs
     }
 

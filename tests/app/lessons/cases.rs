@@ -147,17 +147,17 @@ fn the_unmet_goal_is_described_correctly_throughout_random_attempts() {
         let cases = unit.challenge.unwrap().cases;
         let commands: Vec<_> = cases.iter().flat_map(solution).collect();
         for case in cases.iter().cycle().take(60) {
-            let (first, words) = (start(case), unit.notes.template.cast(&case.roles));
+            let (first, words) = (start(case), unit.notes.template.with_roles(&case.roles));
             let mut session = first.clone();
             for (_, own) in solution(case) {
                 imitate(&mut session, if below(2) == 0 { own } else { commands[below(commands.len())].1 });
                 let end_us = session.playhead_us() + case.turn_ms * 1_000;
-                while case.judge(&session).is_none() && session.playhead_us() < end_us {
+                while case.evaluate(&session).is_none() && session.playhead_us() < end_us {
                     let sentence = &words.lacks[case.unmet(&session).unwrap()];
                     assert!(is_true(sentence, &first, &session), "{sentence} {}", session.run().to_link());
                     session.step();
                 }
-                if case.judge(&session).is_some() {
+                if case.evaluate(&session).is_some() {
                     break;
                 }
             }

@@ -2,7 +2,7 @@
 
 use raftwerk::lesson::challenge::Outcome;
 use raftwerk::lesson::unit::{self, Unit};
-use raftwerk::lesson::{Course, Guess, LessonStart};
+use raftwerk::lesson::{Course, LessonStart, StudentResponse};
 use raftwerk::text::TONGUES;
 use raftwerk_course::files;
 
@@ -21,7 +21,7 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
         for (challenge, seed) in challenge.rounds(true).into_iter().chain(cases) {
             let context = format!("{}, seed {seed}", lesson.name);
             let mut untouched = challenge.start(0, seed).unwrap();
-            assert_eq!(challenge.judge(&untouched), None, "{context}");
+            assert_eq!(challenge.evaluate(&untouched), None, "{context}");
             assert_ne!(challenge.wait(&mut untouched), Outcome::Solved, "{context}");
             assert_eq!(challenge.solve(seed).unwrap().1, Outcome::Solved, "{context}");
         }
@@ -78,7 +78,9 @@ fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
                 Course::new(lesson.clone(), words.clone(), LessonStart { variant, ..LessonStart::default() }).unwrap();
             for (chapter, text) in words.chapters.iter().enumerate() {
                 let expected: Vec<bool> = match course.answer(chapter) {
-                    Some(Guess::Choice(correct)) => (0..text.choices.len()).map(|choice| choice != correct).collect(),
+                    Some(StudentResponse::Choice(correct)) => {
+                        (0..text.choices.len()).map(|choice| choice != correct).collect()
+                    }
                     Some(_) => vec![true],
                     // An authored answer is the one choice without a correction.
                     None => {

@@ -1,7 +1,7 @@
 //! Checks that a sequence of texts introduces each term of the glossary before it uses it.
 
 use crate::text::locales::messages;
-use raftwerk::lesson::ChapterWords;
+use raftwerk::lesson::ChapterWording;
 use raftwerk::lesson::unit::Unit;
 
 /// The words that introduce the term which follows them.
@@ -53,7 +53,7 @@ pub fn used_too_early(code: &str, texts: &[impl AsRef<str>], definitions: &[&str
 
 /// All text of a lesson in the order in which it can appear, except for the title, which names the topic.
 pub fn reading_order(unit: &Unit) -> Vec<String> {
-    let question = |words: &ChapterWords, wrong: &[String]| -> Vec<String> {
+    let question = |words: &ChapterWording, wrong: &[String]| -> Vec<String> {
         [&words.says, &words.asks]
             .into_iter()
             .chain(&words.choices)

@@ -12,12 +12,12 @@ mod story;
 use raftwerk::explain::{Headline, Write};
 use raftwerk::lesson::beat::Beats;
 use raftwerk::lesson::unit::{self, Unit};
-use raftwerk::lesson::{self, ChapterWords, Course, Guess, Lesson, LessonStart, Question, Words};
+use raftwerk::lesson::{self, ChapterWording, Course, Lesson, LessonStart, LessonWording, Question, StudentResponse};
 use raftwerk::raft::ReplicaSet;
 use raftwerk::scenario::link;
 use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
-use raftwerk::view::draw::long;
+use raftwerk::view::draw::text_columns;
 use raftwerk_course::{demos, files, generate};
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ const WORDS_MAX: usize = 55;
 const BEATS_SHOWN: usize = 3;
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
-fn check_answers(lesson: &Lesson, words: &Words) {
+fn check_answers(lesson: &Lesson, words: &LessonWording) {
     for variant in &lesson.variants {
         for (place, chapter) in lesson.chapters.iter().enumerate() {
             let Some(question) = &chapter.asks else { continue };
@@ -63,7 +63,7 @@ fn check_answers(lesson: &Lesson, words: &Words) {
 }
 
 /// The opening of a chapter, in the parts that are on display together.
-fn openings(said: &ChapterWords, has_beats: bool) -> Vec<String> {
+fn openings(said: &ChapterWording, has_beats: bool) -> Vec<String> {
     let (beats, rule) = said.says.split_once("Rule:").unwrap_or((&said.says, ""));
     let all = lesson::beat::sentences(beats);
     let shown = if has_beats { all.len().min(BEATS_SHOWN) } else { all.len() };
@@ -72,7 +72,7 @@ fn openings(said: &ChapterWords, has_beats: bool) -> Vec<String> {
     parts
 }
 
-fn check_words(lesson: &Lesson, words: &Words, beats: &[Beats]) {
+fn check_words(lesson: &Lesson, words: &LessonWording, beats: &[Beats]) {
     assert_eq!(lesson.chapters.len(), words.chapters.len(), "{}: as many texts as chapters", lesson.name);
     for (place, (chapter, said)) in lesson.chapters.iter().zip(&words.chapters).enumerate() {
         let what = format!("{}, chapter {}", lesson.name, place + 1);
@@ -97,12 +97,12 @@ fn check_words(lesson: &Lesson, words: &Words, beats: &[Beats]) {
 }
 
 /// Whoever only presses the one button gets to the end.
-fn check_course(lesson: &Lesson, words: &Words) {
+fn check_course(lesson: &Lesson, words: &LessonWording) {
     let mut course =
         Course::new(lesson.clone(), words.clone(), LessonStart::default()).expect("its files fit each other");
     loop {
         if course.is_open() {
-            course.guess(Guess::ShowMe);
+            course.guess(StudentResponse::ShowMe);
             let mut session = course.open().expect("a good run");
             while session.position() < course.position() && session.step() {}
             course.arrive(&session);
@@ -114,7 +114,7 @@ fn check_course(lesson: &Lesson, words: &Words) {
     assert_eq!(course.place().0 + 1, lesson.chapters.len());
 }
 
-fn words(code: &str) -> BTreeMap<String, Words> {
+fn words(code: &str) -> BTreeMap<String, LessonWording> {
     serde_json::from_str(&files::read(format!("lessons/{code}.json"))).unwrap()
 }
 
@@ -153,15 +153,15 @@ fn every_lesson_is_translated() {
 }
 
 /// A language says the same lessons with words of its own, which fit their places.
-fn translated(code: &str, all: &BTreeMap<String, Words>, english: &BTreeMap<String, Words>) {
+fn translated(code: &str, all: &BTreeMap<String, LessonWording>, english: &BTreeMap<String, LessonWording>) {
     assert!(all.keys().eq(english.keys()), "lessons/{code}.json has the same lessons as lessons/en.json");
     for ((name, own), english) in all.iter().zip(english.values()) {
         assert_eq!(own.chapters.len(), english.chapters.len(), "lessons/{code}.json, {name}");
         for (own, english) in own.chapters.iter().zip(&english.chapters) {
-            let has = |it: &ChapterWords| [&it.says, &it.asks, &it.then, &it.button].map(String::is_empty);
+            let has = |it: &ChapterWording| [&it.says, &it.asks, &it.then, &it.button].map(String::is_empty);
             let is_same = has(own) == has(english) && own.choices.len() == english.choices.len();
             assert!(is_same, "lessons/{code}.json, {name} lacks a text: {}", english.says);
-            let fits = long(&own.says) <= 1.25 * long(&english.says).max(60.0);
+            let fits = text_columns(&own.says) <= 1.25 * text_columns(&english.says).max(60.0);
             assert!(fits, "lessons/{code}.json, {name} is too long for its place: {}", own.says);
         }
     }

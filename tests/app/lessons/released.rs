@@ -2,15 +2,15 @@
 
 use super::challenges::units;
 use raftwerk::lesson::unit::Unit;
-use raftwerk::lesson::{Course, Guess, LessonStart};
+use raftwerk::lesson::{Course, LessonStart, StudentResponse};
 use raftwerk_course::files;
 
 /// The name of the lesson, the seed of the variant, and the correct answer of each chapter and of the challenge.
 fn line(unit: &Unit, variant: usize) -> String {
     let course = Course::of_unit(unit.clone(), LessonStart { variant, ..LessonStart::default() }).unwrap();
     let answer = |chapter| match course.answer(chapter) {
-        Some(Guess::Choice(index)) => format!("choice-{}", index + 1),
-        Some(Guess::Node(id)) => format!("node-{}", id.0 + 1),
+        Some(StudentResponse::Choice(index)) => format!("choice-{}", index + 1),
+        Some(StudentResponse::Node(id)) => format!("node-{}", id.0 + 1),
         _ => "-".to_owned(),
     };
     let answers: Vec<_> = (0..unit.step_count()).map(answer).collect();

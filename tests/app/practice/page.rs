@@ -1,7 +1,7 @@
 //! URLs, grading and stored progress.
 
 use crate::outside::Storage;
-use raftwerk::page::outside::Outside;
+use raftwerk::page::outside::PageEnvironment;
 use raftwerk::page::practice::{Progress, Request};
 use raftwerk::practice::{Case, Kind, Problem};
 

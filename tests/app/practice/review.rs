@@ -1,7 +1,7 @@
 //! A wrong answer is reviewed under the rule behind the wrong field.
 
 use crate::outside::Storage;
-use raftwerk::page::outside::Outside;
+use raftwerk::page::outside::PageEnvironment;
 use raftwerk::page::practice::Progress;
 use raftwerk::practice::{Case, Kind, Problem, Question};
 

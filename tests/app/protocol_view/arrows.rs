@@ -4,14 +4,14 @@ use raftwerk::page::protocol::{Bulk, Scope};
 use raftwerk::raft::{Family, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::view::arrows::{Arrow, Arrows, Label};
-use raftwerk::view::layout::Floor;
-use raftwerk::view::place::{Ground, Point};
+use raftwerk::view::layout::SceneLayout;
+use raftwerk::view::place::{Point, StageArea};
 use raftwerk::view::scene::scene;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-fn floor(session: &Session, width: f64, height: f64) -> Floor {
-    Floor::of(&scene(session), &Ground { width, height, rem: 16.0, has_nav: false, has_client: true })
+fn floor(session: &Session, width: f64, height: f64) -> SceneLayout {
+    SceneLayout::of(&scene(session), &StageArea { width, height, rem: 16.0, has_nav: false, has_client: true })
 }
 
 fn distance(a: Point, b: Point) -> f64 {
@@ -83,7 +83,7 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
     assert!(is_quick() || flickers * 100 < labels, "{flickers} of {labels}");
 }
 
-fn assert_apart(layout: &Arrows, floor: &Floor, context: &str) {
+fn assert_apart(layout: &Arrows, floor: &SceneLayout, context: &str) {
     for (index, arrow) in layout.arrows.iter().enumerate() {
         for other in &layout.arrows[..index] {
             let (one, two) = (&arrow.flight, &other.flight);

@@ -1,5 +1,5 @@
 use crate::protocol_view::runs::{cluster, random_schedules, time_out};
-use raftwerk::raft::{Family, Form};
+use raftwerk::raft::{ExecutorMode, Family};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
@@ -31,7 +31,7 @@ fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
     for family in Family::ALL {
         let mut session = cluster(family, 3);
         let mut record = Record { replicas: 3, ..Record::of(family) };
-        record.client.form = Form::OnePoll;
+        record.client.form = ExecutorMode::OnePoll;
         let (mut other, mut mirror) = (Session::open(record).unwrap(), Mirror::new(&session));
         for _ in 0..300 {
             session.step();

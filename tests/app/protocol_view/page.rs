@@ -1,8 +1,8 @@
 use crate::outside::Storage;
 use crate::protocol_view::runs::{bulk, cluster, time_out};
-use raftwerk::page::acts::{Act, Chosen};
+use raftwerk::page::acts::{ClusterAction, Selected};
 use raftwerk::page::keys::Shortcut;
-use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::page::protocol::{Bulk, Pane, ProtocolMsg};
 use raftwerk::page::{Msg, Page};
 use raftwerk::raft::{Family, ReplicaId};
@@ -23,28 +23,28 @@ fn send(page: &mut Page, msg: Msg) {
 fn a_link_restores_the_view_and_any_selection() {
     let mut start = open("?view=protocol", "");
     for msg in [
-        Msg::Act(Act::TimeOut(ReplicaId(0))),
+        Msg::Act(ClusterAction::TimeOut(ReplicaId(0))),
         Msg::Bulk(Bulk::DeliverUntilIdle),
-        Msg::Act(Act::WriteHere(ReplicaId(0))),
-        Msg::Act(Act::Write),
+        Msg::Act(ClusterAction::WriteHere(ReplicaId(0))),
+        Msg::Act(ClusterAction::Write),
         Msg::Protocol(ProtocolMsg::Show(Pane::Modes)),
     ] {
         send(&mut start, msg);
     }
-    let messages = start.scene.iter().flat_map(|scene| &scene.flights).filter_map(|it| it.name).map(Chosen::Message);
+    let messages = start.scene.iter().flat_map(|scene| &scene.flights).filter_map(|it| it.name).map(Selected::Message);
     for chosen in messages.chain([
-        Chosen::Node(ReplicaId(4)),
-        Chosen::Entry(0),
-        Chosen::Link(ReplicaId(1), ReplicaId(2)),
-        Chosen::Client(0),
+        Selected::Node(ReplicaId(4)),
+        Selected::Entry(0),
+        Selected::Link(ReplicaId(1), ReplicaId(2)),
+        Selected::Client(0),
     ]) {
-        for select in [LookMsg::Choose(Some(chosen)), LookMsg::Show(Panel::Details(chosen))] {
+        for select in [ViewMsg::Choose(Some(chosen)), ViewMsg::Show(Panel::Details(chosen))] {
             let mut page = start.clone();
             send(&mut page, Msg::Look(select));
             let screen =
                 |page: &Page| (page.look.chosen, page.look.panel, page.panels(50.0).unwrap(), page.narration());
             let sent = screen(&page);
-            send(&mut page, Msg::Look(LookMsg::Show(Panel::Share)));
+            send(&mut page, Msg::Look(ViewMsg::Show(Panel::Share)));
             let copy = open(&page.address_of_view(""), &link::encode(&page.session().unwrap().record()));
             assert_eq!(screen(&copy), sent);
         }

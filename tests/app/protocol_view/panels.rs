@@ -2,7 +2,7 @@ use crate::protocol_view::runs::random_schedules;
 use crate::seeds::is_quick;
 use raftwerk::raft::{Replica, ReplicaId};
 use raftwerk::sim::{Sim, TraceEventKind};
-use raftwerk::view::Kinds;
+use raftwerk::view::TrafficKinds;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::diagram::{Diagram, Spacing};
 use raftwerk::view::protocol::sequence::{End, sequence};
@@ -11,7 +11,7 @@ use raftwerk::view::protocol::state::{ABSENT, state_table};
 #[test]
 fn the_diagram_has_the_order_of_the_events() {
     random_schedules(|session, context| {
-        let sequence = sequence(session, 15, Kinds::default());
+        let sequence = sequence(session, 15, TrafficKinds::default());
         let (Some(first), Some(last)) = (sequence.events.first(), sequence.events.last()) else { return };
         let (mut deliveries, mut sends) = (Vec::new(), Vec::new());
         session.visit(first.step, last.step, &mut |step, trace| {

@@ -1,6 +1,6 @@
 use crate::protocol_view::runs::{cluster, deliver, random_schedules, time_out};
 use crate::seeds::is_quick;
-use raftwerk::page::time::{Time, TimeMsg};
+use raftwerk::page::time::{PlaybackState, TimeMsg};
 use raftwerk::raft::checks::ProtocolRule;
 use raftwerk::raft::{Family, ProtocolSettings, Traffic, Verdict};
 use raftwerk::session::Session;
@@ -73,7 +73,7 @@ fn every_switch_exists() {
 
 #[test]
 fn a_breakpoint_stops_at_the_first_event_that_applies_its_rule() {
-    let (mut session, mut time) = (cluster(Family::PAPER, 5), Time::default());
+    let (mut session, mut time) = (cluster(Family::PAPER, 5), PlaybackState::default());
     let rule = all_rules(Family::PAPER).find(|rule| rule.id == "raft-become-leader").unwrap();
     let drawn = scene(&session);
     time.update(TimeMsg::UntilRule(rule), &mut session);

@@ -2,7 +2,7 @@
 
 use crate::seeds::sample;
 use raftwerk::page::protocol::{Bulk, Scope};
-use raftwerk::raft::{Family, Form, ReplicaId};
+use raftwerk::raft::{ExecutorMode, Family, ReplicaId};
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Stream, scale};
@@ -31,7 +31,7 @@ pub fn bulk(session: &mut Session, action: Bulk) {
 pub fn random_schedules(mut check: impl FnMut(&Session, &str)) {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| sample(0..12_u8).map(move |seed| (family, seed))) {
         let mut record = Record { replicas: 3 + seed % 3, seed: seed.into(), ..Record::of(family) };
-        record.client.form = if seed % 2 == 0 { Form::SeparateEvents } else { Form::OnePoll };
+        record.client.form = if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
         let mut session = Session::open(record).unwrap();
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         let mut below = |bound: usize| scale(stream.draw(), u32::try_from(bound).unwrap()) as usize;

@@ -3,12 +3,12 @@
 use crate::storage::tab::{Origin, Tab};
 use raftwerk::lesson::walkthrough::{NOTE_MAX, STEPS_MAX};
 use raftwerk::page::Msg;
-use raftwerk::page::acts::Act;
+use raftwerk::page::acts::ClusterAction;
 use raftwerk::page::author::AuthorMsg;
 use raftwerk::page::documents::DocumentMsg;
 use raftwerk::page::editor::EditorMsg;
 use raftwerk::page::keys::Shortcut;
-use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::page::time::TimeMsg;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::text::Notice;
@@ -99,7 +99,7 @@ fn two_tabs_and_failing_storage_lose_no_draft() {
 #[test]
 fn an_invalid_table_survives_a_reload_and_can_be_shared() {
     let mut tab = Tab::new(&Origin::default());
-    tab.send(Msg::Look(LookMsg::Show(Panel::Situation)));
+    tab.send(Msg::Look(ViewMsg::Show(Panel::Situation)));
     tab.send(Msg::Editor(EditorMsg::Paste("1 1 3 2\n1".into())));
     tab.document(DocumentMsg::Confirm(true));
     let typed = tab.page.editor.clone().unwrap();
@@ -113,7 +113,7 @@ fn an_invalid_table_survives_a_reload_and_can_be_shared() {
 fn a_timeout_can_be_scheduled() {
     let mut tab = Tab::new(&Origin::default());
     tab.send(Msg::Later(Some(1_000_000)));
-    tab.send(Msg::Act(Act::TimeOut(ReplicaId(2))));
+    tab.send(Msg::Act(ClusterAction::TimeOut(ReplicaId(2))));
     assert_eq!(tab.session().position(), 0);
     tab.reload();
     tab.step(2);
@@ -132,5 +132,8 @@ fn released_document_links_keep_their_content() {
     page_down(&mut reader);
     let words = reader.course().words();
     assert_eq!([&words.asks, &words.choices[1], &words.then], ["Does B accept?", "no", "Index 3 conflicts."]);
-    assert_eq!((reader.course().answer(1), &reader.page.notice), (Some(raftwerk::lesson::Guess::Choice(1)), &None));
+    assert_eq!(
+        (reader.course().answer(1), &reader.page.notice),
+        (Some(raftwerk::lesson::StudentResponse::Choice(1)), &None)
+    );
 }

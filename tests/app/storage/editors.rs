@@ -7,7 +7,7 @@ use raftwerk::page::author::{AuthorMsg, ChoiceEdit};
 use raftwerk::page::documents::{Direction, DocumentMsg};
 use raftwerk::page::editor::{Editor, EditorMsg};
 use raftwerk::page::keys::Shortcut;
-use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::setup::Column;
 
 impl Tab {
@@ -28,7 +28,7 @@ impl Tab {
     }
 
     pub fn show(&mut self, panel: Panel) {
-        self.send(Msg::Look(LookMsg::Show(panel)));
+        self.send(Msg::Look(ViewMsg::Show(panel)));
     }
 
     pub fn wait(&mut self, ms: f64) {

@@ -1,10 +1,10 @@
 //! The reader's position in a lesson or a log.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::lesson::{Guess, LessonStart, Stage};
-use raftwerk::page::school::SchoolMsg;
+use raftwerk::lesson::{LessonStart, Stage, StudentResponse};
+use raftwerk::page::school::LessonMsg;
 use raftwerk::page::traced::EXAMPLE;
-use raftwerk::page::{FuturesMsg, Msg};
+use raftwerk::page::{BranchMsg, Msg};
 use raftwerk::text::{Failure, Notice};
 
 fn lesson(origin: &Origin, name: &str, chapter: usize) -> Tab {
@@ -14,11 +14,11 @@ fn lesson(origin: &Origin, name: &str, chapter: usize) -> Tab {
 }
 
 fn answer(tab: &mut Tab, choice: usize) {
-    tab.send(Msg::School(SchoolMsg::Guess(Guess::Choice(choice))));
+    tab.send(Msg::School(LessonMsg::Guess(StudentResponse::Choice(choice))));
     tab.settle();
 }
 
-fn answers(tab: &Tab) -> Vec<Option<Guess>> {
+fn answers(tab: &Tab) -> Vec<Option<StudentResponse>> {
     tab.course().questions().map(|(.., guess)| guess).collect()
 }
 
@@ -31,7 +31,7 @@ fn every_step_survives_a_reload_and_continues_in_another_tab() {
         while !tab.course().is_over() {
             assert_eq!(place(&lesson(&origin, name, 0)), place(&tab));
             let guess = tab.course().answer(tab.course().place().0).filter(|_| tab.course().is_open());
-            tab.send(Msg::School(guess.map_or(SchoolMsg::Next, SchoolMsg::Guess)));
+            tab.send(Msg::School(guess.map_or(LessonMsg::Next, LessonMsg::Guess)));
             tab.settle();
             let before = place(&tab);
             tab.reload();
@@ -52,7 +52,7 @@ fn an_attempt_at_a_task_survives_a_reload() {
     tab.page.time.play();
     tab.settle();
     tab.reload();
-    assert_eq!(tab.course().stage(), Stage::Shown(Guess::Did));
+    assert_eq!(tab.course().stage(), Stage::Shown(StudentResponse::Did));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn answers_from_two_tabs_are_merged_but_not_shown_to_a_class() {
     answer(&mut second, 0);
     answer(&mut first, 1);
     first.reload();
-    assert_eq!(answers(&first)[..2], [Some(Guess::Choice(1)), Some(Guess::Choice(0))]);
+    assert_eq!(answers(&first)[..2], [Some(StudentResponse::Choice(1)), Some(StudentResponse::Choice(0))]);
     first.start_lesson("two-leaders", LessonStart { has_class: true, ..LessonStart::default() });
     assert!(first.course().has_question());
 }
@@ -84,9 +84,9 @@ fn unsaved_answers_are_reported_and_saved_later() {
     answer(&mut tab, 1);
     assert_eq!(tab.page.notice, Some(Notice::Failed(Failure::AnswersNotSaved)));
     tab.browser.failures = 0;
-    tab.send(Msg::School(SchoolMsg::Next));
+    tab.send(Msg::School(LessonMsg::Next));
     tab.reload();
-    assert_eq!(answers(&tab)[0], Some(Guess::Choice(1)));
+    assert_eq!(answers(&tab)[0], Some(StudentResponse::Choice(1)));
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn next_during_playback_stops_at_the_question() {
     let mut questions = 0;
     while !tab.course().is_over() {
         questions += usize::from(tab.course().is_open() && !tab.page.time.is_going());
-        tab.send(Msg::School(SchoolMsg::Next));
+        tab.send(Msg::School(LessonMsg::Next));
     }
     assert_eq!(questions, tab.course().questions().count());
 }
@@ -104,7 +104,7 @@ fn next_during_playback_stops_at_the_question() {
 fn input_without_effect_leaves_the_lesson_alone() {
     let mut tab = lesson(&Origin::default(), "who-leads", 1);
     let before = tab.course().clone();
-    tab.send(Msg::Futures(FuturesMsg::Undo));
+    tab.send(Msg::Futures(BranchMsg::Undo));
     tab.paste("word");
     assert!(tab.page.notice.is_some());
     assert_eq!(*tab.course(), before);

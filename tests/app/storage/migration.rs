@@ -1,7 +1,7 @@
 //! Data stored by other versions.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::page::choices::{ChoicesMsg, Wish};
+use raftwerk::page::choices::{ChoicesMsg, SystemOverride};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::{Msg, store};
 use raftwerk::scenario::{Record, link};
@@ -24,7 +24,7 @@ fn version_1_0_runs_open_unchanged_and_can_be_deleted() {
     let origin = release_storage();
     let links = format!("{}\n{}", origin.borrow()["run.1"], origin.borrow()["earlier.1"]);
     let mut tab = Tab::new(&origin);
-    assert_eq!(tab.page.choices.is_dark, Wish::Yes);
+    assert_eq!(tab.page.choices.is_dark, SystemOverride::Yes);
     assert_eq!(Some(&*link::encode(&tab.session().record())), links.lines().next());
     tab.start_run("new");
     let old = tab.saved().split_off(1);
@@ -70,11 +70,11 @@ fn unreadable_entries_are_kept_and_can_be_downloaded() {
 fn preview_preferences_apply_until_they_are_changed() {
     let mut tab = Tab::new(&storage(&[("page.0", "2 1 0 3 1 16")]));
     let choices = tab.page.choices;
-    assert_eq!((choices.is_dark, choices.is_still, choices.is_close), (Wish::Yes, Wish::No, true));
+    assert_eq!((choices.is_dark, choices.is_still, choices.is_close), (SystemOverride::Yes, SystemOverride::No, true));
     assert!(tab.page.look.hidden.has(4) && !tab.page.look.hidden.has(0));
     tab.send(Msg::Choices(ChoicesMsg::NextTheme));
     tab.reload();
-    assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_still), (Wish::No, Wish::No));
+    assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_still), (SystemOverride::No, SystemOverride::No));
 }
 
 #[test]

@@ -4,14 +4,14 @@ use super::tab::{Origin, Tab};
 use raftwerk::page::Msg;
 use raftwerk::page::documents::{Direction, DocumentMsg};
 use raftwerk::page::editor::EditorMsg;
-use raftwerk::page::look::{LookMsg, Panel};
+use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::scenario::{Record, link};
 use raftwerk::setup::paste::{Answer, Meaning, Scope};
 use raftwerk::setup::{Column, Problem};
 
 fn editor() -> Tab {
     let mut tab = Tab::new(&Origin::default());
-    tab.send(Msg::Look(LookMsg::Show(Panel::Situation)));
+    tab.send(Msg::Look(ViewMsg::Show(Panel::Situation)));
     tab
 }
 
@@ -58,7 +58,7 @@ fn an_inferred_table_can_be_used_only_after_confirmation() {
         |tab| {
             [DocumentMsg::Confirm(true), DocumentMsg::Travel(Direction::Undo)].into_iter().for_each(|it| edit(tab, it));
         },
-        |tab| [Panel::Share, Panel::Situation].into_iter().for_each(|it| tab.send(Msg::Look(LookMsg::Show(it)))),
+        |tab| [Panel::Share, Panel::Situation].into_iter().for_each(|it| tab.send(Msg::Look(ViewMsg::Show(it)))),
         |tab| tab.write_logs(""),
         |tab| tab.write_logs("No logs here."),
         |tab| tab.write_cell(0, Column::Term, "4"),

@@ -2,12 +2,12 @@
 //! a state table.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::lesson::{Guess, LessonStart, Stage};
+use raftwerk::lesson::{LessonStart, Stage, StudentResponse};
 use raftwerk::page::author::AuthorMsg;
 use raftwerk::page::documents::DocumentMsg;
 use raftwerk::page::look::Panel;
 use raftwerk::page::practice::Progress;
-use raftwerk::page::school::finished;
+use raftwerk::page::school::finished_lessons;
 use raftwerk::practice::Kind;
 use raftwerk::setup::{Column, Role};
 use std::collections::BTreeMap;
@@ -67,8 +67,8 @@ fn the_table_opens_without_loss_at_any_moment() {
 #[test]
 fn progress_opens_without_loss() {
     let mut tab = upgraded_tab();
-    assert_eq!(finished(&tab.browser), ["who-leads"]);
+    assert_eq!(finished_lessons(&tab.browser), ["who-leads"]);
     assert_eq!(Progress::default().totals(Kind::Vote, &tab.browser), (2, 3));
     tab.start_lesson("two-leaders", LessonStart::default());
-    assert_eq!((tab.course().place().0, tab.course().stage()), (0, Stage::Shown(Guess::Choice(1))));
+    assert_eq!((tab.course().place().0, tab.course().stage()), (0, Stage::Shown(StudentResponse::Choice(1))));
 }

@@ -2,14 +2,14 @@
 //! experiment are opened in `tests/e2e/releases.test.mjs`.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::lesson::{Guess, LessonStart, Stage};
+use raftwerk::lesson::{LessonStart, Stage, StudentResponse};
 use raftwerk::page::Page;
 use raftwerk::page::author::AuthorMsg;
-use raftwerk::page::choices::Wish;
+use raftwerk::page::choices::SystemOverride;
 use raftwerk::page::documents::DocumentMsg;
 use raftwerk::page::look::Panel;
 use raftwerk::page::practice::Progress;
-use raftwerk::page::school::finished;
+use raftwerk::page::school::finished_lessons;
 use raftwerk::practice::Kind;
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::{Record, link, to_json};
@@ -165,14 +165,17 @@ fn the_deleted_walkthrough_can_be_restored() {
 fn progress_and_preferences_open_without_loss() {
     for version in VERSIONS {
         let mut tab = upgraded_tab(version);
-        assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_close), (Wish::Yes, false));
-        assert_eq!(finished(&tab.browser), ["how-many-may-fail"]);
+        assert_eq!((tab.page.choices.is_dark, tab.page.choices.is_close), (SystemOverride::Yes, false));
+        assert_eq!(finished_lessons(&tab.browser), ["how-many-may-fail"]);
         assert_eq!(
             [Kind::Vote, Kind::Commit].map(|kind| Progress::default().totals(kind, &tab.browser)),
             [(1, 1), (0, 1)]
         );
         tab.start_lesson("who-leads", LessonStart::default());
-        assert_eq!((tab.course().place().0, tab.course().stage()), (0, Stage::Shown(Guess::Node(ReplicaId(1)))));
+        assert_eq!(
+            (tab.course().place().0, tab.course().stage()),
+            (0, Stage::Shown(StudentResponse::Node(ReplicaId(1))))
+        );
     }
 }
 

@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::time::TimeMsg;
-use raftwerk::page::{FuturesMsg, Msg, store};
+use raftwerk::page::{BranchMsg, Msg, store};
 use raftwerk::scenario::{Record, link};
 use raftwerk::text::Notice;
 use std::collections::BTreeMap;
@@ -65,7 +65,7 @@ fn conflicting_edits_become_two_runs() {
 fn branches_survive_a_reload() {
     let mut tab = Tab::new(&Origin::default());
     branch_off(&mut tab);
-    tab.send(Msg::Futures(FuturesMsg::Name(0, "two\tcrashes".into())));
+    tab.send(Msg::Futures(BranchMsg::Name(0, "two\tcrashes".into())));
     // Long enough to be replayed in several chunks.
     tab.step(20_000);
     let before = tab.branches();
@@ -161,7 +161,7 @@ proptest! {
                 2 => tab.reload(),
                 3 => tab.send(Msg::Runs(RunsMsg::Back)),
                 4 => tab.send(Msg::Time(TimeMsg::GoToStep(number.into()))),
-                5 => tab.send(Msg::Futures(FuturesMsg::Switch(number.into()))),
+                5 => tab.send(Msg::Futures(BranchMsg::Switch(number.into()))),
                 _ => {
                     let stored = origin.borrow().clone();
                     tab.step(3);

@@ -1,10 +1,10 @@
 //! A browser tab for tests. Tabs share the storage of their origin.
 
 use raftwerk::lesson::{self, Course, LessonStart};
-use raftwerk::page::acts::Act;
-use raftwerk::page::outside::{Outside, Slot};
+use raftwerk::page::acts::ClusterAction;
+use raftwerk::page::outside::{PageEnvironment, Slot};
 use raftwerk::page::runs::RunsMsg;
-use raftwerk::page::school::SchoolMsg;
+use raftwerk::page::school::LessonMsg;
 use raftwerk::page::store::{self, SavedRun};
 use raftwerk::page::{Msg, Page};
 use raftwerk::raft::ReplicaId;
@@ -36,7 +36,7 @@ fn key(slot: Slot) -> String {
     format!("{slot:?}.1").to_lowercase()
 }
 
-impl Outside for Browser {
+impl PageEnvironment for Browser {
     fn read(&self, slot: Slot) -> Option<String> {
         self.item(&key(slot))
     }
@@ -155,7 +155,7 @@ impl Tab {
         let all =
             lesson::all(include_str!("../../../lessons/all.json"), include_str!("../../../lessons/en.json")).unwrap();
         let files = all.into_iter().find(|(lesson, _)| lesson.name == name).unwrap();
-        self.send(Msg::School(SchoolMsg::Begin(Box::new(files), start)));
+        self.send(Msg::School(LessonMsg::Begin(Box::new(files), start)));
     }
 
     pub fn paste(&mut self, text: &str) {
@@ -175,9 +175,9 @@ impl Tab {
     pub fn toggle(&mut self, node: u8) {
         let id = ReplicaId(node);
         self.send(Msg::Act(if self.session().sim().replica(id).is_some() {
-            Act::Crash(id)
+            ClusterAction::Crash(id)
         } else {
-            Act::Start { node: id, is_wiped: false }
+            ClusterAction::Start { node: id, is_wiped: false }
         }));
     }
 

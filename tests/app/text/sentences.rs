@@ -1,18 +1,19 @@
 //! The catalogue's choice of messages.
 
-use raftwerk::explain::{Because, Question};
+use raftwerk::explain::{Question, QuestionAnswer};
 use raftwerk::page::settings::{Kind, fields};
-use raftwerk::raft::{Answer, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
+use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
 use raftwerk::scenario::Record;
 use raftwerk::sim::CommandError;
 use raftwerk::text::{
-    Answers, Art, Chinese, Details, English, Events, Labels, Language, Part, STABLE, Sentence, TONGUES, Thing,
+    Answers, Chinese, Details, English, Events, GlossaryTerm, Labels, Language, Part, Referent, STABLE, Sentence,
+    TONGUES,
 };
 use raftwerk::tr;
 
-fn glossary_links(sentence: &Sentence) -> Vec<(Art, &str)> {
+fn glossary_links(sentence: &Sentence) -> Vec<(GlossaryTerm, &str)> {
     let links = sentence.parts.iter().filter_map(|part| match part {
-        Part::Thing(Thing::Art(term), text) => Some((*term, text.as_ref())),
+        Part::Thing(Referent::Art(term), text) => Some((*term, text.as_ref())),
         _ => None,
     });
     links.collect()
@@ -48,7 +49,7 @@ fn protocol_fields_in_prose_are_translated_and_keep_their_package_key() {
 fn verbs_agree_with_the_number_of_nodes() {
     let answer = |set| {
         let none = ReplicaSet::default();
-        let because = Because::Standings {
+        let because = QuestionAnswer::Standings {
             leading: set,
             free: none,
             stopped: set,
@@ -71,15 +72,15 @@ fn verbs_agree_with_the_number_of_nodes() {
 fn terms_are_linked_where_they_first_appear() {
     let text = "The leader’s votes: a vote, a catalog, a log.";
     let linked = English.with_arts(English.words(Family::Classic), &["A leader talks."], text);
-    assert_eq!(glossary_links(&linked), [(Art::Vote, "votes"), (Art::Log, "log")]);
+    assert_eq!(glossary_links(&linked), [(GlossaryTerm::Vote, "votes"), (GlossaryTerm::Log, "log")]);
     assert_eq!(linked.plain(&[]), text);
     let linked = Chinese.with_arts(Chinese.words(Family::Classic), &["领导者"], "领导者的日志很长");
-    assert_eq!(glossary_links(&linked), [(Art::Log, "日志")]);
+    assert_eq!(glossary_links(&linked), [(GlossaryTerm::Log, "日志")]);
 }
 
 #[test]
 fn a_redirect_is_not_explained_as_a_read() {
-    let note = Either::Classic(classic::Note::Answered { answer: Answer::NotLeader { leader: None } });
+    let note = Either::Classic(classic::Note::Answered { answer: ClientResponse::NotLeader { leader: None } });
     assert!(English.rule_of(&note).contains("redirects"));
 }
 

@@ -3,16 +3,16 @@
 use crate::lessons::challenges::units;
 use crate::lessons::glossary::reading_order;
 use crate::text::locales::{files, messages};
-use raftwerk::lesson::Words;
+use raftwerk::lesson::LessonWording;
 use raftwerk::text::TONGUES;
 use std::collections::BTreeMap;
 use std::fs;
 
-fn lessons(code: &str) -> BTreeMap<String, Words> {
+fn lessons(code: &str) -> BTreeMap<String, LessonWording> {
     serde_json::from_str(&fs::read_to_string(format!("lessons/{code}.json")).unwrap()).unwrap()
 }
 
-fn visible(lesson: &Words) -> Vec<&str> {
+fn visible(lesson: &LessonWording) -> Vec<&str> {
     let chapters =
         lesson.chapters.iter().flat_map(|it| [&it.says, &it.asks, &it.then, &it.button].into_iter().chain(&it.choices));
     chapters.chain([&lesson.title]).map(String::as_str).collect()

@@ -202,14 +202,14 @@ impl Experiment<'_> {
                 }
             };
             if is_due {
-                let _ = run.act_without_undo(wanted);
+                let _ = run.perform_without_undo(wanted);
             }
         }
     }
 
     fn replay(&self, omits: Omits<'_>, seed: u32) -> bool {
         let (mut run, base, end_us) = (self.start.clone(), self.session.base(), number(&self.blame["end_us"]));
-        run.act_without_undo(Action::Reseed { seed }).unwrap();
+        run.perform_without_undo(Action::Reseed { seed }).unwrap();
         self.undo(&mut run, omits);
         let limit = run.position() + 4 * self.end + 4_000;
         let run_to = |run: &mut Session, at_us: u64, events: usize| {
@@ -235,8 +235,8 @@ impl Experiment<'_> {
                 continue;
             };
             let replica = action.place();
-            if run.act_without_undo(action).is_err() && is_forced_timeout(action) {
-                let _ = run.sim().campaign(replica).map(|event| run.act_without_undo(Command::RunNow { event }));
+            if run.perform_without_undo(action).is_err() && is_forced_timeout(action) {
+                let _ = run.sim().campaign(replica).map(|event| run.perform_without_undo(Command::RunNow { event }));
             }
         }
         if self.blame["effect"]["code"] == "stall" {

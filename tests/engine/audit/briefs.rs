@@ -8,8 +8,8 @@ use super::report::Report;
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, TraceEvent, TraceEventKind, client_id};
-use raftwerk::text::{Part, Thing};
-use raftwerk::view::narration::{last_moment, narration};
+use raftwerk::text::{Part, Referent};
+use raftwerk::view::narration::{last_notable_change, narration};
 use std::sync::LazyLock;
 
 /// A sentence that fits a template.
@@ -226,13 +226,13 @@ const BRIEFS: &[(&str, Check)] = &[
 /// Sentences without a template are those of the event list, and quote the replica's own reason.
 pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| BRIEFS.iter().map(|it| Template::new(it.0)).collect());
-    if last_moment(session).is_none_or(|(step, ..)| step != session.position()) {
+    if last_notable_change(session).is_none_or(|(step, ..)| step != session.position()) {
         return;
     }
     let (sim, brief) = (session.sim(), narration(session, false).brief);
     let text = in_standard_terms(&brief.plain(&[]), sim).replace("epoch", "term");
     let offset = brief.parts.iter().find_map(|part| match part {
-        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
     let found = TEMPLATES.iter().zip(BRIEFS).find_map(|(template, row)| Some((template.read(&text)?, row)));

@@ -10,7 +10,7 @@ use super::{disks, elections, losses, stalls};
 use raftwerk::raft::{Entry, Payload, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
-use raftwerk::text::{Part, Thing};
+use raftwerk::text::{Part, Referent};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -278,7 +278,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         return;
     }
     let offset = narration.headline.parts.iter().find_map(|part| match part {
-        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
     let found = TEMPLATES

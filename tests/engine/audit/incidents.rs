@@ -9,7 +9,7 @@ use crate::common::new_run;
 use crate::properties::random::Random;
 use crate::seeds::seeds;
 use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Ask, Family, ProtocolSettings, ReplicaId};
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -47,7 +47,7 @@ fn wait(session: &mut Session, ms: u64) {
 }
 
 fn perform(session: &mut Session, actions: impl IntoIterator<Item = impl Into<Action>>) {
-    actions.into_iter().for_each(|action| _ = session.act_without_undo(action));
+    actions.into_iter().for_each(|action| _ = session.perform_without_undo(action));
 }
 
 fn write(session: &mut Session, value: u64) {
@@ -130,7 +130,7 @@ pub fn incident(seed: u64) -> (Session, u64) {
     if random.below(3) == 0 {
         write(&mut session, 3);
         wait(&mut session, 1_000);
-        perform(&mut session, [Command::Ask { replica, ask: Ask::Read { key: 0 } }, Command::Heal]);
+        perform(&mut session, [Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }, Command::Heal]);
         wait(&mut session, 2_000);
     }
     (session, harmless)

@@ -1,9 +1,11 @@
 //! The runs that the audit examines.
 
 use crate::properties::random::{Random, try_apply};
-use raftwerk::hunt::Run;
+use raftwerk::hunt::RandomRun;
 use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Ask, Family, MemberChange, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, Variant};
+use raftwerk::raft::{
+    Family, MemberChange, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, StateMachineRequest, Variant,
+};
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
@@ -66,7 +68,7 @@ fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
         }
         5 => change(MemberChange::Remove, ReplicaSet::only(replica)),
         6..=8 => vec![Command::Append { replica, key: 0, value: sim.steps(), count: 1 }],
-        9 => vec![Command::Ask { replica, ask: Ask::Read { key: 0 } }],
+        9 => vec![Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }],
         10 => vec![random.pick(&[Command::TakeSnapshot { replica }, Command::Resign { replica }])],
         _ => vec![random.command(sim)],
     }
@@ -168,7 +170,7 @@ pub fn each_change(seed: u64) -> impl Iterator<Item = Record> {
 
 fn played(record: Record, mut random: Random) -> Record {
     if random.below(3) == 0 {
-        let mut run = Run::new(record);
+        let mut run = RandomRun::new(record);
         run.go(400);
         return run.record();
     }

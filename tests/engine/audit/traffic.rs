@@ -5,7 +5,7 @@ use super::runs;
 use crate::properties::random::Random;
 use crate::properties::script::{Script, id, open, open_link};
 use crate::seeds::seeds;
-use raftwerk::hunt::Run;
+use raftwerk::hunt::RandomRun;
 use raftwerk::raft::classic::Revision;
 use raftwerk::raft::{Family, ProtocolSettings, Replica};
 use raftwerk::scenario::{from_json, link, to_json, to_wire};
@@ -75,7 +75,7 @@ fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
         let ProtocolSettings::Classic(raft) = &record.protocol else { panic!("odd seeds run Raft") };
         assert_eq!(raft.off.revision(), Revision::Original);
         let [old, new] = [record.clone(), record.with_latest_behaviour()].map(|record| {
-            let mut run = Run::new(record);
+            let mut run = RandomRun::new(record);
             run.go(3_000);
             run.sim().digests()
         });

@@ -48,7 +48,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
         }
     }
     let mut texts = vec![("Protocol", protocol), ("an event", wording::describe(session, trace, false).plain(&[]))];
-    if raftwerk::view::narration::last_moment(session).is_some_and(|it| it.0 == step) {
+    if raftwerk::view::narration::last_notable_change(session).is_some_and(|it| it.0 == step) {
         texts.push(("Simple", narration(session, false).brief.plain(&[])));
     }
     for event in trace.events {
@@ -77,7 +77,10 @@ pub fn audit_moment(session: &Session, report: &mut Report) {
     texts.extend(sim.violations().iter().map(|it| ("violations", wording::violation(session, it).plain(&[]))));
     let first = last.saturating_sub(20).max(1);
     texts.extend(export::lines(session, first, last).into_iter().filter(|it| it.step > 0).map(|it| ("trace", it.text)));
-    texts.push(("mermaid", export::mermaid(session, first, last).replace(&wording::altered(session).1, "")));
+    texts.push((
+        "mermaid",
+        export::mermaid(session, first, last).replace(&wording::changed_rules_notice(session).1, ""),
+    ));
     texts.push(("the headline", narration(session, false).headline.plain(&[])));
     if !session.base().protocol.changes().is_empty() {
         let causes = reports::causes(session, None).unwrap_or_default();

@@ -5,7 +5,7 @@ use crate::audit::runs::demonstrations;
 use crate::common::new_run;
 use crate::properties::script::Script;
 use raftwerk::cause::Topic;
-use raftwerk::raft::{Ask, Family, ProtocolSettings, ReplicaId};
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, StateMachineRequest};
 use raftwerk::reports::causes;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -185,7 +185,7 @@ fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
         assert!(!chain.contains("required") && !chain.contains("in flight"), "{chain}");
         session.step();
     }
-    session.act(Command::Ask { replica: LEADER, ask: Ask::Register }).unwrap();
+    session.act(Command::Ask { replica: LEADER, ask: StateMachineRequest::Register }).unwrap();
     session.run_ms(1_000);
     check(&session, Some(Topic::Commit), &[], &["its own entry of term 2, and with it x = 1"]);
 }

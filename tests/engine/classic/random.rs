@@ -7,7 +7,7 @@
 use crate::seeds::seeds;
 use raftwerk::raft::classic::{Backtracking, Cause, ClassicSettings, MessageKind, Note, Rules, WhenRefused};
 use raftwerk::raft::{
-    ClientSettings, Either, Entry, Family, Form, Log, Payload, ProtocolSettings, ReplicaId, RoleKind,
+    ClientSettings, Either, Entry, ExecutorMode, Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind,
 };
 use raftwerk::scenario::{Record, link};
 use raftwerk::session::Session;
@@ -66,7 +66,7 @@ impl Run {
     fn new(seed: u64) -> Self {
         let mut random = Stream::of_link(seed ^ 0xC1A5_51C0, ReplicaId(20), ReplicaId(21));
         let classic = settings(&mut random);
-        let form = if scale(random.draw(), 2) == 0 { Form::SeparateEvents } else { Form::OnePoll };
+        let form = if scale(random.draw(), 2) == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
         let record = Record {
             title: format!("random {seed}"),
             replicas: 3 + 2 * u8::try_from(scale(random.draw(), 2)).expect("small"),

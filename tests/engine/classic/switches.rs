@@ -2,18 +2,18 @@
 //! the run without the rule, or with the fault, goes wrong.
 
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
-use raftwerk::raft::{Form, ProtocolSettings, RoleKind};
+use raftwerk::raft::{ExecutorMode, ProtocolSettings, RoleKind};
 use raftwerk::sim::Property;
 use raftwerk_course::demos::raft::{BREAKING, Given, HINDERING, LEASES, THREE, members, settings};
 use raftwerk_course::play::Play;
 
-fn play(given: &Given, form: Form, off: Option<Rule>, events: &str) -> Play {
+fn play(given: &Given, form: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
     let mut play = Play::of(given.servers, form, ProtocolSettings::Classic(settings(given, off)));
     play.play(events);
     play
 }
 
-const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
+const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
 
 /// Without the rule the property is broken; with it none is.
 fn breaks(rule: Rule) {

@@ -3,7 +3,7 @@
 use crate::seeds::seeds;
 use crate::slow_disks::{Faults, MODES, production, set_durations, settled, stall, syncing, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval, wait};
-use raftwerk::raft::{Family, Form, ProtocolSettings, ReplicaId, TaskKind};
+use raftwerk::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, TaskKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Durations, EventName, ExtendedNote, Plan, QUEUE_MAX, SyncMode, WorkKind};
 
@@ -45,8 +45,10 @@ fn commit_latency_follows_from_sync_time_and_link_delay() {
     for seed in seeds(100) {
         let mut random = Faults::new(seed);
         let (sync_us, link_us) = (1 + random.below(30_000), 100 + random.below(5_000));
-        let (replicas, form) =
-            ([1, 3, 5][random.below(3) as usize], [Form::SeparateEvents, Form::OnePoll][random.below(2) as usize]);
+        let (replicas, form) = (
+            [1, 3, 5][random.below(3) as usize],
+            [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll][random.below(2) as usize],
+        );
         for (family, mode) in Family::ALL.into_iter().flat_map(|family| MODES.map(|mode| (family, mode))) {
             let mut run = production(family, replicas, seed, link_us);
             (run.extensions.disk.durations, run.client.form) = (syncing(sync_us, mode), form);
@@ -213,7 +215,9 @@ fn a_stall_postpones_periodic_syncs() {
 
 #[test]
 fn a_full_queue_drops_and_reports_further_messages_and_the_node_recovers() {
-    for (mode, form) in MODES.into_iter().flat_map(|mode| [(mode, Form::SeparateEvents), (mode, Form::OnePoll)]) {
+    for (mode, form) in
+        MODES.into_iter().flat_map(|mode| [(mode, ExecutorMode::SeparateEvents), (mode, ExecutorMode::OnePoll)])
+    {
         let mut run = production(Family::Classic, 3, 1, 2_000);
         run.client.form = form;
         let mut session = settled(run);

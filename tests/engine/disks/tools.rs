@@ -3,7 +3,7 @@
 use crate::slow_disks::{production, set_durations, settled, stall, syncing};
 use crate::unsynced::{HOUR_US, crash, power_failure, wait};
 use raftwerk::experiment::{Design, Preset, Setting, Study};
-use raftwerk::hunt::{FoundRun, Hunt, Wanted};
+use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::{InputError, Run};
 use raftwerk::session::Session;
@@ -60,9 +60,11 @@ fn a_search_with_slow_disks_finds_only_what_a_disabled_rule_allows() {
     for family in Family::ALL {
         let mut cluster = production(family, 3, 1, 20_000);
         cluster.extensions.disk.durations = syncing(15_000, SyncMode::Background);
-        assert!(Hunt::new(Wanted::default(), 0).in_cluster(Some(cluster.clone())).search(30_000).is_none());
+        assert!(
+            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster.clone())).search(30_000).is_none()
+        );
         cluster.protocol.switch("compare_logs", false);
-        let found = Hunt::new(Wanted::default(), 0).in_cluster(Some(cluster)).search(300_000).unwrap();
+        let found = RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(cluster)).search(300_000).unwrap();
         assert!(!Session::from_run(found.run).unwrap().sim().violations().is_empty());
     }
 }

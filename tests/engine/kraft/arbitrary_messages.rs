@@ -5,8 +5,8 @@ use super::single_node::{FORMS, Given, SingleNode, answer};
 use crate::seeds::cases;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use raftwerk::raft::kraft::{Address, Answer, Body, ClusterId, ErrorCode, FetchOutcome, Successors};
-use raftwerk::raft::{EpochEnd, Form, ReplicaId, RoleKind, UserRequest};
+use raftwerk::raft::kraft::{Address, Body, ClusterId, ErrorCode, FetchOutcome, ResponseHeader, Successors};
+use raftwerk::raft::{EpochEnd, ExecutorMode, ReplicaId, RoleKind, UserRequest};
 
 fn number() -> impl Strategy<Value = i32> {
     prop_oneof![-2..12_i32, Just(i32::MIN), Just(i32::MAX)]
@@ -52,7 +52,7 @@ fn request() -> impl Strategy<Value = Body> {
 
 fn response() -> impl Strategy<Value = Body> {
     let common = (error(), prop::option::of(any_id()), number());
-    let common = common.prop_map(|(error, leader, epoch)| Answer { error, leader, epoch });
+    let common = common.prop_map(|(error, leader, epoch)| ResponseHeader { error, leader, epoch });
     (common, 0..4_u8, any::<bool>(), offset(), 0..12_u32, 0..12_u64).prop_map(
         |(answer, kind, granted, high_watermark, epoch, end_offset)| match kind {
             0 => Body::VoteResponse { answer, granted },
@@ -91,7 +91,7 @@ fn event() -> impl Strategy<Value = Event> {
     ]
 }
 
-fn start(state: u8, form: Form) -> SingleNode {
+fn start(state: u8, form: ExecutorMode) -> SingleNode {
     let given = || Given::voter(3, form).log(&[(2, 2), (4, 3)]);
     match state {
         0 => given().stored(5, None, None).start(),
@@ -167,7 +167,7 @@ fn a_candidate_that_wins_during_its_shutdown_resigns_and_grants_no_vote() {
         node.run();
         let (voter, request) = node.take_sent().pop().unwrap();
         assert!(node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
-        let answer = Answer { error: ErrorCode::None, leader: None, epoch: 5 };
+        let answer = ResponseHeader { error: ErrorCode::None, leader: None, epoch: 5 };
         node.answer(voter.0, &request, Body::VoteResponse { answer, granted: true });
         assert_eq!((node.status().role, node.status().epoch), (RoleKind::Resigned, 5));
 

@@ -2,11 +2,11 @@
 
 use super::single_node::{Given, SingleNode, begin_quorum, disk, fetch, fetched, fine};
 use raftwerk::raft::kraft::{
-    Address, Answer, Behaviour, Body, Bootstrap, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage,
-    MessageKind, Role, VoterSource,
+    Address, Behaviour, Body, Bootstrap, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage, MessageKind,
+    ResponseHeader, Role, VoterSource,
 };
 use raftwerk::raft::{
-    ChangeError, Form, MemberChange, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, TaskError, TimerKind,
+    ChangeError, ExecutorMode, MemberChange, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, TaskError, TimerKind,
     UserRequest,
 };
 
@@ -23,7 +23,7 @@ fn both<T>(source: VoterSource, given: Given, run: impl Fn(Given) -> T) -> [T; 2
 }
 
 fn voters(count: u8) -> Given {
-    Given::voter(count, Form::SeparateEvents)
+    Given::voter(count, ExecutorMode::SeparateEvents)
 }
 
 /// Node 0 as the leader, after a majority has fetched its first records.
@@ -194,7 +194,7 @@ fn an_update_takes_priority_over_a_bootstrap_fetch() {
 
 #[test]
 fn an_observer_does_not_join_before_it_has_read_the_version() {
-    let observer = Given::observer(2, Form::SeparateEvents).set(|it| it.auto_join = true);
+    let observer = Given::observer(2, ExecutorMode::SeparateEvents).set(|it| it.auto_join = true);
     let requests = both(VoterSource::Log, observer, |given| {
         let mut local = follower_at_end_of_period(given);
         answer_fetch(&mut local);
@@ -208,7 +208,7 @@ fn a_joining_observer_keeps_asking_a_silent_leader() {
     let mut disk = disk(EPOCH, Some(1), None);
     let (members, changed) = (ReplicaSet::first(2), ReplicaId(1));
     disk.log.append_batch(EPOCH, &[Payload::Voters { members, changed, directory: 1, listeners: 0 }]);
-    let observer = Given::observer(2, Form::SeparateEvents)
+    let observer = Given::observer(2, ExecutorMode::SeparateEvents)
         .disk(disk)
         .set(|it| (it.auto_join, it.fetch_timeout_ms, it.bootstrap) = (true, 5_000, Bootstrap::Voters));
     let [old, new] = both(VoterSource::Log, observer, |given| {
@@ -238,7 +238,7 @@ fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
         answer_fetch(&mut local);
         let update = last_request(&mut local);
         assert_eq!(update.summary().kind, UPDATE);
-        let answer = Answer { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
+        let answer = ResponseHeader { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
         local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
         sent(&mut local)
     };

@@ -5,7 +5,7 @@ use super::single_node::{
 };
 use raftwerk::raft::kraft::{Address, Body, ErrorCode, FetchOutcome};
 use raftwerk::raft::{
-    AppendError, EpochEnd, Form, Replica, ReplicaId, RequestError, RoleKind, TaskError, TimerKind, UserRequest,
+    AppendError, EpochEnd, ExecutorMode, Replica, ReplicaId, RequestError, RoleKind, TaskError, TimerKind, UserRequest,
 };
 
 fn at(node: &SingleNode) -> (RoleKind, u32) {
@@ -91,7 +91,7 @@ fn successors_back_off_according_to_their_rank() {
 }
 
 /// Each state in epoch 2, with its response to a PreVote of that epoch: whether it grants, and which leader it names.
-fn states(form: Form) -> Vec<(&'static str, SingleNode, bool, Option<u8>)> {
+fn states(form: ExecutorMode) -> Vec<(&'static str, SingleNode, bool, Option<u8>)> {
     let voter = || Given::voter(3, form);
     let mut fetched_once = started(voter().stored(2, Some(2), None));
     let sent = fetched_once.take_sent();

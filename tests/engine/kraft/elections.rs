@@ -4,7 +4,7 @@ use super::single_node::{
     ET, FORMS, Given, SingleNode, answer, begin_quorum, fetch, fetched, fine, granted, records, vote,
 };
 use raftwerk::executor::EventExecutor;
-use raftwerk::raft::kraft::{Address, Answer, Body, Bootstrap, ErrorCode, KRaftMessage};
+use raftwerk::raft::kraft::{Address, Body, Bootstrap, ErrorCode, KRaftMessage, ResponseHeader};
 use raftwerk::raft::{
     AppendError, Entry, Payload, Replica, ReplicaId, RequestError, RoleKind, TaskError, TimerKind, UserRequest,
 };
@@ -63,7 +63,7 @@ fn a_single_voter_that_was_a_candidate_wins_the_same_epoch() {
     }
 }
 
-fn former_leader(form: raftwerk::raft::Form) -> SingleNode {
+fn former_leader(form: raftwerk::raft::ExecutorMode) -> SingleNode {
     let mut node = Given::voter(2, form).stored(2, Some(0), None).start();
     node.run();
     node
@@ -194,7 +194,7 @@ fn a_voter_with_an_empty_store_becomes_leader_through_pre_vote_and_vote() {
             ),
             "{sent:?}"
         );
-        let error = Answer { error: ErrorCode::NotLeaderOrFollower, leader: None, epoch: 0 };
+        let error = ResponseHeader { error: ErrorCode::NotLeaderOrFollower, leader: None, epoch: 0 };
         node.answer(sent[0].0.0, &sent[0].1, fetched(error, -1, None));
         assert_eq!(at(&node), (RoleKind::Unattached, 0));
         node.take_sent();
@@ -351,7 +351,7 @@ fn a_vote_is_kept_when_a_leader_is_found() {
     }
 }
 
-fn candidate(form: raftwerk::raft::Form, part: u32) -> SingleNode {
+fn candidate(form: raftwerk::raft::ExecutorMode, part: u32) -> SingleNode {
     let mut node = Given::voter(2, form).part(part).stored(1, None, Some(0)).start();
     node.run();
     assert_eq!(at(&node), (RoleKind::Candidate, 1));
@@ -484,7 +484,7 @@ fn a_node_discovers_the_leader_from_a_fetch_response() {
                 .start();
             node.run();
             let sent = node.take_sent();
-            let body = fetched(Answer { error, ..fine(5, Some(2)) }, -1, records((5, 0), &[]));
+            let body = fetched(ResponseHeader { error, ..fine(5, Some(2)) }, -1, records((5, 0), &[]));
             node.answer(sent[0].0.0, &sent[0].1, body);
             assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 5), Some(ReplicaId(2))));
         }

@@ -3,8 +3,8 @@
 use super::single_node::{ET, FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fine, vote};
 use raftwerk::raft::kraft::{Body, ErrorCode, FetchOutcome, Note, Role};
 use raftwerk::raft::{
-    AppendError, Either, EpochEnd, Fault, Form, Log, Payload, Replica, ReplicaId, RequestError, RoleKind, TaskError,
-    UserRequest,
+    AppendError, Either, EpochEnd, ExecutorMode, Fault, Log, Payload, Replica, ReplicaId, RequestError, RoleKind,
+    TaskError, UserRequest,
 };
 use raftwerk::scenario::Record;
 use raftwerk::session::Session;
@@ -14,11 +14,11 @@ const RT: u64 = 5_000;
 const SET: Payload = Payload::Set { key: 1, value: 1 };
 
 fn log(runs: &[(u32, u8)]) -> Log {
-    Given::voter(1, Form::OnePoll).log(runs).taken_disk().log
+    Given::voter(1, ExecutorMode::OnePoll).log(runs).taken_disk().log
 }
 
 /// Candidate of epoch 4 among three voters, with five records of epoch 3; the votes it has asked for.
-fn candidate_4(form: Form) -> (SingleNode, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
+fn candidate_4(form: ExecutorMode) -> (SingleNode, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
     let mut node = Given::voter(3, form).log(&[(3, 5)]).stored(3, None, None).start();
     node.run();
     node.sleep(ET);
@@ -178,7 +178,8 @@ fn a_second_shutdown_request_replaces_the_timeout_of_the_first() {
 #[test]
 fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
     for form in FORMS {
-        let fenced = |epoch| raftwerk::raft::kraft::Answer { error: ErrorCode::FencedLeaderEpoch, ..fine(epoch, None) };
+        let fenced =
+            |epoch| raftwerk::raft::kraft::ResponseHeader { error: ErrorCode::FencedLeaderEpoch, ..fine(epoch, None) };
         let mut leader = SingleNode::leader(3, form, 1);
         leader.sleep(25_000);
         let told = leader.take_sent();

@@ -3,9 +3,9 @@
 
 use super::single_node::{FORMS, Given, SingleNode, answer, fetch, granted, pre_vote, vote};
 use raftwerk::raft::kraft::{Body, ErrorCode};
-use raftwerk::raft::{Form, RoleKind, TimerKind, UserRequest};
+use raftwerk::raft::{ExecutorMode, RoleKind, TimerKind, UserRequest};
 
-fn leader(voters: u8, epoch_start: u8, form: Form) -> SingleNode {
+fn leader(voters: u8, epoch_start: u8, form: ExecutorMode) -> SingleNode {
     leader_of(Given::voter(voters, form), epoch_start)
 }
 

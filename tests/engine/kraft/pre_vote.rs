@@ -3,8 +3,8 @@
 use super::single_node::{
     ET, FORMS, Given, SingleNode, answer, begin_quorum, fetched, fine, granted, pre_vote, records,
 };
-use raftwerk::raft::kraft::{Answer, Body, ErrorCode, KRaftMessage};
-use raftwerk::raft::{Form, ReplicaId, RoleKind, TimerKind};
+use raftwerk::raft::kraft::{Body, ErrorCode, KRaftMessage, ResponseHeader};
+use raftwerk::raft::{ExecutorMode, ReplicaId, RoleKind, TimerKind};
 
 const FT: u64 = 50_000;
 
@@ -12,13 +12,13 @@ fn at(node: &SingleNode) -> (RoleKind, u32) {
     (node.role(), node.status().epoch)
 }
 
-fn follower_of_2(form: Form) -> SingleNode {
+fn follower_of_2(form: ExecutorMode) -> SingleNode {
     let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
     node.run();
     node
 }
 
-fn having_fetched(form: Form) -> SingleNode {
+fn having_fetched(form: ExecutorMode) -> SingleNode {
     let mut node = follower_of_2(form);
     let sent = node.take_sent();
     node.answer(2, &sent[0].1, fetched(fine(2, Some(2)), 0, None));
@@ -112,7 +112,7 @@ fn a_pre_vote_is_fenced_for_an_old_epoch_and_rejected_for_a_stale_log() {
     }
 }
 
-fn prospective(voters: u8, form: Form) -> SingleNode {
+fn prospective(voters: u8, form: ExecutorMode) -> SingleNode {
     let mut node = Given::voter(voters, form).stored(5, None, None).start();
     node.run();
     node.sleep(ET);
@@ -126,7 +126,7 @@ fn a_prospective_node_becomes_a_candidate_if_a_voter_does_not_support_pre_vote()
         let mut node = prospective(3, form);
         let asked = node.take_sent();
         assert_eq!(asked.len(), 2);
-        let unsupported = Answer { error: ErrorCode::UnsupportedVersion, ..fine(0, None) };
+        let unsupported = ResponseHeader { error: ErrorCode::UnsupportedVersion, ..fine(0, None) };
         node.answer(1, &asked[0].1, Body::VoteResponse { answer: unsupported, granted: false });
         assert_eq!(at(&node), (RoleKind::Candidate, 6));
         node.answer(2, &asked[1].1, Body::VoteResponse { answer: fine(5, None), granted: true });
@@ -176,7 +176,7 @@ fn a_node_that_loses_a_pre_vote_with_a_known_leader_becomes_a_follower() {
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 5), Some(ReplicaId(1))));
 
         let (mut node, asked) = start();
-        let fenced = Answer { error: ErrorCode::FencedLeaderEpoch, ..fine(6, Some(2)) };
+        let fenced = ResponseHeader { error: ErrorCode::FencedLeaderEpoch, ..fine(6, Some(2)) };
         node.answer(2, &asked[1].1, Body::VoteResponse { answer: fenced, granted: false });
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 6), Some(ReplicaId(2))));
     }

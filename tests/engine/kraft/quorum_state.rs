@@ -4,13 +4,13 @@
 //! No message can cause a forbidden transition, so `raft/kraft/transition_tests.rs` tries those directly.
 
 use super::single_node::{FORMS, Given, SingleNode, begin_quorum, fetch, fine, granted, pre_vote, vote};
-use raftwerk::raft::kraft::{Answer, Body, ErrorCode, Role};
-use raftwerk::raft::{Fault, Form, Replica, ReplicaId, RoleKind, TimerKind};
+use raftwerk::raft::kraft::{Body, ErrorCode, ResponseHeader, Role};
+use raftwerk::raft::{ExecutorMode, Fault, Replica, ReplicaId, RoleKind, TimerKind};
 
 const ET: u64 = 5_000;
 const FT: u64 = 10_000;
 
-fn given(voters: u8, form: Form) -> Given {
+fn given(voters: u8, form: ExecutorMode) -> Given {
     Given::voter(voters, form).set(|settings| {
         settings.election_timeout_ms = 5_000;
         settings.fetch_timeout_ms = 10_000;
@@ -278,7 +278,7 @@ fn a_resigned_node_adopts_a_higher_epoch_and_fails_on_another_leader_of_its_epoc
         node.request(1, fetch(5, 0, 0));
         assert_eq!(at(&node), (RoleKind::Resigned, 5));
         let told = node.take_sent();
-        let other = Answer { error: ErrorCode::None, ..fine(5, Some(0)) };
+        let other = ResponseHeader { error: ErrorCode::None, ..fine(5, Some(0)) };
         node.answer(1, &told[0].1, Body::EndQuorumEpochResponse { answer: other });
         assert_eq!((at(&node), node.failure()), ((RoleKind::Resigned, 5), None));
         node.request_later(1, begin_quorum(5, 1));

@@ -5,11 +5,11 @@
 
 use super::single_node::{FORMS, Given, SingleNode, answer, fetch, fetched, fine, granted};
 use raftwerk::raft::kraft::{
-    Address, Answer, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, VoterSource,
+    Address, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, ResponseHeader, VoterSource,
 };
 use raftwerk::raft::{
-    ChangeError, EpochEnd, Form, Log, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, TaskError,
-    UserRequest,
+    ChangeError, EpochEnd, ExecutorMode, Log, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind,
+    TaskError, UserRequest,
 };
 
 /// The disk that everybody has at first.
@@ -20,7 +20,7 @@ fn set(ids: &[u8]) -> ReplicaSet {
 }
 
 /// So many voters in the log, and observers beside them.
-fn bootstrapped(voters: u8, observers: u8, form: Form) -> Given {
+fn bootstrapped(voters: u8, observers: u8, form: ExecutorMode) -> Given {
     let mut given = Given::voter(voters, form);
     for _ in 0..observers {
         given = given.beside_an_observer();
@@ -29,14 +29,14 @@ fn bootstrapped(voters: u8, observers: u8, form: Form) -> Given {
 }
 
 /// Node 0 as their leader in epoch 4, with end offset 3.
-fn leader(voters: u8, observers: u8, form: Form) -> SingleNode {
+fn leader(voters: u8, observers: u8, form: ExecutorMode) -> SingleNode {
     let node = bootstrapped(voters, observers, form).stored(3, None, None).lead();
     assert_eq!((node.status().epoch, node.status().end_offset), (4, 3));
     node
 }
 
 /// The same after node 1 has fetched the three records, so that they are committed.
-fn committed(voters: u8, observers: u8, form: Form) -> SingleNode {
+fn committed(voters: u8, observers: u8, form: ExecutorMode) -> SingleNode {
     let mut node = leader(voters, observers, form);
     fetches(&mut node, 1, 3);
     if voters > 3 {
@@ -172,7 +172,7 @@ fn an_uncommitted_voter_set_takes_effect_immediately() {
 }
 
 /// A leader that is adding node 2, which has caught up and supports dynamic quorums.
-fn adding(form: Form, change: Change) -> (SingleNode, u32) {
+fn adding(form: ExecutorMode, change: Change) -> (SingleNode, u32) {
     let mut node = committed(2, 1, form);
     fetches(&mut node, 2, 3);
     let correlation = begun(&mut node, change);
@@ -402,7 +402,7 @@ fn a_follower_with_new_listeners_sends_its_leader_an_update() {
         ));
         // An answer of a later epoch is taken over like any other.
         node.take_sent();
-        let answer = Answer { error: ErrorCode::NotLeaderOrFollower, ..fine(5, Some(2)) };
+        let answer = ResponseHeader { error: ErrorCode::NotLeaderOrFollower, ..fine(5, Some(2)) };
         let (mut node, asked) = follower(
             bootstrapped(3, 0, form).set(|settings| {
                 settings.moved.insert(ReplicaId(0));
@@ -444,7 +444,7 @@ fn a_static_voter_sends_one_update_per_epoch() {
             node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
             let updates = follow(&mut node, 52_000);
             let [(ReplicaId(1), update)] = &updates[..] else { panic!("{updates:?}") };
-            let answer = Answer { error, ..fine(4, Some(1)) };
+            let answer = ResponseHeader { error, ..fine(4, Some(1)) };
             node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
             assert_eq!(follow(&mut node, 500_000).len(), 0, "not in this epoch");
             node.request_for(from_first(), 1, super::single_node::begin_quorum(5, 1));
@@ -532,7 +532,7 @@ fn a_voter_update_resets_the_check_quorum_timer() {
 }
 
 /// A leader of epoch 5 whose epoch starts at `start`, with its end offset at 15.
-fn measured(voters: u8, observers: u8, start: u8, form: Form) -> SingleNode {
+fn measured(voters: u8, observers: u8, start: u8, form: ExecutorMode) -> SingleNode {
     let mut node = bootstrapped(voters, observers, form).log(&[(4, start)]).stored(4, None, None).lead();
     let missing = u8::try_from(15 - node.status().end_offset).expect("it is small");
     for value in 0..missing {

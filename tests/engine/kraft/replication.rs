@@ -3,8 +3,10 @@
 use super::single_node::{
     FORMS, Given, SingleNode, answer, begin_quorum, end_quorum, fetch, fetched, fine, granted, records, vote,
 };
-use raftwerk::raft::kraft::{Address, Answer, Body, Bootstrap, ClusterId, ErrorCode, FetchOutcome, KRaftMessage};
-use raftwerk::raft::{EpochEnd, Fault, Form, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
+use raftwerk::raft::kraft::{
+    Address, Body, Bootstrap, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, ResponseHeader,
+};
+use raftwerk::raft::{EpochEnd, ExecutorMode, Fault, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
 
 const FT: u64 = 50_000;
 const RT: u64 = 5_000;
@@ -33,7 +35,7 @@ fn high_watermark(node: &SingleNode) -> Option<u64> {
     node.status().committed
 }
 
-fn follower_of_1(form: Form, epoch: u32) -> SingleNode {
+fn follower_of_1(form: ExecutorMode, epoch: u32) -> SingleNode {
     let mut node = Given::voter(2, form).stored(epoch, Some(1), None).start();
     node.run();
     node
@@ -92,7 +94,7 @@ fn invalid_fetch_requests_are_rejected() {
     }
 }
 
-fn parked_at_a_leader(form: Form) -> (SingleNode, u32) {
+fn parked_at_a_leader(form: ExecutorMode) -> (SingleNode, u32) {
     let mut leader = SingleNode::leader(2, form, 5);
     let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
     leader.run();
@@ -173,7 +175,7 @@ fn a_follower_with_an_unreachable_leader_fetches_from_a_bootstrap_server() {
             if times_out {
                 node.sleep(RT);
             } else {
-                let error = Answer { error: ErrorCode::BrokerNotAvailable, ..fine(5, Some(1)) };
+                let error = ResponseHeader { error: ErrorCode::BrokerNotAvailable, ..fine(5, Some(1)) };
                 node.answer(1, &fetch, fetched(error, -1, None));
             }
             // Bootstrap servers are the voters under their own ids; the draw of 0 asks the local node.

@@ -304,7 +304,7 @@ fn a_leader_fences_the_leader_of_an_earlier_epoch() {
 mod raft_client_driver_test {
     use super::*;
     use raftwerk::executor::{EventExecutor, MockEventExecutor, Phase};
-    use raftwerk::raft::Form;
+    use raftwerk::raft::ExecutorMode;
 
     /// Upstream's `testShutdown`.
     #[test]
@@ -368,9 +368,9 @@ mod raft_client_driver_test {
                 node.failure().map(|failure| failure.fault),
                 match form {
                     // The election timer has taken the only place, so the first look at the state finds none.
-                    Form::SeparateEvents => Some(Fault::ExecutorFull),
+                    ExecutorMode::SeparateEvents => Some(Fault::ExecutorFull),
                     // One poll is all it needs.
-                    Form::OnePoll => None,
+                    ExecutorMode::OnePoll => None,
                 }
             );
         }

@@ -5,11 +5,11 @@
 
 use raftwerk::executor::{EventExecutor, MICROS_PER_MILLI, MockEventExecutor, MockTime, NEVER, TaskId};
 use raftwerk::raft::kraft::{
-    Address, Answer, Body, Bootstrap, Change, Disk, ErrorCode, FetchOutcome, KRaftMessage, KRaftReplica, KRaftSettings,
-    QuorumDescription, QuorumRecord, Rules, Successors,
+    Address, Body, Bootstrap, Change, Disk, ErrorCode, FetchOutcome, KRaftMessage, KRaftReplica, KRaftSettings,
+    QuorumDescription, QuorumRecord, ResponseHeader, Rules, Successors,
 };
 use raftwerk::raft::{
-    ClientSettings, CompletedTask, Effects, Either, Environment, Failure, Form, LocalClock, Log, Payload,
+    ClientSettings, CompletedTask, Effects, Either, Environment, ExecutorMode, Failure, LocalClock, Log, Payload,
     ProtocolSettings, Purpose, RaftClient, RaftClientDriver, Random, Records, Replica, ReplicaId, ReplicaSet, RoleKind,
     Status, Task, TaskError, TaskKind, Timer, TimerKind, UserRequest,
 };
@@ -17,7 +17,7 @@ use raftwerk::raft::{
 /// Election timeout of the tables, in milliseconds.
 pub const ET: u64 = 10_000;
 /// The two executor modes. Each test runs in both.
-pub const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
+pub const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
 
 /// The settings of the tables.
 pub fn settings() -> KRaftSettings {
@@ -75,7 +75,7 @@ pub fn disk(epoch: u32, leader: Option<u8>, voted: Option<u8>) -> Disk {
 pub struct Given {
     id: u8,
     replicas: u8,
-    form: Form,
+    form: ExecutorMode,
     part: u32,
     disk: Disk,
     settings: KRaftSettings,
@@ -84,13 +84,13 @@ pub struct Given {
 
 impl Given {
     /// Node 0 of `voters`, with nothing on disk.
-    pub fn voter(voters: u8, form: Form) -> Self {
+    pub fn voter(voters: u8, form: ExecutorMode) -> Self {
         let executor = MockEventExecutor::for_simulation(0);
         Self { id: 0, replicas: voters, form, part: 0, disk: disk(0, None, None), settings: settings(), executor }
     }
 
     /// An observer beside `voters`; its id is the first after theirs.
-    pub fn observer(voters: u8, form: Form) -> Self {
+    pub fn observer(voters: u8, form: ExecutorMode) -> Self {
         let mut given = Self::voter(voters + 1, form);
         given.id = voters;
         given.settings.observers.insert(ReplicaId(voters));
@@ -199,7 +199,7 @@ impl Given {
 
 impl SingleNode {
     /// Starts node 0 of `voters` from `disk`, without its first poll.
-    pub fn new(voters: u8, form: Form, part: u32, disk: Disk) -> Self {
+    pub fn new(voters: u8, form: ExecutorMode, part: u32, disk: Disk) -> Self {
         Given::voter(voters, form).part(part).disk(disk).start()
     }
 
@@ -215,7 +215,7 @@ impl SingleNode {
     }
 
     /// Node 0 as the leader of `epoch` of `voters`, BeginQuorumEpoch answered by all.
-    pub fn leader(voters: u8, form: Form, epoch: u32) -> Self {
+    pub fn leader(voters: u8, form: ExecutorMode, epoch: u32) -> Self {
         Given::voter(voters, form).stored(epoch - 1, None, None).lead()
     }
 
@@ -341,7 +341,7 @@ impl SingleNode {
     }
 
     /// Answers a request without error, with the epoch it carries.
-    pub fn reply(&mut self, from: u8, request: KRaftMessage, body: impl FnOnce(Answer) -> Body) {
+    pub fn reply(&mut self, from: u8, request: KRaftMessage, body: impl FnOnce(ResponseHeader) -> Body) {
         let epoch = match request.body {
             Body::VoteRequest { epoch, .. }
             | Body::BeginQuorumEpochRequest { epoch, .. }
@@ -351,7 +351,7 @@ impl SingleNode {
             | Body::ChangeRequest(Change::Update { epoch, .. }) => epoch,
             ref other => panic!("not a request: {other:?}"),
         };
-        let answer = Answer { error: ErrorCode::None, leader: None, epoch };
+        let answer = ResponseHeader { error: ErrorCode::None, leader: None, epoch };
         self.receive(
             from,
             KRaftMessage { address: Address::default(), correlation: request.correlation, body: body(answer) },
@@ -491,12 +491,12 @@ pub fn pre_vote(epoch: i32, last: (i64, i32)) -> Body {
 }
 
 /// The answer part without an error.
-pub fn fine(epoch: i32, leader: Option<u8>) -> Answer {
-    Answer { error: ErrorCode::None, leader: leader.map(ReplicaId), epoch }
+pub fn fine(epoch: i32, leader: Option<u8>) -> ResponseHeader {
+    ResponseHeader { error: ErrorCode::None, leader: leader.map(ReplicaId), epoch }
 }
 
 /// An answer to a fetch: the records of a log from an offset on, and the leader's high watermark.
-pub fn fetched(answer: Answer, high_watermark: i64, records: Option<Records>) -> Body {
+pub fn fetched(answer: ResponseHeader, high_watermark: i64, records: Option<Records>) -> Body {
     Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) }
 }
 

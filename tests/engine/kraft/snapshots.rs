@@ -2,7 +2,7 @@
 
 use super::single_node::{FORMS, Given, SingleNode, answer, fetch, fine, records};
 use raftwerk::raft::kraft::{Body, ErrorCode, FetchOutcome, KRaftMessage, Snapshot};
-use raftwerk::raft::{EpochEnd, Form, Replica, ReplicaId, UserRequest};
+use raftwerk::raft::{EpochEnd, ExecutorMode, Replica, ReplicaId, UserRequest};
 use std::sync::Arc;
 
 const fn id(end_offset: u64, epoch: u32) -> EpochEnd {
@@ -22,7 +22,7 @@ fn named(body: &Body) -> Option<EpochEnd> {
 }
 
 /// A leader of two voters in epoch 5 whose disk held `log` and a snapshot, with the log deleted before that or not.
-fn leader(form: Form, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -> SingleNode {
+fn leader(form: ExecutorMode, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -> SingleNode {
     let mut disk = Given::voter(2, form).log(log).stored(4, None, None).taken_disk();
     if is_deleted {
         disk.log.drop_before(snapshot.end_offset);
@@ -35,7 +35,7 @@ fn leader(form: Form, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -
 }
 
 /// Epoch 1, end offset 4, all committed, and a snapshot of it.
-fn leader_with_all_in_a_snapshot(form: Form) -> SingleNode {
+fn leader_with_all_in_a_snapshot(form: ExecutorMode) -> SingleNode {
     let mut node = SingleNode::leader(2, form, 1);
     node.ask_now(UserRequest::Append { epoch: 1, key: 1, value: 7, count: 3 }).expect("it leads");
     node.request(1, fetch(1, 4, 1));
@@ -108,7 +108,7 @@ fn an_invalid_fetch_snapshot_request_returns_its_error_code() {
 }
 
 /// A follower of node 1 in epoch 1 that was told that it needs the snapshot (100, 1), and its request for that.
-fn downloading(form: Form) -> (SingleNode, KRaftMessage) {
+fn downloading(form: ExecutorMode) -> (SingleNode, KRaftMessage) {
     let mut node = Given::voter(3, form).stored(1, Some(1), None).start();
     node.run();
     let (_, asked) = node.take_sent().pop().expect("it fetches");

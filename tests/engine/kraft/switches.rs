@@ -1,6 +1,6 @@
 //! Shows why each rule of KRaft is needed. The same events violate a safety property only if the rule is disabled.
 
-use raftwerk::raft::Form;
+use raftwerk::raft::ExecutorMode;
 use raftwerk_course::demos::kraft::{SCRIPTS, settings};
 use raftwerk_course::play::Play;
 
@@ -8,7 +8,7 @@ use raftwerk_course::play::Play;
 fn breaks(rule: &str) {
     let script = SCRIPTS.iter().find(|script| script.0 == rule).expect("it has a script");
     let (_, servers, _, events, property) = script;
-    for form in [Form::SeparateEvents, Form::OnePoll] {
+    for form in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
         let mut is_on = Play::of(*servers, form, settings(script, true));
         is_on.play(events);
         assert_eq!((is_on.broken(), &is_on.faults), (vec![], &vec![]), "\n#{}", is_on.link());

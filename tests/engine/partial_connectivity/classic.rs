@@ -1,7 +1,7 @@
 //! Partial connectivity in the paper's Raft, with and without PreVote and its lease rule.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
-use raftwerk::explain::{Because, Question, ask};
+use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules, WhenRefused};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Timer, TimerKind};
 use raftwerk::scenario::{Record, Start};
@@ -158,8 +158,8 @@ fn no_leader_is_elected_if_only_a_node_with_a_stale_log_reaches_a_majority() {
         let why = |shown: u8| {
             ask(session.sim(), session.playhead_us(), [], Question::WhyNotElected { replica: ReplicaId(shown - 1) })
         };
-        assert_eq!(why(1), Because::LogBehind { ahead: ids(&[2, 4, 5]), rest: ids(&[1]), need: 3 });
-        assert_eq!(why(2), Because::TooFewInReach { reach: ids(&[1, 2]), need: 3 });
+        assert_eq!(why(1), QuestionAnswer::LogBehind { ahead: ids(&[2, 4, 5]), rest: ids(&[1]), need: 3 });
+        assert_eq!(why(2), QuestionAnswer::TooFewInReach { reach: ids(&[1, 2]), need: 3 });
         for (from, to) in [(2, 4), (4, 2)] {
             cut(&mut session, from, to, false);
         }

@@ -1,7 +1,7 @@
 //! Partial connectivity in KRaft.
 
 use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
-use raftwerk::explain::{Because, Question, ask};
+use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::kraft::{KRaftSettings, Rules};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::{Record, Start};
@@ -126,12 +126,12 @@ fn no_leader_is_elected_if_only_a_node_with_a_stale_log_reaches_a_majority() {
             all.iter().for_each(|shown| set.insert(ReplicaId(shown - 1)));
             set
         };
-        assert_eq!(why(&session, 1), Because::LogBehind { ahead: ids(&[2, 4, 5]), rest: ids(&[1]), need: 3 });
-        assert_eq!(why(&session, 2), Because::TooFewInReach { reach: ids(&[1, 2]), need: 3 });
-        assert_eq!(why(&session, 3), Because::TooFewInReach { reach: ids(&[3]), need: 3 });
+        assert_eq!(why(&session, 1), QuestionAnswer::LogBehind { ahead: ids(&[2, 4, 5]), rest: ids(&[1]), need: 3 });
+        assert_eq!(why(&session, 2), QuestionAnswer::TooFewInReach { reach: ids(&[1, 2]), need: 3 });
+        assert_eq!(why(&session, 3), QuestionAnswer::TooFewInReach { reach: ids(&[3]), need: 3 });
         assert_eq!(
             ask(session.sim(), session.playhead_us(), [], Question::WhyNobodyElected),
-            Because::Standings {
+            QuestionAnswer::Standings {
                 leading: ids(&[]),
                 free: ids(&[]),
                 stopped: ids(&[]),
@@ -151,7 +151,7 @@ fn no_leader_is_elected_if_only_a_node_with_a_stale_log_reaches_a_majority() {
         if pre_vote {
             assert_eq!(
                 why(&session, 1),
-                Because::OthersFollow { refusing: ids(&[2, 4]), leader: session.leader().expect("one leads").0 }
+                QuestionAnswer::OthersFollow { refusing: ids(&[2, 4]), leader: session.leader().expect("one leads").0 }
             );
         }
         let &(leader, _) = seen.first().expect("B or D");

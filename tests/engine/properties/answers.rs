@@ -2,7 +2,7 @@
 
 use crate::properties::script::{Script, id, kraft, open, open_link, raft};
 use raftwerk::explain::{Question, reason};
-use raftwerk::page::acts::Chosen;
+use raftwerk::page::acts::Selected;
 use raftwerk::page::details::details;
 use raftwerk::raft::Replica;
 use raftwerk::session::{Condition, Demonstration, Search, Session};
@@ -34,7 +34,7 @@ fn answer(run: &Session, question: Question) -> String {
 }
 
 fn code(run: &Session, question: Question) -> Value {
-    json!(say::because(run, question))
+    json!(say::answer_code(run, question))
 }
 
 fn headline(run: &Session) -> String {
@@ -125,7 +125,7 @@ fn figure_7_is_explained_by_the_last_term() {
     assert_has(&answer(&run, Question::WhyNobodyElected), expected);
     let nodes = say::who_can_win(&run);
     assert_eq!(
-        nodes.iter().filter(|it| it.can_win).map(|it| say::short(&run, it.id)).collect::<Vec<_>>(),
+        nodes.iter().filter(|it| it.can_win).map(|it| say::short_node_name(&run, it.id)).collect::<Vec<_>>(),
         ["a", "c", "d"]
     );
     assert_eq!(say::plain(&run, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
@@ -134,7 +134,7 @@ fn figure_7_is_explained_by_the_last_term() {
 #[test]
 fn the_selected_entry_is_described() {
     let run = open_link(DIVERGED_LOGS);
-    let selected = |offset| details(&run, Chosen::EntryOn(id(1), offset)).expect("an entry");
+    let selected = |offset| details(&run, Selected::EntryOn(id(1), offset)).expect("an entry");
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3, 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");

@@ -2,8 +2,10 @@
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{is_quick, seeds};
-use raftwerk::explain::{Because, Headline, Question, ask, commit_status, headline, holders, prospect, reach, reason};
-use raftwerk::hunt::Run;
+use raftwerk::explain::{
+    Headline, Question, QuestionAnswer, ask, commit_status, headline, holders, prospect, reach, reason,
+};
+use raftwerk::hunt::RandomRun;
 use raftwerk::raft::{Entry, Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict, Voters};
 use raftwerk::session::{Condition, Session};
 use raftwerk::sim::{Command, EventName, LinkConditions, Sim, TraceEventKind};
@@ -38,9 +40,9 @@ fn log(sim: &Sim, id: ReplicaId) -> &Log {
 }
 
 /// Visits states of a random run with faults, and returns the run.
-fn visit_states(seed: u64, mut visit: impl FnMut(&Sim, &str)) -> Run {
+fn visit_states(seed: u64, mut visit: impl FnMut(&Sim, &str)) -> RandomRun {
     let mut random = Random::new(seed);
-    let mut run = Run::new(random.record(seed));
+    let mut run = RandomRun::new(random.record(seed));
     for _ in 0..25 {
         run.go(random.below(120).into());
         // Timers that expire at this very instant would compete with a forced election.
@@ -121,7 +123,7 @@ impl Election {
     }
 }
 
-fn is_confirmed(sim: &Sim, id: ReplicaId, because: Because, votes: ReplicaSet) -> bool {
+fn is_confirmed(sim: &Sim, id: ReplicaId, because: QuestionAnswer, votes: ReplicaSet) -> bool {
     let (election, term) = (Election::hold(sim, id), sim.status(id).expect("a node").epoch);
     let is_lost = election.won_term().is_none();
     let vote_of = |voter| sim.status(voter).filter(|it| it.epoch == term).and_then(|it| it.voted);
@@ -140,7 +142,7 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, because: Because, votes: ReplicaSet) -
         return true;
     }
     match because {
-        Because::Nothing => {
+        QuestionAnswer::Nothing => {
             let tally = sim.votes(id).expect("it is running");
             let replying =
                 sim.flights().filter(|(key, it)| key.to == id && it.message.summary().verdict == Verdict::Granted);
@@ -153,21 +155,21 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, because: Because, votes: ReplicaSet) -
                 && tally.voters.is_majority(confirmed.collect())
                 && election.all_said(votes.without(earlier), &["granted", "own_candidate", "voted_for", "ignored"])
         }
-        Because::VotesAreGone { gone, .. } => {
+        QuestionAnswer::VotesAreGone { gone, .. } => {
             election.won_term() > Some(term)
                 && !gone.is_empty()
                 && gone.iter().all(|it| vote_of(it).is_some_and(|other| other != id))
         }
-        Because::LogBehind { ahead, rest, need } => {
+        QuestionAnswer::LogBehind { ahead, rest, need } => {
             is_lost && rest.len() < need.into() && election.all_said(ahead, &["log_behind"])
         }
-        Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => {
+        QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => {
             is_lost && election.all_said(refusing, &["leader_lives", "ignored", "fetched", "leads"])
         }
-        Because::DisksReplaced { wiped, .. } => is_lost && election.all_said(wiped, &["not_meant"]),
-        Because::TooFewInReach { reach, need } => is_lost && reach.len() < need.into(),
-        Because::Leads => election.won_term() == Some(term),
-        Because::IsPaused => sim.is_paused(id),
+        QuestionAnswer::DisksReplaced { wiped, .. } => is_lost && election.all_said(wiped, &["not_meant"]),
+        QuestionAnswer::TooFewInReach { reach, need } => is_lost && reach.len() < need.into(),
+        QuestionAnswer::Leads => election.won_term() == Some(term),
+        QuestionAnswer::IsPaused => sim.is_paused(id),
         _ => is_lost,
     }
 }
@@ -199,7 +201,7 @@ fn who_can_win_agrees_with_an_election_on_a_fork() {
         .require("joint nothing votes_are_gone log_behind others_follow disks_replaced too_few_in_reach is_observer");
 }
 
-fn check_entry(sim: &Sim, offset: u64, entry: Entry, context: &str) -> Because {
+fn check_entry(sim: &Sim, offset: u64, entry: Entry, context: &str) -> QuestionAnswer {
     let is_committed = sim.ever_committed(offset).is_some_and(|it| it.epoch == entry.epoch);
     let has = |id: &ReplicaId| match log(sim, *id).get(offset) {
         Some(own) => own.epoch == entry.epoch,
@@ -209,13 +211,15 @@ fn check_entry(sim: &Sim, offset: u64, entry: Entry, context: &str) -> Because {
     assert_eq!(holders(sim, offset, entry), on, "{context}");
     let claim = commit_status(sim, offset, entry);
     let is_true = match claim {
-        Because::IsCommitted { holders } => is_committed && holders == on,
-        Because::WasCommitted { leader, .. } => is_committed && has(&leader),
+        QuestionAnswer::IsCommitted { holders } => is_committed && holders == on,
+        QuestionAnswer::WasCommitted { leader, .. } => is_committed && has(&leader),
         _ if is_committed => false,
-        Because::NoLeader { holders } => sim.leader().is_none() && holders == on,
-        Because::NotInTheLeadersLog { leader } => !has(&leader),
-        Because::OfAnOlderEpoch { .. } => sim.leader().is_some_and(|(_, term)| entry.epoch < term),
-        Because::TooFewHaveIt { told, need } => told.len() < need.into() && told.without(sim.voters().all()).is_empty(),
+        QuestionAnswer::NoLeader { holders } => sim.leader().is_none() && holders == on,
+        QuestionAnswer::NotInTheLeadersLog { leader } => !has(&leader),
+        QuestionAnswer::OfAnOlderEpoch { .. } => sim.leader().is_some_and(|(_, term)| entry.epoch < term),
+        QuestionAnswer::TooFewHaveIt { told, need } => {
+            told.len() < need.into() && told.without(sim.voters().all()).is_empty()
+        }
         _ => false,
     };
     assert!(is_true, "{context}, offset {offset}: {claim:?}");
@@ -241,7 +245,7 @@ fn log_marks_and_entry_answers_agree_with_the_current_and_later_logs() {
                     match cell.state {
                         CellState::WillGo => doomed.push((offset, entry.epoch)),
                         CellState::Committed | CellState::Applied => {
-                            assert!(matches!(claim, Because::IsCommitted { .. }), "{context}");
+                            assert!(matches!(claim, QuestionAnswer::IsCommitted { .. }), "{context}");
                         }
                         CellState::Differs | CellState::Uncommitted => {}
                     }
@@ -295,8 +299,8 @@ fn headlines_and_conditions_agree_with_elections() {
         }
         for node in say::who_can_win(&session) {
             // The condition holds for every leader, whereas the forecast excludes one that will be deposed.
-            let leads =
-                ask(sim, session.playhead_us(), [], Question::WhyNotElected { replica: node.id }) == Because::Leads;
+            let leads = ask(sim, session.playhead_us(), [], Question::WhyNotElected { replica: node.id })
+                == QuestionAnswer::Leads;
             assert_eq!(
                 session.holds(Condition::CanWin { node: node.id.0 + 1 }, 0),
                 node.can_win || leads,

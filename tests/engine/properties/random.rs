@@ -1,6 +1,6 @@
 //! Seeds, random settings and random commands.
 
-use raftwerk::hunt::{any_command, any_record};
+use raftwerk::hunt::{random_command, random_record};
 use raftwerk::raft::kraft::Bootstrap;
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet};
 use raftwerk::scenario::Record;
@@ -26,12 +26,12 @@ impl Random {
         let ids: Vec<ReplicaId> = sim.ids().collect();
         let nodes = (self.pick(&ids), self.pick(&ids), self.pick(&ids));
         let with_tasks = self.below(2) == 0;
-        any_command(sim, &mut self.0, nodes, with_tasks)
+        random_command(sim, &mut self.0, nodes, with_tasks)
     }
 
     /// The settings of a hunt, with those varied as well that a hunt leaves at their defaults. All safety rules are on.
     pub fn record(&mut self, seed: u64) -> Record {
-        let mut record = any_record(seed);
+        let mut record = random_record(seed);
         let subsets = 1 << record.replicas;
         let non_voters = ReplicaSet(self.below(subsets) & self.below(subsets) & !1);
         record.client.poll_state_max_age_ms = self.pick(&[0, 0, 10]);

@@ -5,8 +5,8 @@
 
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::seeds;
-use raftwerk::explain::{Because, prospect};
-use raftwerk::hunt::Run;
+use raftwerk::explain::{QuestionAnswer, prospect};
+use raftwerk::hunt::RandomRun;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
 use raftwerk::raft::{Fault, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
 use raftwerk::scenario::link;
@@ -156,7 +156,7 @@ fn recover(sim: &mut Sim) -> Option<Outcome> {
 
 fn waits_for_unaware_voter(sim: &Sim) -> bool {
     let is_unaware = |id| sim.replica(id).is_some_and(|it| it.kraft().is_some() && !it.may_campaign());
-    let is_rejected = |id| matches!(prospect(sim, sim.now_us(), id).because, Because::OthersFollow { refusing, .. } if refusing.iter().all(is_unaware));
+    let is_rejected = |id| matches!(prospect(sim, sim.now_us(), id).because, QuestionAnswer::OthersFollow { refusing, .. } if refusing.iter().all(is_unaware));
     sim.leader().is_none() && sim.ids().any(is_rejected)
 }
 
@@ -176,7 +176,7 @@ fn a_healed_cluster_elects_a_leader_and_every_member_catches_up() {
     let seeds = seeds(600);
     for seed in seeds.clone() {
         let mut random = Random::new(seed);
-        let mut run = Run::new(random.record(seed));
+        let mut run = RandomRun::new(random.record(seed));
         // A run alternates between 500 events with faults and 500 calm ones. Stop during its first or second faulty phase.
         run.go((random.pick(&[0, 1_000]) + 100 + random.below(400)).into());
         let mut sim = run.sim().clone();

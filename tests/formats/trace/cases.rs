@@ -311,6 +311,7 @@ fn the_timeline_does_not_grow_with_the_number_of_elections() {
     let line = |term: usize| {
         format!("{{\"node\":1,\"role\":\"{}\",\"term\":{}}}\n", ["candidate", "leader"][term % 2], term / 2)
     };
-    let timeline = raftwerk::view::traced::reigns(&at_end(text((2..20_000).map(line).collect::<String>())));
+    let timeline =
+        raftwerk::view::traced::leadership_timeline(&at_end(text((2..20_000).map(line).collect::<String>())));
     assert!((100..=1_000).contains(&(timeline.campaigns.len() + timeline.reigns.len())));
 }

@@ -4,12 +4,12 @@ use crate::seeds::seeds;
 use crate::trace::files::{Files, cluster, fault_lines, import, path, table, text, try_import};
 use crate::trace::student::Cluster;
 use raftwerk::page::time::TimeMsg;
-use raftwerk::page::traced::Traced;
+use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::sim::{Stream, scale};
 use raftwerk::trace::{Coverage, Replay, judge};
 use raftwerk::view::log_report::report;
-use raftwerk::view::traced::{narration, plain, reigns, scene};
+use raftwerk::view::traced::{leadership_timeline, narration, plain, scene};
 use regex::{Captures, Regex};
 
 const CLUSTERS: [&str; 6] = ["etcd-json", "etcd-text", "consul", "etcd-3.1", "etcd-3.3", "etcd-3.4"];
@@ -138,7 +138,7 @@ fn the_cluster_view_shows_outages_and_nothing_false() {
     assert_eq!(plain(&replay.trace, &narration(&replay).headline), "There is no leader.");
     let silent: Vec<_> = scene(&replay).nodes.iter().map(|node| node.word == "silent").collect();
     assert_eq!(silent, [true, false, true], "n4 has not joined yet");
-    assert!(reigns(&replay).reigns.iter().all(|it| !(it.span_us.0..it.span_us.1).contains(&middle_us)));
+    assert!(leadership_timeline(&replay).reigns.iter().all(|it| !(it.span_us.0..it.span_us.1).contains(&middle_us)));
     for position in 0..=replay.trace.events.len() {
         replay.go_to(position);
         let (scene, narration) = (scene(&replay), narration(&replay));
@@ -153,7 +153,7 @@ fn the_cluster_view_shows_outages_and_nothing_false() {
         assert!(!says.contains("one votes"), "{says}");
         assert!(!(says.contains("n1 receives") && says.ends_with("from n1.")), "{says}");
     }
-    let is_paired = |it: &&raftwerk::trace::Flying| matches!(&replay.trace.events[it.ends()].what, raftwerk::trace::What::Receive(vote) if vote.from == it.message.from);
+    let is_paired = |it: &&raftwerk::trace::MessageInFlight| matches!(&replay.trace.events[it.ends()].what, raftwerk::trace::EventKind::Receive(vote) if vote.from == it.message.from);
     assert!(replay.flying.iter().filter(|it| it.message.is_answer).filter(is_paired).count() >= 6);
 }
 
@@ -162,13 +162,13 @@ fn every_moment_can_be_simulated() {
     let extreme = "{\"node\":0,\"term\":4294967295,\"log\":[3,1,0,4294967295]}\n{\"node\":\"#0\",\"term\":0,\"vote\":0,\"last\":3}";
     for log in CLUSTERS.map(joined).iter().map(String::as_str).chain([include_str!("../../trace/tikv.ndjson"), extreme])
     {
-        let mut traced = Traced::new(log).expect("a log");
+        let mut traced = ImportedLogs::new(log).expect("a log");
         for position in 0..=text(log).sections[0].trace.events.len() {
             traced.move_time(TimeMsg::GoToStep(position as u64));
             assert!(traced.take_over().unwrap_or_else(|error| panic!("at {position}: {error}")).is_some());
         }
     }
-    let mut traced = Traced::new(&joined("etcd-json")).expect("a log");
+    let mut traced = ImportedLogs::new(&joined("etcd-json")).expect("a log");
     traced.move_time(TimeMsg::GoToStep(u64::MAX));
     let session = traced.take_over().expect("valid").expect("a run");
     assert_eq!((session.record().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));

@@ -1,7 +1,7 @@
 //! The log formats of real programs.
 
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::trace::{Format, ReadError, What, Wrong, judge, read};
+use raftwerk::trace::{EventKind, FaultKind, Format, ReadError, judge, read};
 
 /// Lines of Kafka's own: a vote, and what a controller becomes.
 const KAFKA: &str = "\
@@ -22,7 +22,7 @@ fn a_kafka_log_is_read_in_any_line_layout() {
     assert_eq!(lines, [1, 4, 3, 5]);
     let candidate = &trace.events[1].now;
     assert_eq!((candidate.role, candidate.term, candidate.commit), (Some(RoleKind::Candidate), Some(5), Some(612)));
-    let What::Send(vote) = &trace.events[2].what else { panic!("{:?}", trace.events[2]) };
+    let EventKind::Send(vote) = &trace.events[2].what else { panic!("{:?}", trace.events[2]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.ok), (ReplicaId(1), Some(5), Some(612), Some(true)));
     assert_eq!(trace.events[3].now.leader, Some(ReplicaId(1)));
     assert_eq!(judge(3, &trace.events), []);
@@ -50,8 +50,8 @@ fn an_etcd_log_is_read_in_the_layout_of_each_version() {
     assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Etcd, 11, 1));
     assert_eq!(trace.names, ["a1", "b2", "c3"]);
     let start = &trace.events[1];
-    assert!(start.what == What::Start && start.now.commit == Some(40) && start.now.last == Some(41), "{start:?}");
-    let What::Send(vote) = &trace.events[6].what else { panic!("{:?}", trace.events[6]) };
+    assert!(start.what == EventKind::Start && start.now.commit == Some(40) && start.now.last == Some(41), "{start:?}");
+    let EventKind::Send(vote) = &trace.events[6].what else { panic!("{:?}", trace.events[6]) };
     assert_eq!((vote.to, vote.term, vote.index, vote.log_term), (ReplicaId(0), Some(4), Some(41), Some(3)));
     assert_eq!(trace.events[8].now.role, Some(RoleKind::Leader));
     assert_eq!(judge(3, &trace.events), []);
@@ -60,7 +60,7 @@ fn an_etcd_log_is_read_in_the_layout_of_each_version() {
     let trace = read(&bad, "").expect("a trace");
     let faults = judge(3, &trace.events);
     assert!(
-        matches!(faults.as_slice(), [it] if it.line == 13 && matches!(it.wrong, Wrong::VotedForOlderLog { .. })),
+        matches!(faults.as_slice(), [it] if it.line == 13 && matches!(it.wrong, FaultKind::VotedForOlderLog { .. })),
         "{faults:?}"
     );
 }
@@ -80,7 +80,7 @@ Test (2A): initial election ...
     assert_eq!((trace.format, trace.events.len(), trace.unread.0), (Format::Pattern, 3, 2));
     let faults = judge(trace.names.len(), &trace.events);
     let [fault] = faults.as_slice() else { panic!("{faults:?}") };
-    assert!(fault.line == 4 && matches!(fault.wrong, Wrong::VotedTwice { term: 1, .. }), "{fault:?}");
+    assert!(fault.line == 4 && matches!(fault.wrong, FaultKind::VotedTwice { term: 1, .. }), "{fault:?}");
     for (bad, why) in [
         ("S{nod}", "{nod} is unknown"),
         ("T{term}", "{node} is missing"),

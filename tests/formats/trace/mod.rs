@@ -24,7 +24,7 @@ mod test_output;
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Fault, Replay, Wrong, judge, read};
+use raftwerk::trace::{Fault, FaultKind, Replay, judge, read};
 use raftwerk::view::traced::{narration, plain, scene};
 use serde_json::Value;
 use student::{Cluster, Mistake};
@@ -36,22 +36,22 @@ fn faults(lines: &[String]) -> Vec<Fault> {
 }
 
 /// Whether a mistake is called what it is.
-fn fits(mistake: Mistake, wrong: Wrong) -> bool {
+fn fits(mistake: Mistake, wrong: FaultKind) -> bool {
     match mistake {
-        Mistake::VotesTwice | Mistake::ForgetsItsVote => matches!(wrong, Wrong::VotedTwice { .. }),
-        Mistake::ComparesNoLogs => matches!(wrong, Wrong::VotedForOlderLog { .. }),
-        Mistake::KeepsItsVote => matches!(wrong, Wrong::KeptVote { .. }),
-        Mistake::CountsLateVotes => matches!(wrong, Wrong::LedWithoutMajority { .. }),
-        Mistake::IgnoresHigherTerms => matches!(wrong, Wrong::IgnoredTerm { .. }),
-        Mistake::ObeysOldLeaders => matches!(wrong, Wrong::ObeyedOldLeader { .. }),
-        Mistake::ChecksNoEntryBefore => matches!(wrong, Wrong::TookWithoutMatch { .. }),
-        Mistake::AlwaysCuts => matches!(wrong, Wrong::CutLog { .. }),
-        Mistake::TakesCommitWhole => matches!(wrong, Wrong::CommittedTooFar { .. }),
-        Mistake::CommitsOldTerms => matches!(wrong, Wrong::CommittedOldTerm { .. }),
-        Mistake::MatchesItsOwnLog => matches!(wrong, Wrong::CommittedWithoutMajority { .. }),
-        Mistake::ForgetsItsTerm => matches!(wrong, Wrong::ForgotTerm { .. }),
-        Mistake::ForgetsItsLog => matches!(wrong, Wrong::ForgotLog { .. }),
-        Mistake::AppliesTwice => matches!(wrong, Wrong::AppliedOutOfOrder { .. }),
+        Mistake::VotesTwice | Mistake::ForgetsItsVote => matches!(wrong, FaultKind::VotedTwice { .. }),
+        Mistake::ComparesNoLogs => matches!(wrong, FaultKind::VotedForOlderLog { .. }),
+        Mistake::KeepsItsVote => matches!(wrong, FaultKind::KeptVote { .. }),
+        Mistake::CountsLateVotes => matches!(wrong, FaultKind::LedWithoutMajority { .. }),
+        Mistake::IgnoresHigherTerms => matches!(wrong, FaultKind::IgnoredTerm { .. }),
+        Mistake::ObeysOldLeaders => matches!(wrong, FaultKind::ObeyedOldLeader { .. }),
+        Mistake::ChecksNoEntryBefore => matches!(wrong, FaultKind::TookWithoutMatch { .. }),
+        Mistake::AlwaysCuts => matches!(wrong, FaultKind::CutLog { .. }),
+        Mistake::TakesCommitWhole => matches!(wrong, FaultKind::CommittedTooFar { .. }),
+        Mistake::CommitsOldTerms => matches!(wrong, FaultKind::CommittedOldTerm { .. }),
+        Mistake::MatchesItsOwnLog => matches!(wrong, FaultKind::CommittedWithoutMajority { .. }),
+        Mistake::ForgetsItsTerm => matches!(wrong, FaultKind::ForgotTerm { .. }),
+        Mistake::ForgetsItsLog => matches!(wrong, FaultKind::ForgotLog { .. }),
+        Mistake::AppliesTwice => matches!(wrong, FaultKind::AppliedOutOfOrder { .. }),
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::seeds::{is_quick, seeds};
 use crate::trace::files::text;
 use crate::trace::recording::{Recording, join};
-use raftwerk::page::traced::Traced;
+use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{Impact, Variant};
 use raftwerk::view::log_report::{ElectionRow, SectionReport, report};
 use std::collections::{BTreeMap, BTreeSet};
@@ -112,7 +112,7 @@ fn the_replay_shows_only_terms_and_entries_that_the_nodes_have() {
     for seed in seeds(20) {
         let mut recording = Recording::new(seed, "", STEPS);
         let lines = recording.lines(false);
-        let mut replay = Traced::new(&join(&lines)).expect("a log").read.expect("a trace");
+        let mut replay = ImportedLogs::new(&join(&lines)).expect("a log").read.expect("a trace");
         for (time, states) in &recording.states {
             replay.go_to(lines.partition_point(|line| line.0 <= time + 1e-9));
             for (mind, (term, log)) in

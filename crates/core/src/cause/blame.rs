@@ -40,7 +40,7 @@ impl Builder<'_> {
     }
 
     pub fn has_observed(&self, factor: &Factor) -> bool {
-        !factor.is_slight(self.session.base()) && self.clues.iter().any(|clue| factor.fits(clue))
+        !factor.is_negligible(self.session.base()) && self.clues.iter().any(|clue| factor.fits(clue))
     }
 
     fn suspects(&self, factor: &Factor, effect: Effect, onset: u64, end: u64) -> bool {
@@ -50,7 +50,7 @@ impl Builder<'_> {
             (Effect::Violation, Kind::DataLoss | Kind::SyncInterval) => factor.acts(&(onset..end)),
             (Effect::Violation, Kind::Clock) => self.has_observed(factor),
             (Effect::Violation, _) => false,
-            _ if factor.is_slight(self.session.base()) => false,
+            _ if factor.is_negligible(self.session.base()) => false,
             _ if self.has_observed(factor) => true,
             (Effect::NoQuorum, _) if factor.is_random() => false,
             (Effect::NoQuorum, Crash | Shutdown | Pause | Partition | BlockedLinks | MessageLoss)
@@ -80,15 +80,16 @@ impl Builder<'_> {
             let is_seen = self.has_observed(factor) || is_static;
             first.step.checked_sub(1).filter(|&step| !factor.kind.lasts() || is_seen && step >= earliest)
         });
-        starts.fold(onset, u64::min).max(self.floor())
+        starts.fold(onset, u64::min).max(self.earliest_replay_start())
     }
 
     /// `None` if there is no suspect. `end` is the position after the effect.
     pub fn search(&self, effect: Effect, end: u64) -> Option<Search> {
         let (session, journal) = (self.session, self.journal);
-        let onset = self.onset.min(end).max(self.floor());
+        let onset = self.onset.min(end).max(self.earliest_replay_start());
         let is_suspect = |factor: &Factor| self.suspects(factor, effect, onset, end);
-        let suspects: Vec<Factor> = self.factors(&(self.floor()..end)).into_iter().filter(is_suspect).collect();
+        let suspects: Vec<Factor> =
+            self.factors(&(self.earliest_replay_start()..end)).into_iter().filter(is_suspect).collect();
         suspects.first()?;
         let start = self.start_of_replays(&suspects, effect, onset);
         let mut factors = self.factors(&(start..end));

@@ -28,7 +28,7 @@ pub(super) struct Builder<'a> {
 }
 
 /// The node of an event, unless it concerns the whole cluster.
-fn place(trace: StepTrace<'_>) -> Option<ReplicaId> {
+fn event_node(trace: StepTrace<'_>) -> Option<ReplicaId> {
     match (trace.action(), trace.events.first()) {
         (Some(action), _) => node_of(action),
         (None, Some(first)) if let TraceEventKind::Command(command) = first.what => node_of(command.into()),
@@ -113,17 +113,17 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds any event, and up to `depth` events that led to it through messages.
-    pub fn thread(&mut self, step: u64, weight: u8, depth: u8) {
+    pub fn add_with_origins(&mut self, step: u64, weight: u8, depth: u8) {
         self.add_fact_at(step, weight);
         let hop = self.journal.hop(step, None);
         let mut node = hop.map(|hop| hop.to);
-        self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| place(trace)));
+        self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| event_node(trace)));
         let link = self.link(step, node, Event::Other, weight);
         if link.hops.is_empty() {
             link.hops.extend(hop);
         }
         if let Some(hop) = hop.filter(|hop| depth > 0 && hop.sent > 0) {
-            self.thread(hop.sent, weight.min(CONTEXT), depth - 1);
+            self.add_with_origins(hop.sent, weight.min(CONTEXT), depth - 1);
         }
     }
 
@@ -159,7 +159,7 @@ impl<'a> Builder<'a> {
         }
         match self.append_request(hop) {
             Some(event) => _ = self.link(hop.sent, Some(hop.from), event, DETAIL),
-            None => self.thread(hop.sent, DETAIL, 0),
+            None => self.add_with_origins(hop.sent, DETAIL, 0),
         }
     }
 
@@ -174,7 +174,7 @@ impl<'a> Builder<'a> {
     }
 
     /// The earliest position at which a replay may branch off the run.
-    pub fn floor(&self) -> u64 {
+    pub fn earliest_replay_start(&self) -> u64 {
         self.leader_since.unwrap_or(0).max(self.journal.start)
     }
 }

@@ -92,7 +92,7 @@ impl<'a> Builder<'a> {
         let Some(Fact { change: Change::Campaigned { log: theirs, .. }, .. }) =
             self.campaign(Some(candidate), term, fact.step)
         else {
-            return self.thread(fact.step, weight, 0);
+            return self.add_with_origins(fact.step, weight, 0);
         };
         let is_other_vote = |it: &Fact| match it.change {
             Change::Voted { candidate: other, term: then, .. } => {
@@ -125,7 +125,7 @@ impl<'a> Builder<'a> {
         let election = self.election(Some(fact.node), term, fact.step)?;
         let previous = election.campaign.and_then(|it| self.leadership(term.checked_sub(1)?, it.step));
         if let Some(campaign) = election.campaign {
-            previous.into_iter().for_each(|leader| self.add_motive(campaign, leader));
+            previous.into_iter().for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, ESSENTIAL);
         }
         let shown = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];

@@ -16,7 +16,7 @@ pub(super) struct Endings {
 }
 
 /// Whether a link describes the action at its position.
-const fn tells_action(link: &Link) -> bool {
+const fn describes_action(link: &Link) -> bool {
     matches!(link.event, Event::Fault { .. } | Event::Lost { .. } | Event::Other)
 }
 
@@ -31,7 +31,7 @@ fn shows(link: &Link, kind: Kind, part: &Part) -> bool {
                 && part.acts(&(since..link.step))
                 && nodes.iter().any(|sender| receivers.iter().any(|receiver| part.affects([sender, receiver])))
         }
-        _ => link.step == part.step && tells_action(link),
+        _ => link.step == part.step && describes_action(link),
     }
 }
 
@@ -98,7 +98,7 @@ impl Endings {
                     open.extend(new);
                 } else if kind.is_collective() && action != Command::Heal.into() {
                     add_repair(&mut added, kind, part);
-                } else if !all().any(|link| link.step == step && tells_action(link)) {
+                } else if !all().any(|link| link.step == step && describes_action(link)) {
                     added.push(Link::new(step, node_of(action), Event::Other, ESSENTIAL));
                 }
             }

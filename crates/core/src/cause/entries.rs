@@ -126,7 +126,7 @@ impl<'a> Builder<'a> {
             (Some(Action::RestartTruncated { .. }), _) => Loss::Damaged,
             (Some(Action::Command(Command::Crash { .. } | Command::Restart { .. })), _) => Loss::Unsynced,
             (_, Some(hop)) => Loss::Truncated(hop.from),
-            (_, None) => return self.thread(fact.step, weight, 0),
+            (_, None) => return self.add_with_origins(fact.step, weight, 0),
         };
         if !matches!(how, Loss::Truncated(_)) {
             let kinds: &[Kind] = if how == Loss::Unsynced { &[Kind::SyncInterval] } else { &[Kind::DataLoss] };
@@ -169,7 +169,9 @@ impl<'a> Builder<'a> {
         let Some((fact, term)) = later.take(ELECTIONS_MAX).find(lacks) else { return };
         let Some(election) = self.election(Some(fact.node), term, fact.step) else { return };
         if let Some(campaign) = election.campaign {
-            self.leadership(entry.term, campaign.step).into_iter().for_each(|leader| self.add_motive(campaign, leader));
+            self.leadership(entry.term, campaign.step)
+                .into_iter()
+                .for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, DETAIL);
         }
         let existed = appended.is_none_or(|it| it.step < fact.step);

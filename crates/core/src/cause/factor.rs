@@ -51,7 +51,7 @@ impl Kind {
     }
 
     /// Whether an action is so small that it could at most tip a race. Only a lease depends on precise clocks.
-    pub(super) fn is_slight(self, run: &Run, action: Action) -> bool {
+    pub(super) fn is_negligible(self, run: &Run, action: Action) -> bool {
         match (self, action) {
             (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
                 rate_ppm.abs_diff(PPM) < PPM / 10 && !run.protocol.has_leases()
@@ -132,8 +132,8 @@ impl Factor {
         self.parts.iter().any(|part| part.acts(steps))
     }
 
-    pub(super) fn is_slight(&self, run: &Run) -> bool {
-        self.kind.is_slight(run, self.parts[0].action)
+    pub(super) fn is_negligible(&self, run: &Run) -> bool {
+        self.kind.is_negligible(run, self.parts[0].action)
     }
 
     /// The position of a fault that it has replaced, other than those in `omitted`. A replay without it has neither.

@@ -69,7 +69,7 @@ impl Inquiry {
     }
 
     /// False if the headline has this topic, but names another entry.
-    fn is_meant(&self, topic: Topic, entry: EntryId) -> bool {
+    fn matches_focus(&self, topic: Topic, entry: EntryId) -> bool {
         self.focus.topic != topic || self.focus.offset.is_none_or(|offset| offset == entry.offset)
     }
 
@@ -79,7 +79,7 @@ impl Inquiry {
         let (log, known) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
         let offsets = known.max(sim.committed_log().end_offset())..log.end_offset();
         let mut entries = offsets.filter_map(|at| Some(EntryId::new(at, log.get(at)?)));
-        entries.find(|it| it.is_write() && self.is_meant(Topic::Uncommitted, *it))
+        entries.find(|it| it.is_write() && self.matches_focus(Topic::Uncommitted, *it))
     }
 
     fn seeks_votes(&self, id: ReplicaId) -> bool {
@@ -101,7 +101,7 @@ impl Inquiry {
             let log = stored_log(sim, id)?;
             let entries = (0..log.end_offset()).rev().map_while(|at| Some(EntryId::new(at, log.get(at)?)));
             let lost = entries.take_while(|it| is_superseded(sim, it.offset, it.entry()));
-            lost.filter(|it| it.is_write() && self.is_meant(Topic::Loss, *it)).last()
+            lost.filter(|it| it.is_write() && self.matches_focus(Topic::Loss, *it)).last()
         })
     }
 
@@ -109,7 +109,7 @@ impl Inquiry {
     fn commit(&self) -> Option<(&Fact, EntryId)> {
         let committed = self.session.sim().committed_log();
         let mut entries = (0..committed.end_offset()).rev().map_while(|at| Some(EntryId::new(at, committed.get(at)?)));
-        let entry = entries.find(|entry| entry.is_write() && self.is_meant(Topic::Commit, *entry))?;
+        let entry = entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Commit, *entry))?;
         Some((Builder::new(&self.session, &self.journal).first_commit(entry.offset)?, entry))
     }
 
@@ -211,7 +211,7 @@ impl Inquiry {
         match (topic, self.fact(topic)) {
             (Topic::Loss, _) if let Some(entry) = self.superseded() => (None, Some(entry)),
             (_, Some(Fact { node, change: Change::Lost(all), .. })) => {
-                let named = all.iter().find(|it| it.is_write() && self.is_meant(topic, **it));
+                let named = all.iter().find(|it| it.is_write() && self.matches_focus(topic, **it));
                 (Some(*node), named.copied().or_else(|| notable(all)))
             }
             (Topic::Uncommitted, _) => (None, self.uncommitted()),
@@ -246,7 +246,7 @@ impl Inquiry {
             Topic::Read => builder.explain_read(fact?, None),
             Topic::Commit => builder.explain_commit(fact?, self.commit()?.1),
             Topic::Event => {
-                builder.thread(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
+                builder.add_with_origins(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
                 let failures =
                     self.session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Failed(..)));
                 failures.for_each(|event| builder.add_fatal_error(event.replica, position));
@@ -258,7 +258,7 @@ impl Inquiry {
     /// Marks the first event in which the standard rules act differently.
     fn add_deviation(&self, builder: &mut Builder<'_>, end: u64) -> Option<()> {
         let (step, difference) = (end <= EVENTS_MAX).then(|| deviation::first(&self.session, end))??;
-        builder.thread(step, ESSENTIAL, 0);
+        builder.add_with_origins(step, ESSENTIAL, 0);
         let links = builder.links.iter_mut().filter(|link| link.step == step);
         let link = links.max_by_key(|link| link.event != Event::Violated)?;
         (link.remark, link.weight) = (Some(Remark::Deviation(difference)), ESSENTIAL);

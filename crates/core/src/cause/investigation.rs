@@ -90,8 +90,9 @@ impl Investigation {
         // Until causes are established, the chain shows the factors whose effects it has observed, and claims nothing.
         let (mut links, mut shown) = (builder.links.clone(), builder.links.clone());
         let all = builder.factors(&(builder.journal.start..end));
-        let is_aftermath =
-            |it: &Factor| !it.is_slight(builder.session.base()) && builder.aftermath.iter().any(|clue| it.fits(clue));
+        let is_aftermath = |it: &Factor| {
+            !it.is_negligible(builder.session.base()) && builder.aftermath.iter().any(|clue| it.fits(clue))
+        };
         for factor in all.iter().filter(|it| builder.has_observed(it) || is_aftermath(it)) {
             // A violation has many events of its own, and a tolerated fault is only their context.
             let is_context = topic == Topic::Violation && !matches!(factor.kind, Kind::DataLoss | Kind::SyncInterval);
@@ -103,7 +104,7 @@ impl Investigation {
             }
         }
         let may_hinder = |it: &&Factor| {
-            effect == Some(Effect::Stall) && !it.is_slight(builder.session.base())
+            effect == Some(Effect::Stall) && !it.is_negligible(builder.session.base())
                 || topic == Topic::Election && (it.kind.disconnects() || it.kind == Kind::MessageLoss)
         };
         let now = builder.session.position();

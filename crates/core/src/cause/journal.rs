@@ -3,8 +3,8 @@
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same, stored_log};
 use crate::raft::{
-    Answer, AnyKind, AnyNote, Ask, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId, ReplicaSet,
-    RoleKind, TaskKind, TimerKind, Traffic, Verdict,
+    AnyKind, AnyNote, ClientResponse, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId, ReplicaSet,
+    RoleKind, StateMachineRequest, TaskKind, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
 use crate::sim::{Command, EventName, ExtendedNote, Sim, TraceEventKind};
@@ -176,7 +176,7 @@ impl Recorder {
         // An answer follows the commit that allows it.
         for event in trace.events {
             if let TraceEventKind::Note(note) = event.what
-                && let Some(Answer::Done { offset, value }) = note.answer()
+                && let Some(ClientResponse::Done { offset, value }) = note.answer()
             {
                 self.answer(sim, event.replica, offset, value);
             }
@@ -214,7 +214,9 @@ impl Recorder {
                 self.nodes[replica.index()].trigger.is_forced =
                     matches!(timer.kind, TimerKind::Election | TimerKind::Fetch);
             }
-            TraceEventKind::Command(Command::Ask { ask: Ask::Read { key }, .. } | Command::ClientRead { key, .. }) => {
+            TraceEventKind::Command(
+                Command::Ask { ask: StateMachineRequest::Read { key }, .. } | Command::ClientRead { key, .. },
+            ) => {
                 self.keys.retain(|&other| other != key);
                 self.keys.push(key);
             }

@@ -107,7 +107,7 @@ fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize
             let is_fault = |it: &Timed| {
                 // An action that sets a latency can also end a loss of messages.
                 let is_replaced = |old: Kind| old == kind || old.is_collective() && !agree(old, it.action, action);
-                kinds(run, it.action).into_iter().any(|old| is_replaced(old) && !old.is_slight(run, it.action))
+                kinds(run, it.action).into_iter().any(|old| is_replaced(old) && !old.is_negligible(run, it.action))
                     && it.expiry_us().is_none_or(|end_us| Some(end_us) > at_us)
             };
             return (indexes, old.iter().map(|&it| all[it]).find(is_fault).map(|it| it.step));

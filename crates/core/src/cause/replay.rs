@@ -115,11 +115,11 @@ impl Replay {
     pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
         let (mut run, start) = (episode.start.clone(), episode.start.position());
         if continuation > 0 {
-            let _ = run.act_without_undo(Action::Reseed { seed: u32::MAX - continuation });
+            let _ = run.perform_without_undo(Action::Reseed { seed: u32::MAX - continuation });
         }
         for factor in &omitted {
             for part in factor.parts.iter().filter(|part| part.acts(&(start..start))) {
-                repair::end(&run, factor.kind, part.action).into_iter().for_each(|it| _ = run.act_without_undo(it));
+                repair::end(&run, factor.kind, part.action).into_iter().for_each(|it| _ = run.perform_without_undo(it));
             }
         }
         Self { run, omitted, actions: 0, events: episode.events, limit: None }
@@ -154,11 +154,11 @@ impl Replay {
             return;
         };
         // A timer can have another number in this replay.
-        if self.run.act_without_undo(action).is_err()
+        if self.run.perform_without_undo(action).is_err()
             && kinds(self.run.base(), action) == [Kind::ForcedTimeout]
             && let Some(event) = self.run.sim().campaign(action.place())
         {
-            let _ = self.run.act_without_undo(Command::RunNow { event });
+            let _ = self.run.perform_without_undo(Command::RunNow { event });
         }
     }
 

@@ -64,7 +64,7 @@ impl<'a> Builder<'a> {
     pub fn add_fatal_error(&mut self, node: ReplicaId, step: u64) {
         let stop = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
         if let Some((stop, failure)) = stop.zip(self.state(step).fault(node)) {
-            self.thread(stop.step, ESSENTIAL, 0);
+            self.add_with_origins(stop.step, ESSENTIAL, 0);
             // A full executor has nothing to do with the node's data.
             if failure.fault != crate::raft::Fault::ExecutorFull {
                 self.observe_last(&[Kind::DataLoss], Some(node), stop.step);
@@ -75,7 +75,7 @@ impl<'a> Builder<'a> {
     /// Adds the event that ended a leadership, and what led to it.
     pub fn add_end(&mut self, fact: &Fact) {
         if matches!(fact.change, Change::Stopped) {
-            self.thread(fact.step, ESSENTIAL, 0);
+            self.add_with_origins(fact.step, ESSENTIAL, 0);
             self.observe(&[Kind::Crash, Kind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
         } else {
             self.add_step_down(fact);
@@ -111,7 +111,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds why a node sought votes although `leader` had been elected.
-    pub fn add_motive(&mut self, campaign: &Fact, leader: Leadership) {
+    pub fn add_election_reason(&mut self, campaign: &Fact, leader: Leadership) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. }) = campaign.change else {
             return;
         };
@@ -209,7 +209,7 @@ impl<'a> Builder<'a> {
             .or_else(|| self.journal.first(&is_first));
         if let Some(campaign) = campaign {
             if campaign.step > since && self.end_of(leader).is_none_or(|end| end.step > campaign.step) {
-                self.add_motive(campaign, leader);
+                self.add_election_reason(campaign, leader);
             }
             self.add_campaign(campaign, ESSENTIAL);
         }

@@ -9,7 +9,7 @@ use crate::explain::{entry_on, holders};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Property, Violation};
 
-const FORGETTING: &[Kind] = &[Kind::DataLoss, Kind::SyncInterval];
+const DATA_LOSS_KINDS: &[Kind] = &[Kind::DataLoss, Kind::SyncInterval];
 
 impl Builder<'_> {
     pub fn explain_violation(&mut self, violation: Violation) {
@@ -47,9 +47,9 @@ impl Builder<'_> {
             return;
         }
         // If the chain shows no loss of data, any such loss may matter.
-        if !self.clues.iter().any(|clue| clue.kinds.iter().any(|kind| FORGETTING.contains(kind))) {
+        if !self.clues.iter().any(|clue| clue.kinds.iter().any(|kind| DATA_LOSS_KINDS.contains(kind))) {
             for loss in self.session.sim().disk_losses().iter().filter(|loss| loss.step <= step) {
-                self.observe(FORGETTING, [loss.replica; 2], loss.step.saturating_sub(1)..step);
+                self.observe(DATA_LOSS_KINDS, [loss.replica; 2], loss.step.saturating_sub(1)..step);
             }
         }
     }
@@ -102,10 +102,10 @@ impl Builder<'_> {
         let stop = self.journal.last(between.end, &|it| is_stop(it) && remembers(it.step - 1));
         if let Some(stop) = stop.or_else(|| self.journal.last(between.end, &is_stop)) {
             if self.state(stop.step).sync_interval_us(voter) > 0 {
-                self.thread(stop.step, ESSENTIAL, 0);
+                self.add_with_origins(stop.step, ESSENTIAL, 0);
             }
             for voter in elections[0].voters.intersection(elections[1].voters).iter() {
-                self.observe(FORGETTING, [voter; 2], between.clone());
+                self.observe(DATA_LOSS_KINDS, [voter; 2], between.clone());
             }
         }
         Some(())

@@ -207,7 +207,7 @@ impl Builder<'_> {
         };
         if let Some(leader) = previous {
             self.add_election_of(leader, DETAIL);
-            self.add_motive(fact, leader);
+            self.add_election_reason(fact, leader);
         }
         self.add_campaign(fact, ESSENTIAL);
         if let Some(leader) = previous {

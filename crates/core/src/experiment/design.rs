@@ -1,6 +1,6 @@
 //! The design of an experiment, and the cluster that each of its settings describes.
 
-use super::sweep::{Sweep, Swept};
+use super::sweep::{Sweep, SweptParameter};
 use crate::raft::classic::Quorum;
 use crate::raft::{Family, ProtocolSettings};
 use crate::scenario::v1::ProtocolName;
@@ -239,16 +239,16 @@ impl Setting {
         let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
         let mut setting = self.clone();
         match sweep.field {
-            Swept::NodeTimeoutMs => setting.node_timeout = Some(NodeTimeout { node: sweep.node, ms: value }),
-            Swept::ElectionTimeoutMs => {
+            SweptParameter::NodeTimeoutMs => setting.node_timeout = Some(NodeTimeout { node: sweep.node, ms: value }),
+            SweptParameter::ElectionTimeoutMs => {
                 let width = if family == Family::PAPER { max.saturating_sub(min) } else { value };
                 setting.election_timeout_ms = Some([value, value.saturating_add(width)]);
             }
-            Swept::TimeoutRangeMs => setting.election_timeout_ms = Some([min, min.saturating_add(value)]),
-            Swept::LatencyMs => setting.latency_ms = Some([value, value]),
-            Swept::LossPercent => setting.loss_percent = Some(value),
-            Swept::SyncMs => setting.sync_ms = Some(value),
-            Swept::Nodes => setting.nodes = Some(u8::try_from(value).unwrap_or(u8::MAX)),
+            SweptParameter::TimeoutRangeMs => setting.election_timeout_ms = Some([min, min.saturating_add(value)]),
+            SweptParameter::LatencyMs => setting.latency_ms = Some([value, value]),
+            SweptParameter::LossPercent => setting.loss_percent = Some(value),
+            SweptParameter::SyncMs => setting.sync_ms = Some(value),
+            SweptParameter::Nodes => setting.nodes = Some(u8::try_from(value).unwrap_or(u8::MAX)),
         }
         setting
     }

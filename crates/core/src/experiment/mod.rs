@@ -12,9 +12,10 @@ mod study;
 mod sweep;
 mod trial;
 
+pub use crate::compat::experiment::*;
 pub use design::{Design, NodeTimeout, Preset, QuorumSizes, SETTINGS_MAX, Setting, TRIALS_MAX};
-pub use published::{Published, published};
-pub use statistics::{Distribution, Ending, Measure, Share, Stretch, Summary, Winner, ranked};
+pub use published::{PublishedResult, published};
+pub use statistics::{Distribution, Ending, Measure, Share, Summary, SweepInterval, Winner, ranked};
 pub use study::{EVENTS_MAX, Report, Study};
-pub use sweep::{Sweep, Swept};
+pub use sweep::{Sweep, SweptParameter};
 pub use trial::{TRIAL_EVENTS_MAX, Trial};

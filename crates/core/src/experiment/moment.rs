@@ -117,7 +117,7 @@ fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting
     }
     for action in actions {
         // A leader or a node that is down has no timer to set.
-        let _ = session.act_without_undo(action);
+        let _ = session.perform_without_undo(action);
     }
     Ok(session.run())
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "statistic", content = "ms", rename_all = "snake_case")]
 #[non_exhaustive]
-pub enum Published {
+pub enum PublishedResult {
     /// Elections consistently took longer.
     Over(u32),
     Median(u32),
@@ -16,7 +16,7 @@ pub enum Published {
     Worst(u32),
 }
 
-impl Published {
+impl PublishedResult {
     #[must_use]
     pub const fn ms(self) -> u32 {
         match self {
@@ -27,7 +27,7 @@ impl Published {
 
 /// The paper's result for a setting that differs from its experiment only in the timeouts and the latency.
 #[must_use]
-pub fn published(preset: Preset, setting: &Setting) -> Option<Published> {
+pub fn published(preset: Preset, setting: &Setting) -> Option<PublishedResult> {
     let is_comparable = preset == Preset::Figure16
         && setting.nodes.is_none_or(|nodes| nodes == 5)
         && setting.loss_percent.is_none_or(|percent| percent == 0)
@@ -37,10 +37,10 @@ pub fn published(preset: Preset, setting: &Setting) -> Option<Published> {
         && setting.quorum.is_none()
         && setting.node_timeout.is_none();
     match setting.election_timeout_ms.filter(|_| is_comparable)? {
-        [150, 150] => Some(Published::Over(10_000)),
-        [150, 155] => Some(Published::Median(287)),
-        [150, 200] => Some(Published::Worst(513)),
-        [12, 24] => Some(Published::Mean(35)),
+        [150, 150] => Some(PublishedResult::Over(10_000)),
+        [150, 155] => Some(PublishedResult::Median(287)),
+        [150, 200] => Some(PublishedResult::Worst(513)),
+        [12, 24] => Some(PublishedResult::Mean(35)),
         _ => None,
     }
 }

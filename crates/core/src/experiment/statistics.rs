@@ -151,7 +151,7 @@ pub enum Ending {
 /// Consecutive values of a sweep, and how most of their trials end, if any ending has a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Stretch {
+pub struct SweepInterval {
     pub from: u32,
     pub to: u32,
     pub ending: Option<Ending>,

@@ -3,7 +3,7 @@
 use super::design::{Design, Preset, SETTINGS_MAX, Setting, TRIALS_MAX};
 use super::moment::Moment;
 use super::published::published;
-use super::statistics::{Distribution, Measure, Stretch, Summary};
+use super::statistics::{Distribution, Measure, Summary, SweepInterval};
 use super::trial::{Player, Trial, time_limit_us};
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
@@ -193,14 +193,14 @@ impl Report {
 
     /// For a sweep, the consecutive values at which most trials end in the same way.
     #[must_use]
-    pub fn stretches(&self) -> Vec<Stretch> {
+    pub fn stretches(&self) -> Vec<SweepInterval> {
         let values = self.study.design.sweep.map(super::sweep::Sweep::values).unwrap_or_default();
-        let mut stretches: Vec<Stretch> = Vec::new();
+        let mut stretches: Vec<SweepInterval> = Vec::new();
         for (value, (_, trials)) in values.into_iter().zip(self.settings()) {
             let ending = Summary::of(trials).usual_ending();
             match stretches.last_mut() {
                 Some(last) if last.ending == ending => last.to = value,
-                _ => stretches.push(Stretch { from: value, to: value, ending }),
+                _ => stretches.push(SweepInterval { from: value, to: value, ending }),
             }
         }
         stretches

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
-pub enum Swept {
+pub enum SweptParameter {
     NodeTimeoutMs,
     /// The shortest election timeout. The width of the range stays.
     ElectionTimeoutMs,
@@ -18,7 +18,7 @@ pub enum Swept {
     Nodes,
 }
 
-impl Swept {
+impl SweptParameter {
     pub const ALL: &[Self] = &[
         Self::NodeTimeoutMs,
         Self::ElectionTimeoutMs,
@@ -41,8 +41,8 @@ impl Swept {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Sweep {
-    pub field: Swept,
-    /// For [`Swept::NodeTimeoutMs`], counted from 1.
+    pub field: SweptParameter,
+    /// For [`SweptParameter::NodeTimeoutMs`], counted from 1.
     #[serde(default)]
     pub node: u8,
     pub from: u32,
@@ -51,7 +51,7 @@ pub struct Sweep {
 
 impl Sweep {
     #[must_use]
-    pub const fn new(field: Swept, node: u8, from: u32, to: u32) -> Self {
+    pub const fn new(field: SweptParameter, node: u8, from: u32, to: u32) -> Self {
         Self { field, node, from, to }
     }
 

@@ -3,8 +3,8 @@
 //! An answer is a reason code with the values that determine it. The values come from the cluster's state or from the
 //! trace of a step, and are never estimated.
 
-use super::because::Because;
-use super::election::{prospect, standings};
+use super::because::QuestionAnswer;
+use super::election::{group_by_electability, prospect};
 use super::entry::{commit_status, entry_at};
 use crate::raft::{AnyNote, NoteCategory, ReplicaId, TaskKind, Verdict};
 use crate::sim::{Sim, TraceEvent, TraceEventKind};
@@ -34,7 +34,7 @@ pub fn ask<'a>(
     now_us: u64,
     steps: impl IntoIterator<Item = &'a [TraceEvent]>,
     question: Question,
-) -> Because {
+) -> QuestionAnswer {
     match question {
         Question::WhyRefused { by, to, number } => {
             let sent = |event: &TraceEvent| {
@@ -42,7 +42,7 @@ pub fn ask<'a>(
                     && matches!(event.what, TraceEventKind::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
             };
             let mut steps = steps.into_iter();
-            let Some(trace) = steps.find(|trace| trace.iter().any(sent)) else { return Because::Forgotten };
+            let Some(trace) = steps.find(|trace| trace.iter().any(sent)) else { return QuestionAnswer::Forgotten };
             let is_rejection = |event: &TraceEvent| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
             if !before_tasks.any(|event| sent(event) && is_rejection(event)) {
@@ -56,21 +56,21 @@ pub fn ask<'a>(
                 _ => false,
             };
             let mut reasons = steps.filter(|trace| trace.iter().any(hears)).map(|trace| why_refused(trace, by));
-            reasons.find(|reason| *reason != Because::NotRefused).unwrap_or(Because::Forgotten)
+            reasons.find(|reason| *reason != QuestionAnswer::NotRefused).unwrap_or(QuestionAnswer::Forgotten)
         }
         Question::WhyNotCommitted { offset } => {
-            entry_at(sim, offset).map_or(Because::NoSuchEntry, |entry| commit_status(sim, offset, entry))
+            entry_at(sim, offset).map_or(QuestionAnswer::NoSuchEntry, |entry| commit_status(sim, offset, entry))
         }
         Question::WhyNotElected { replica } => prospect(sim, now_us, replica).because,
-        Question::WhyNobodyElected => standings(sim, now_us),
+        Question::WhyNobodyElected => group_by_electability(sim, now_us),
     }
 }
 
-fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> Because {
+fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> QuestionAnswer {
     let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
     let note = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Note(note) if event.replica == by && is_refusal(&note) => Some(note),
         _ => None,
     });
-    note.map_or(Because::NotRefused, |note| Because::Refused { by, note })
+    note.map_or(QuestionAnswer::NotRefused, |note| QuestionAnswer::Refused { by, note })
 }

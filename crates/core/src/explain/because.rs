@@ -8,7 +8,7 @@ use serde::Serialize;
 /// The answer to a [`Question`](super::Question).
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Because {
+pub enum QuestionAnswer {
     /// The entry is committed: a node knows a high watermark above it.
     IsCommitted {
         /// The nodes that have the entry.
@@ -119,6 +119,6 @@ pub enum Because {
     Unknown,
 }
 
-pub(super) fn small(count: u32) -> u8 {
+pub(super) fn saturating_u8(count: u32) -> u8 {
     u8::try_from(count).unwrap_or(u8::MAX)
 }

@@ -11,10 +11,10 @@ use crate::sim::Sim;
 use std::collections::BTreeSet;
 
 /// The last term and the length of a log, in the order in which voters compare them.
-type Last = (u32, u64);
+type LastTermAndLength = (u32, u64);
 
 /// The least up-to-date state of a follower's log while a leader repairs it.
-fn during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -> Option<Last> {
+fn lowest_log_during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -> Option<LastTermAndLength> {
     let shorter = sim.log(leader)?.end_offset().min(sim.log(follower)?.end_offset());
     let shared = divergence(sim, leader, follower, (0, shorter));
     // Raft replaces a conflicting entry in one step. KRaft truncates first, and fetches later.
@@ -60,12 +60,12 @@ pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSe
     let last = |id| sim.log(id).map(Log::last);
     let voters = sim.votes(sim.ids().max_by_key(|&id| last(id))?)?.voters;
     let best = holders.iter().filter_map(last).max()?;
-    let bounds: BTreeSet<Last> = sim.ids().filter_map(last).filter(|&it| it >= best).collect();
+    let bounds: BTreeSet<LastTermAndLength> = sim.ids().filter_map(last).filter(|&it| it >= best).collect();
     bounds.into_iter().map(Some).find_map(|bound| {
         let ahead: ReplicaSet = sim.ids().filter(|&id| last(id) > bound).collect();
         let stays_ahead = |id| {
             sim.replica(id).map(|it| it.clone().stop(false).log().last()) > bound
-                && ahead.iter().all(|leader| during_repair(sim, leader, id) > bound)
+                && ahead.iter().all(|leader| lowest_log_during_repair(sim, leader, id) > bound)
         };
         let is_proven = !voters.is_majority(voters.all().without(ahead))
             && sim.ids().all(|id| if ahead.contains(id) { stays_ahead(id) } else { !may_lead(sim, id, ahead) });

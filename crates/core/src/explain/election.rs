@@ -3,8 +3,8 @@
 //! A node *can win* if it is elected when it times out first, again if necessary, and its messages arrive in time. Each
 //! candidate is judged by its own configuration (dissertation §4.1).
 
-use super::because::{Because, small};
-use super::trial::{Trial, is_counted, is_loyal_until_timer};
+use super::because::{QuestionAnswer, saturating_u8};
+use super::trial::{Trial, is_counted, rejects_until_timer_fires};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
 
@@ -12,8 +12,8 @@ use crate::sim::{PPM, Sim, WorkKind};
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Prospect {
-    /// [`Because::Nothing`] if it can win.
-    pub because: Because,
+    /// [`QuestionAnswer::Nothing`] if it can win.
+    pub because: QuestionAnswer,
     /// The voters that it can count on.
     pub votes: ReplicaSet,
     /// The voters that vote for it only after they have timed out on a leader that is gone.
@@ -22,7 +22,7 @@ pub struct Prospect {
 }
 
 impl Prospect {
-    fn new(because: Because, votes: ReplicaSet) -> Self {
+    fn new(because: QuestionAnswer, votes: ReplicaSet) -> Self {
         Self { because, votes, after: ReplicaSet::default() }
     }
 }
@@ -104,42 +104,42 @@ pub(super) fn votes_cast(sim: &Sim, term: u32, is_for: impl Fn(ReplicaId) -> boo
 #[must_use]
 pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
     let because = match sim.replica(id) {
-        None => Because::IsDown,
-        Some(_) if sim.is_paused(id) => Because::IsPaused,
-        Some(it) if it.status().role == RoleKind::Leader => Because::Leads,
-        Some(it) if !it.may_campaign() => Because::IsObserver,
-        Some(it) => return campaign_after_timeouts(sim, now_us, id, it),
+        None => QuestionAnswer::IsDown,
+        Some(_) if sim.is_paused(id) => QuestionAnswer::IsPaused,
+        Some(it) if it.status().role == RoleKind::Leader => QuestionAnswer::Leads,
+        Some(it) if !it.may_campaign() => QuestionAnswer::IsObserver,
+        Some(it) => return simulate_election_after_timeouts(sim, now_us, id, it),
     };
     Prospect::new(because, ReplicaSet::default())
 }
 
 /// Simulates an election. A voter stops rejecting candidates on behalf of a lost leader once it times out, so such
 /// rejections are not reported as the obstacle.
-fn campaign_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
-    let immediate = campaign(sim, now_us, id, candidate, ReplicaSet::default());
+fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
+    let immediate = simulate_election(sim, now_us, id, candidate, ReplicaSet::default());
     let refusing = match immediate.because {
-        Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => refusing,
+        QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => refusing,
         // Under a variant, a voter may reject every term, so that a single other voter that still follows a leader
         // decides the result.
-        Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
+        QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
             reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
         }
         _ => return immediate,
     };
-    let never_times_out = |voter| is_timer_cancelled(sim, voter) && is_loyal_until_timer(sim, voter, id);
+    let never_times_out = |voter| is_timer_cancelled(sim, voter) && rejects_until_timer_fires(sim, voter, id);
     let lapsing: ReplicaSet =
         refusing.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
     if lapsing.is_empty() {
         return immediate;
     }
-    let later = campaign(sim, now_us, id, candidate, lapsing);
+    let later = simulate_election(sim, now_us, id, candidate, lapsing);
     Prospect { after: lapsing.intersection(later.votes), ..later }
 }
 
-fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
+fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
     let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
-    let wins = |votes| Prospect::new(too_slow(sim, now_us, id, votes).unwrap_or(Because::Nothing), votes);
+    let wins = |votes| Prospect::new(timing_obstacle(sim, now_us, id, votes).unwrap_or(QuestionAnswer::Nothing), votes);
     let mut trial = Trial::new(sim, now_us, id, candidate, reach);
     trial.let_time_out(lapsing);
     if lapsing.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
@@ -149,7 +149,8 @@ fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsi
         }
     }
     if let Some(set) = voters.lacking(reach) {
-        let because = Because::TooFewInReach { reach: reach.intersection(set.all()), need: small(set.majority()) };
+        let because =
+            QuestionAnswer::TooFewInReach { reach: reach.intersection(set.all()), need: saturating_u8(set.majority()) };
         return Prospect::new(because, reach);
     }
     // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
@@ -159,19 +160,19 @@ fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsi
             break;
         }
         obstacle = rejection(sim, &trial, voters, reach);
-        if obstacle.is_some() && trial.with(Ballot::TermTaken).is_empty() {
+        if obstacle.is_some() && trial.voters_with_ballot(Ballot::TermTaken).is_empty() {
             break;
         }
     }
     let votes = trial.supporters();
     if !trial.is_won() {
-        return obstacle.unwrap_or_else(|| Prospect::new(Because::Unknown, votes));
+        return obstacle.unwrap_or_else(|| Prospect::new(QuestionAnswer::Unknown, votes));
     }
     let gone = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
     let left = votes.without(gone).union(tally.granted);
     match (wins(votes), voters.lacking(left)) {
-        (Prospect { because: Because::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
-            Prospect::new(Because::VotesAreGone { gone, need: small(set.majority()) }, left)
+        (Prospect { because: QuestionAnswer::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
+            Prospect::new(QuestionAnswer::VotesAreGone { gone, need: saturating_u8(set.majority()) }, left)
         }
         (prospect, _) => prospect,
     }
@@ -179,29 +180,32 @@ fn campaign(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsi
 
 /// The rejections of the last round that deny the candidate a majority, the most lasting cause first.
 fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
-    let wiped = trial.with(Ballot::WrongDisk);
+    let wiped = trial.voters_with_ballot(Ballot::WrongDisk);
     let votes = reach.without(wiped);
     if let Some(set) = voters.lacking(votes) {
-        return Some(Prospect::new(Because::DisksReplaced { wiped, need: small(set.majority()) }, votes));
+        return Some(Prospect::new(
+            QuestionAnswer::DisksReplaced { wiped, need: saturating_u8(set.majority()) },
+            votes,
+        ));
     }
-    let (ahead, refusing) = (trial.with(Ballot::LogBehind), trial.with(Ballot::HasLeader));
+    let (ahead, refusing) = (trial.voters_with_ballot(Ballot::LogBehind), trial.voters_with_ballot(Ballot::HasLeader));
     if let Some(set) = voters.lacking(votes.without(ahead)) {
         let rest = trial.supporters().intersection(votes.without(ahead)).intersection(set.all());
-        let because = Because::LogBehind { ahead, rest, need: small(set.majority()) };
+        let because = QuestionAnswer::LogBehind { ahead, rest, need: saturating_u8(set.majority()) };
         return Some(Prospect::new(because, votes.without(ahead)));
     }
     let votes = votes.without(ahead).without(refusing);
     voters.lacking(votes)?;
     let mut leaders = refusing.iter().map(|id| sim.status(id).and_then(|status| status.leader));
     let because = match leaders.next()? {
-        Some(leader) if leaders.all(|other| other == Some(leader)) => Because::OthersFollow { refusing, leader },
-        _ => Because::LeaseActive { refusing },
+        Some(leader) if leaders.all(|other| other == Some(leader)) => QuestionAnswer::OthersFollow { refusing, leader },
+        _ => QuestionAnswer::LeaseActive { refusing },
     };
     Some(Prospect::new(because, votes))
 }
 
 /// Compares the shortest round trip to a majority of `votes` with the longest time that the candidate waits (§5.6).
-fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<Because> {
+fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<QuestionAnswer> {
     let (candidate, clock) = (sim.replica(id)?, sim.clock(id));
     let (tally, status) = (candidate.votes(), candidate.status());
     let round_trip = |voter| {
@@ -233,26 +237,28 @@ fn too_slow(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<
         }
     }
     let round_trip_us = votes.iter().map(round_trip).filter(|&us| tally.voters.is_majority(within(us))).min()?;
-    Some(Because::TooSlow { round_trip_us, timeout_us })
+    Some(QuestionAnswer::TooSlow { round_trip_us, timeout_us })
 }
 
 /// Groups the nodes by whether they can win an election, and by the obstacle if not. Observers are in no group.
-pub(super) fn standings(sim: &Sim, now_us: u64) -> Because {
+pub(super) fn group_by_electability(sim: &Sim, now_us: u64) -> QuestionAnswer {
     let [mut leading, mut free, mut stopped, mut apart, mut behind, mut refused] = [ReplicaSet::default(); 6];
     for id in sim.ids() {
         let group = match prospect(sim, now_us, id).because {
-            Because::Leads => &mut leading,
-            Because::Nothing | Because::VotesAreGone { .. } => &mut free,
-            Because::IsDown | Because::IsPaused if sim.is_voter(id) => &mut stopped,
-            Because::TooFewInReach { .. } | Because::DisksReplaced { .. } | Because::TooSlow { .. } => &mut apart,
-            Because::LogBehind { .. } => &mut behind,
-            Because::OthersFollow { .. } | Because::LeaseActive { .. } => &mut refused,
+            QuestionAnswer::Leads => &mut leading,
+            QuestionAnswer::Nothing | QuestionAnswer::VotesAreGone { .. } => &mut free,
+            QuestionAnswer::IsDown | QuestionAnswer::IsPaused if sim.is_voter(id) => &mut stopped,
+            QuestionAnswer::TooFewInReach { .. }
+            | QuestionAnswer::DisksReplaced { .. }
+            | QuestionAnswer::TooSlow { .. } => &mut apart,
+            QuestionAnswer::LogBehind { .. } => &mut behind,
+            QuestionAnswer::OthersFollow { .. } | QuestionAnswer::LeaseActive { .. } => &mut refused,
             _ => continue,
         };
         group.insert(id);
     }
     let candidates = free.union(apart).union(behind).union(refused);
     let need = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
-    let need = small(need.unwrap_or_else(|| sim.voters().majority()));
-    Because::Standings { leading, free, stopped, apart, behind, refused, need }
+    let need = saturating_u8(need.unwrap_or_else(|| sim.voters().majority()));
+    QuestionAnswer::Standings { leading, free, stopped, apart, behind, refused, need }
 }

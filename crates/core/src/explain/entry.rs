@@ -1,6 +1,6 @@
 //! Which nodes hold a log entry, and whether it is committed. An entry is identified by its offset and its term.
 
-use super::because::{Because, small};
+use super::because::{QuestionAnswer, saturating_u8};
 use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet};
 use crate::sim::Sim;
 
@@ -72,30 +72,32 @@ pub fn acknowledged(sim: &Sim, leader: ReplicaId, offset: u64) -> ReplicaSet {
 
 /// Whether an entry is committed, and if not, why.
 #[must_use]
-pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> Because {
+pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
     let holders = holders(sim, offset, entry);
     if holders.iter().any(|id| knows_commit(sim, id, offset)) {
-        return Because::IsCommitted { holders };
+        return QuestionAnswer::IsCommitted { holders };
     }
     let leading = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
     if committed_entry(sim, offset).is_some_and(|it| is_same(it, entry)) {
         return match leading {
             Some((leader, epoch_start)) if holders.contains(leader) && offset < epoch_start => {
-                Because::WasCommitted { leader, epoch_start }
+                QuestionAnswer::WasCommitted { leader, epoch_start }
             }
-            _ if holders.is_empty() => Because::NoSuchEntry,
-            _ => Because::IsCommitted { holders },
+            _ if holders.is_empty() => QuestionAnswer::NoSuchEntry,
+            _ => QuestionAnswer::IsCommitted { holders },
         };
     }
-    let Some((leader, epoch_start)) = leading else { return Because::NoLeader { holders } };
+    let Some((leader, epoch_start)) = leading else { return QuestionAnswer::NoLeader { holders } };
     if !holders.contains(leader) {
-        return Because::NotInTheLeadersLog { leader };
+        return QuestionAnswer::NotInTheLeadersLog { leader };
     }
     let told = acknowledged(sim, leader, offset);
     match sim.committers().lacking(told) {
-        Some(set) => Because::TooFewHaveIt { told: told.intersection(set.all()), need: small(set.majority()) },
-        None if offset < epoch_start => Because::OfAnOlderEpoch { leader, epoch_start },
-        None => Because::Unknown,
+        Some(set) => {
+            QuestionAnswer::TooFewHaveIt { told: told.intersection(set.all()), need: saturating_u8(set.majority()) }
+        }
+        None if offset < epoch_start => QuestionAnswer::OfAnOlderEpoch { leader, epoch_start },
+        None => QuestionAnswer::Unknown,
     }
 }
 

@@ -23,8 +23,9 @@ pub mod slow_work;
 pub mod stall;
 mod trial;
 
+pub use crate::compat::explain::*;
 pub use ask::{Question, ask};
-pub use because::Because;
+pub use because::QuestionAnswer;
 pub use election::{Prospect, prospect, reach};
 pub(crate) use election::{delivers, has_quorum};
 #[doc(hidden)]
@@ -37,7 +38,7 @@ pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same, 
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
-pub(crate) use trial::is_loyal_until_timer;
+pub(crate) use trial::rejects_until_timer_fires;
 
 use crate::raft::{
     AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, NoteSummary, ReplicaId, RequestError, TaskKind, Timer,

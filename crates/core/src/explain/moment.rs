@@ -233,11 +233,11 @@ impl Headline {
 }
 
 fn write_at(sim: &Sim, node: ReplicaId, offset: u64) -> Option<Write> {
-    write(offset, sim.log(node)?.get(offset)?)
+    write_of_entry(offset, sim.log(node)?.get(offset)?)
 }
 
 /// The client write in an entry, if it contains one.
-const fn write(offset: u64, entry: Entry) -> Option<Write> {
+const fn write_of_entry(offset: u64, entry: Entry) -> Option<Write> {
     match entry.payload {
         Payload::Set { key, value } => Some(Write { key, value, offset }),
         _ => None,
@@ -246,7 +246,7 @@ const fn write(offset: u64, entry: Entry) -> Option<Write> {
 
 /// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while
 /// logs are repaired: then it is the one that was replicated last, or else the next one to be replicated.
-fn waiting(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headline> {
+fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headline> {
     let (status, log) = (sim.status(leader)?, sim.log(leader)?);
     // A new leader does not know yet what earlier leaders committed.
     let (start, end) = (status.committed.unwrap_or(0).max(sim.committed_log().end_offset()), log.end_offset());
@@ -295,7 +295,7 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
 }
 
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
-fn asking(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
+fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
     let askers = running.iter().filter(|it| matches!(it.1.role, RoleKind::Candidate | RoleKind::Prospective));
     let (epoch, is_vote) = askers.clone().map(|it| phase(&it.1)).max()?;
@@ -323,7 +323,7 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
         let Violation { property, epoch, step, offset, .. } = *broken;
         let lacks = offset
             .filter(|_| property == Property::LeaderCompleteness)
-            .and_then(|offset| write(offset, sim.ever_committed(offset)?));
+            .and_then(|offset| write_of_entry(offset, sim.ever_committed(offset)?));
         return Headline::Broken { property, epoch, step, lacks };
     }
     let is_steady = sim.clients().iter().any(|client| client.every_us() > 0);
@@ -342,7 +342,7 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
     leaders.sort_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
-    let asks = asking(sim, &running);
+    let asks = election_headline(sim, &running);
     match leaders[..] {
         [] => {
             let up: ReplicaSet = running.iter().map(|(id, ..)| *id).collect();
@@ -358,7 +358,7 @@ pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
             // The others are already electing its successor.
             Some((later, said)) if later > epoch => said,
             _ => {
-                let waits = waiting(sim, leader, last).filter(|_| !is_steady);
+                let waits = uncommitted_write_headline(sim, leader, last).filter(|_| !is_steady);
                 waits.unwrap_or(Headline::Leads { leader, epoch, is_alone: voters.all() == ReplicaSet::only(leader) })
             }
         },

@@ -1,7 +1,7 @@
 //! Explains a node's current state, for example why it is the leader. The page shows this at the top of the node's
 //! menu.
 
-use super::because::Because;
+use super::because::QuestionAnswer;
 use super::election::{deposing_voters, prospect, reach, wiped_voters};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::Sim;
@@ -114,8 +114,8 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
         RoleKind::Candidate | RoleKind::Prospective => {
             let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
             match because() {
-                Because::VotesAreGone { .. } => Reason::CannotWin,
-                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                QuestionAnswer::VotesAreGone { .. } => Reason::CannotWin,
+                QuestionAnswer::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
                 _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
                 _ => Reason::Asks { votes, need },
             }
@@ -132,8 +132,10 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
                 return Reason::Follows(leader);
             }
             match because() {
-                Because::TooFewInReach { .. } | Because::DisksReplaced { .. } => Reason::WouldLose { is_apart: true },
-                Because::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                QuestionAnswer::TooFewInReach { .. } | QuestionAnswer::DisksReplaced { .. } => {
+                    Reason::WouldLose { is_apart: true }
+                }
+                QuestionAnswer::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
                 _ => Reason::Waits,
             }
         }

@@ -61,9 +61,9 @@ impl<'a> Trial<'a> {
     pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
         self.timed_out = voters;
         for id in voters.iter() {
-            let now_us = self.time_of(id);
+            let now_us = self.request_time_us(id);
             let Some(voter) = &mut self.voters[id.index()] else { continue };
-            if let Some(timer) = voter.campaigns_on().filter(|_| is_loyal_until_timer(self.sim, id, self.id)) {
+            if let Some(timer) = voter.campaigns_on().filter(|_| rejects_until_timer_fires(self.sim, id, self.id)) {
                 with_context(self.sim, now_us, id, |cx| {
                     voter.fire(timer, cx);
                     while voter.poll_state(cx) {}
@@ -73,7 +73,7 @@ impl<'a> Trial<'a> {
     }
 
     /// The time at which a voter receives the request, in global microseconds.
-    fn time_of(&self, voter: ReplicaId) -> u64 {
+    fn request_time_us(&self, voter: ReplicaId) -> u64 {
         let (clock, timeout_us) = (self.sim.clock(voter), self.sim.settings().protocol.longest_timeout_us());
         if self.timed_out.contains(voter) {
             clock.global_us(clock.local_us(self.now_us) + timeout_us)
@@ -87,13 +87,13 @@ impl<'a> Trial<'a> {
     }
 
     /// The voters that gave this response in the last round.
-    pub(super) fn with(&self, ballot: Ballot) -> ReplicaSet {
+    pub(super) fn voters_with_ballot(&self, ballot: Ballot) -> ReplicaSet {
         self.sim.ids().filter(|id| self.ballots[id.index()] == Some(ballot)).collect()
     }
 
     /// The voters that voted for the candidate in the last round, including the candidate if its own vote counts.
     pub(super) fn supporters(&self) -> ReplicaSet {
-        self.with(Ballot::Granted).union(self.counted).intersection(self.candidate.votes().voters.all())
+        self.voters_with_ballot(Ballot::Granted).union(self.counted).intersection(self.candidate.votes().voters.all())
     }
 
     /// Completes the election that is in progress by delivering its messages.
@@ -106,7 +106,7 @@ impl<'a> Trial<'a> {
             let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
-                (Traffic::Votes, Verdict::Asks) if key.from == self.id => self.ask(key.to, message.clone()),
+                (Traffic::Votes, Verdict::Asks) if key.from == self.id => self.deliver_request(key.to, message.clone()),
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.id => {
                     if is_counted(self.sim, self.now_us, self.id, key.from, &flight.message) {
                         self.counted.insert(key.from);
@@ -150,13 +150,13 @@ impl<'a> Trial<'a> {
         for (to, message) in effects.sends {
             if message.summary().traffic() == Traffic::Votes && !self.asked.contains(to) {
                 self.asked.insert(to);
-                self.ask(to, message);
+                self.deliver_request(to, message);
             }
         }
     }
 
-    fn ask(&mut self, id: ReplicaId, request: AnyMessage) {
-        let now_us = self.time_of(id);
+    fn deliver_request(&mut self, id: ReplicaId, request: AnyMessage) {
+        let now_us = self.request_time_us(id);
         let Some(voter) = &mut self.voters[id.index()] else { return };
         let effects = with_context(self.sim, now_us, id, |cx| voter.handle(self.id, request, cx));
         self.ballots[id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
@@ -167,7 +167,7 @@ impl<'a> Trial<'a> {
 }
 
 /// Whether a voter rejects a candidate, however much time passes, until its own timer fires.
-pub(crate) fn is_loyal_until_timer(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
+pub(crate) fn rejects_until_timer_fires(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
     sim.replica(voter).is_some_and(|it| it.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
 }
 

@@ -5,7 +5,7 @@
 //! Because the search is breadth first, the first run that violates a safety property has the fewest transitions.
 //! States with equal replicas and equal messages in flight are merged.
 
-use super::play::{FoundRun, Shown};
+use super::play::{FoundRun, SearchFinding};
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -28,7 +28,7 @@ pub struct Bounds {
 #[derive(Clone, Debug)]
 struct State {
     sim: Sim,
-    /// The state's index in [`All::ways`].
+    /// The state's index in [`ExhaustiveSearch::ways`].
     way: usize,
     writes: u8,
     restarts: u8,
@@ -38,7 +38,7 @@ struct State {
 
 /// A breadth-first search of a cluster's states, which advances one level at a time.
 #[derive(Debug)]
-pub struct All {
+pub struct ExhaustiveSearch {
     record: Run,
     bounds: Bounds,
     newest: Vec<State>,
@@ -48,7 +48,7 @@ pub struct All {
     depth: u32,
 }
 
-impl All {
+impl ExhaustiveSearch {
     /// Starts a search at the initial state. Disk durations are ignored, because no time passes and every order is
     /// tried anyway.
     ///
@@ -85,9 +85,9 @@ impl All {
     pub fn explore(&mut self) -> Option<FoundRun> {
         self.depth += 1;
         for state in std::mem::take(&mut self.newest) {
-            for command in choices(&state, self.bounds) {
+            for command in enabled_transitions(&state, self.bounds) {
                 let mut next = state.clone();
-                if act(&mut next.sim, command).is_none() {
+                if apply_transition(&mut next.sim, command).is_none() {
                     continue;
                 }
                 next.writes += u8::from(matches!(command, Command::Append { .. }));
@@ -105,7 +105,7 @@ impl All {
                 next.way = self.ways.len();
                 self.ways.push((state.way, command));
                 if let Some(property) = broken {
-                    return Some(FoundRun::new(Shown::Broken(property), self.run_to(next.way)));
+                    return Some(FoundRun::new(SearchFinding::Broken(property), self.run_to(next.way)));
                 }
                 self.newest.push(next);
             }
@@ -124,14 +124,14 @@ impl All {
         let mut sim = Session::from_run(self.record.clone()).expect("the record is good").sim().clone();
         let mut commands = Vec::new();
         for command in chosen.into_iter().rev() {
-            commands.extend(act(&mut sim, command).into_iter().flatten().map(Placed::<Action>::from));
+            commands.extend(apply_transition(&mut sim, command).into_iter().flatten().map(Placed::<Action>::from));
         }
         Run { commands, position: sim.steps(), ..self.record.clone() }
     }
 }
 
 /// The transitions that are enabled in a state.
-fn choices(state: &State, bounds: Bounds) -> Vec<Command> {
+fn enabled_transitions(state: &State, bounds: Bounds) -> Vec<Command> {
     let sim = &state.sim;
     let mut all = Vec::new();
     for event in sim.pending() {
@@ -162,7 +162,7 @@ fn choices(state: &State, bounds: Bounds) -> Vec<Command> {
 
 /// The commands of a transition. A crash is followed by a restart, because a node that stays down is equivalent to one
 /// that gets no more events.
-fn parts(command: Command) -> impl Iterator<Item = Command> {
+fn transition_commands(command: Command) -> impl Iterator<Item = Command> {
     let again = match command {
         Command::Crash { replica, .. } => Some(Command::Restart { replica, is_wiped: false }),
         _ => None,
@@ -172,9 +172,9 @@ fn parts(command: Command) -> impl Iterator<Item = Command> {
 
 /// Applies a transition and runs the events that are due immediately. Returns the applied commands, or `None` if the
 /// transition is impossible.
-fn act(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
+fn apply_transition(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     let mut done = Vec::new();
-    for command in parts(command) {
+    for command in transition_commands(command) {
         let placed = Placed::by_hand(sim.steps(), 0, command);
         sim.apply(placed).ok()?;
         done.push(placed);

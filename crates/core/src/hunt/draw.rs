@@ -4,7 +4,9 @@
 
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
-use crate::raft::{Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
+use crate::raft::{
+    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, StateMachineRequest,
+};
 use crate::scenario::Record;
 use crate::sim::{
     ClientOptions, Command, EventName, FlightName, Groups, LinkConditions, Sim, Stream, Writes, client_id, scale,
@@ -13,7 +15,7 @@ use crate::sim::{
 /// A record with settings drawn from the seed: 1 to 9 nodes, loss, duplication, reordering and protocol options. Even
 /// seeds run KRaft, and odd seeds run the paper's Raft.
 #[must_use]
-pub fn any_record(seed: u64) -> Record {
+pub fn random_record(seed: u64) -> Record {
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
     let mut draw = |bound| scale(random.draw(), bound);
     let bootstrap = if draw(2) == 0 { Bootstrap::Voters } else { Bootstrap::Nobody };
@@ -43,9 +45,9 @@ pub fn any_record(seed: u64) -> Record {
     let protocol = if seed.is_multiple_of(2) {
         ProtocolSettings::KRaft(kraft)
     } else {
-        ProtocolSettings::Classic(classic(&mut random, replicas))
+        ProtocolSettings::Classic(random_classic_settings(&mut random, replicas))
     };
-    let form = if draw_form(seed) { Form::SeparateEvents } else { Form::OnePoll };
+    let form = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
     let client = ClientSettings { form, ..ClientSettings::default() };
     Record { replicas, seed, links, client, protocol, ..Record::default() }
 }
@@ -53,8 +55,8 @@ pub fn any_record(seed: u64) -> Record {
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
 /// settings are adjusted so that the rule takes effect.
 #[must_use]
-pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
-    let mut record = any_record(seed);
+pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Record> {
+    let mut record = random_record(seed);
     if let ProtocolSettings::Classic(settings) = &mut record.protocol
         && rule.starts_with("lease_")
     {
@@ -76,7 +78,7 @@ pub fn any_record_without(rule: &str, seed: u64) -> Option<Record> {
 /// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
 /// `off`.
 #[must_use]
-pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
+pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Record> {
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
     let mut protocol = ProtocolSettings::of(family);
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
@@ -90,12 +92,12 @@ pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
 }
 
 /// Whether the Raft clients use separate events instead of one poll. Each protocol gets both forms.
-const fn draw_form(seed: u64) -> bool {
+const fn uses_separate_events(seed: u64) -> bool {
     seed % 4 < 2
 }
 
 /// Random settings for the paper's Raft.
-fn classic(random: &mut Stream, replicas: u8) -> ClassicSettings {
+fn random_classic_settings(random: &mut Stream, replicas: u8) -> ClassicSettings {
     let mut draw = |bound| scale(random.draw(), bound);
     let backtracking = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint][draw(3) as usize];
     let check_quorum = draw(2) == 0;
@@ -116,7 +118,7 @@ fn classic(random: &mut Stream, replicas: u8) -> ClassicSettings {
 }
 
 /// A random membership change, usually of a kind that both protocols support.
-pub(super) fn any_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> (MemberChange, ReplicaSet) {
+pub(super) fn random_member_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> (MemberChange, ReplicaSet) {
     match scale(random.draw(), 8) {
         0..=3 => (MemberChange::Add, one),
         4 | 5 => (MemberChange::Remove, one),
@@ -127,7 +129,7 @@ pub(super) fn any_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> 
 
 /// A random command, which may be impossible in the current state.
 #[must_use]
-pub fn any_command(
+pub fn random_command(
     sim: &Sim,
     random: &mut Stream,
     (replica, from, to): (ReplicaId, ReplicaId, ReplicaId),
@@ -207,16 +209,21 @@ pub fn any_command(
         }
         (37 | 38, ..) => {
             let asks = [
-                Ask::Read { key: 7 },
-                Ask::Register,
-                Ask::Add { session: scale(random.draw(), 30), number: scale(random.draw(), 9), key: 7, by: 1 },
+                StateMachineRequest::Read { key: 7 },
+                StateMachineRequest::Register,
+                StateMachineRequest::Add {
+                    session: scale(random.draw(), 30),
+                    number: scale(random.draw(), 9),
+                    key: 7,
+                    by: 1,
+                },
             ];
             Command::Ask { replica, ask: asks[scale(random.draw(), 3) as usize] }
         }
         (25 | 26, ..) => Command::ClientRequest { client, key: 7, value: scale(random.draw(), 1_000).into() },
         (28 | 29, ..) => {
             let leader = sim.leader().map_or(replica, |(leader, _)| leader);
-            let (how, who) = any_change(random, ReplicaSet::only(to), sim.replicas());
+            let (how, who) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
             Command::ChangeMembers { replica: leader, how, who }
         }
         (30 | 31, ..) => Command::TakeSnapshot { replica },

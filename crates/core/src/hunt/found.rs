@@ -7,14 +7,14 @@
     reason = "these are the released calls"
 )]
 
-use super::play::{FoundRun, Shown};
+use super::play::{FoundRun, SearchFinding};
 use crate::scenario::Record;
 use crate::session::Session;
 
 /// A [`FoundRun`] without extensions.
 #[derive(Clone, Debug)]
 pub struct Found {
-    pub shows: Shown,
+    pub shows: SearchFinding,
     pub record: Record,
 }
 

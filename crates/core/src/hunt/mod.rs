@@ -12,14 +12,15 @@ mod released;
 mod search;
 mod shrink;
 
-pub use all::{All, Bounds};
-pub use draw::{any_command, any_record, any_record_without, small};
+pub use crate::compat::hunt::*;
+pub use all::{Bounds, ExhaustiveSearch};
+pub use draw::{minimal_cluster, random_command, random_record, random_record_without_rule};
 #[expect(clippy::disallowed_types, reason = "a released path")]
 pub use found::Found;
-pub use play::{FoundRun, Shown};
-pub use random::RandomRun as Run;
+pub use play::{FoundRun, SearchFinding};
+pub use random::RandomRun;
 pub use released::{shrink, without};
-pub use search::{Hunt, Wanted};
-pub use shrink::Shrink;
+pub use search::{RandomSearch, SearchCriteria};
+pub use shrink::RunShrinker;
 #[doc(hidden)]
 pub use shrink::without_action;

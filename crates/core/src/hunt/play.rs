@@ -7,7 +7,7 @@ use crate::sim::{Action, Placed, Property, Sim};
 
 /// The violation or the condition with which a run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shown {
+pub enum SearchFinding {
     /// The last event violated a safety property.
     Broken(Property),
     /// A condition holds after the last event, and did not before.
@@ -18,13 +18,13 @@ pub enum Shown {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct FoundRun {
-    pub shows: Shown,
+    pub shows: SearchFinding,
     pub run: Run,
 }
 
 impl FoundRun {
     #[must_use]
-    pub const fn new(shows: Shown, run: Run) -> Self {
+    pub const fn new(shows: SearchFinding, run: Run) -> Self {
         Self { shows, run }
     }
 
@@ -35,13 +35,13 @@ impl FoundRun {
         let mut record = session.run();
         record.commands.retain(|placed| placed.step < broken.step);
         record.plans.clear();
-        Some(Self { shows: Shown::Broken(broken.property), run: Run { position: broken.step, ..record } })
+        Some(Self { shows: SearchFinding::Broken(broken.property), run: Run { position: broken.step, ..record } })
     }
 }
 
 /// An action and its time. It is performed after `events` of the events that are due at `at_us`.
 #[derive(Clone, Copy, Debug)]
-pub struct Act {
+pub struct TimedAction {
     pub at_us: u64,
     pub events: u32,
     pub command: Action,
@@ -66,17 +66,17 @@ impl Player {
         has_stepped
     }
 
-    fn is_time_for(&self, act: &Act) -> bool {
+    fn is_time_for(&self, act: &TimedAction) -> bool {
         let now_us = self.sim.now_us();
         act.at_us < now_us.max(self.sim.next_due_us()) || act.at_us == now_us && act.events <= self.events
     }
 
     /// Performs the next action if it is due, or else runs the next event. An impossible action is skipped. Returns
     /// false if no action or event remains.
-    pub fn go<'a>(
+    pub fn perform_or_step<'a>(
         &mut self,
         replicas: u8,
-        acts: &mut std::iter::Peekable<impl Iterator<Item = &'a Act>>,
+        acts: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedAction>>,
         done: &mut Vec<Placed<Action>>,
     ) -> bool {
         let Some(act) = acts.next_if(|act| self.is_time_for(act)) else {
@@ -91,50 +91,53 @@ impl Player {
 }
 
 /// The run up to the first step after which a condition holds, if there is such a step.
-pub fn first_moment(record: &Run, condition: Condition) -> Option<FoundRun> {
+pub fn run_until_condition(record: &Run, condition: Condition) -> Option<FoundRun> {
     let mut session = Session::from_run(Run { position: 0, ..record.clone() }).ok()?;
     while session.position() < record.position && session.step_unseen() {
         if session.holds(condition, 0) {
             let position = session.position();
             let mut record = record.clone();
             record.commands.retain(|placed| placed.step < position);
-            return Some(FoundRun { shows: Shown::Holds(condition), run: Run { position, ..record } });
+            return Some(FoundRun { shows: SearchFinding::Holds(condition), run: Run { position, ..record } });
         }
     }
     None
 }
 
 /// The actions of a run, with their times.
-pub fn acts_of(record: &Run) -> Vec<Act> {
+pub fn timed_actions(record: &Run) -> Vec<TimedAction> {
     let mut player = Player::new(record).expect("the run can be opened");
     let act = |placed: &Placed<Action>| {
         while player.sim.steps() < placed.step && player.step() {}
         player.sim.perform(*placed).expect("it was possible then");
-        Act { at_us: placed.at_us, events: player.events, command: placed.command }
+        TimedAction { at_us: placed.at_us, events: player.events, command: placed.command }
     };
     record.commands.iter().map(act).collect()
 }
 
 /// Replays `acts` at their times for at most `most` events. Returns the resulting run if it reproduces `shows`.
-pub fn play(record: &Run, acts: &[Act], shows: Shown, most: u64) -> Option<FoundRun> {
+pub fn play(record: &Run, acts: &[TimedAction], shows: SearchFinding, most: u64) -> Option<FoundRun> {
     let mut player = Player::new(record)?;
     let (mut acts, mut commands) = (acts.iter().peekable(), Vec::new());
     let ends = |sim: &Sim| match shows {
-        Shown::Broken(property) => sim.violations().iter().any(|violation| violation.property == property),
-        Shown::Holds(_) => false,
+        SearchFinding::Broken(property) => sim.violations().iter().any(|violation| violation.property == property),
+        SearchFinding::Holds(_) => false,
     };
-    while player.sim.steps() < most && !ends(&player.sim) && player.go(record.replicas, &mut acts, &mut commands) {}
+    while player.sim.steps() < most
+        && !ends(&player.sim)
+        && player.perform_or_step(record.replicas, &mut acts, &mut commands)
+    {}
     let record = Run { commands, position: player.sim.steps(), ..record.at_start(record.seed) };
     match shows {
-        Shown::Broken(_) => ends(&player.sim).then_some(FoundRun { shows, run: record }),
-        Shown::Holds(condition) => first_moment(&record, condition),
+        SearchFinding::Broken(_) => ends(&player.sim).then_some(FoundRun { shows, run: record }),
+        SearchFinding::Holds(condition) => run_until_condition(&record, condition),
     }
 }
 
 /// Whether the result depends on a rule change, that is, the same actions do not reproduce it under the unchanged
 /// protocol.
-pub fn is_for_want_of_a_rule(found: &FoundRun) -> bool {
+pub fn depends_on_rule_change(found: &FoundRun) -> bool {
     let mut record = found.run.clone();
     record.protocol.clear_changes();
-    play(&record, &acts_of(&found.run), found.shows, found.run.position).is_none()
+    play(&record, &timed_actions(&found.run), found.shows, found.run.position).is_none()
 }

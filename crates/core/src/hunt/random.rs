@@ -1,9 +1,9 @@
 //! A run with random faults.
 
-use super::draw::{self, any_command};
-use super::play::{FoundRun, Shown};
+use super::draw::{self, random_command};
+use super::play::{FoundRun, SearchFinding};
 use crate::executor::NEVER;
-use crate::raft::{Ask, MemberChange, ReplicaId, ReplicaSet, RoleKind, TimerKind};
+use crate::raft::{MemberChange, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{
@@ -12,10 +12,10 @@ use crate::sim::{
 };
 
 /// The length of each phase, in events. Faulty and calm phases alternate.
-const PHASE: u64 = 500;
+const PHASE_EVENTS: u64 = 500;
 
 /// The node whose election timer this event fires, if any.
-fn stands(event: EventName) -> Option<ReplicaId> {
+fn election_timer_node(event: EventName) -> Option<ReplicaId> {
     match event {
         EventName::Timer { replica, timer, .. } if timer.kind == TimerKind::Election => Some(replica),
         _ => None,
@@ -60,8 +60,8 @@ impl RandomRun {
         let once = if run.record.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
         for (client, writes) in [(0, Writes::Set), (1, once)] {
             let options = ClientOptions { timeout_ms: 400, writes, ..ClientOptions::default() };
-            run.act(Command::AddClient { options });
-            run.act(Command::SetRate { client, every_us: 90_000 });
+            run.try_perform(Command::AddClient { options });
+            run.try_perform(Command::SetRate { client, every_us: 90_000 });
         }
         run
     }
@@ -88,9 +88,9 @@ impl RandomRun {
     pub(super) fn advance(&mut self, events: u64) -> Option<FoundRun> {
         let end = self.events() + events;
         while self.events() < end && self.step() {
-            let broken = self.sim.violations().iter().find(|violation| self.promises(violation.property));
+            let broken = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));
             if let Some(violation) = broken {
-                return Some(FoundRun::new(Shown::Broken(violation.property), self.run()));
+                return Some(FoundRun::new(SearchFinding::Broken(violation.property), self.run()));
             }
         }
         None
@@ -99,95 +99,95 @@ impl RandomRun {
     /// Runs the next event, possibly after injecting a fault. All faults are repaired after each faulty phase, so that
     /// the cluster can make progress. Returns false if nothing more can happen.
     pub fn step(&mut self) -> bool {
-        let (into, is_rough) = (self.events() % PHASE, (self.events() / PHASE).is_multiple_of(2));
+        let (into, is_rough) = (self.events() % PHASE_EVENTS, (self.events() / PHASE_EVENTS).is_multiple_of(2));
         if into == 0 && !is_rough {
-            self.mend();
+            self.repair_all();
         }
         if scale(self.random.draw(), if is_rough { self.pace } else { 60 }) == 0 {
             if is_rough && self.has_durations() && scale(self.random.draw(), 4) == 0 {
                 let action = self.draw_disk_fault();
-                self.act(action);
+                self.try_perform(action);
             }
-            let command = if is_rough { self.draw() } else { self.draw_change() };
-            self.act(command);
+            let command = if is_rough { self.draw_fault() } else { self.draw_change() };
+            self.try_perform(command);
         }
         if self.sim.next_due_us() < NEVER && self.sim.step() {
             return true;
         }
         // No event is pending, so restart a node that is down.
         let down = self.sim.ids().find(|&id| self.sim.replica(id).is_none()).unwrap_or(ReplicaId(0));
-        self.act(Command::Restart { replica: down, is_wiped: false })
+        self.try_perform(Command::Restart { replica: down, is_wiped: false })
     }
 
     /// Whether the protocol guarantees a property under these faults. A node that loses its disk loses its epoch too,
     /// and a committed entry may then no longer be on a majority.
-    fn promises(&self, property: Property) -> bool {
+    fn guarantees(&self, property: Property) -> bool {
         !(self.wipes && matches!(property, Property::HighWatermarkOnMajority | Property::MonotonicEpoch))
     }
 
-    fn any(&mut self) -> ReplicaId {
+    fn random_node(&mut self) -> ReplicaId {
         ReplicaId(u8::try_from(scale(self.random.draw(), self.sim.replicas().into())).unwrap_or(0))
     }
 
     /// A random node in the leader role, which may be a stale leader.
-    fn any_leader(&mut self) -> Option<ReplicaId> {
+    fn random_leader(&mut self) -> Option<ReplicaId> {
         let leads = |id: &ReplicaId| self.sim.status(*id).is_some_and(|it| it.role == RoleKind::Leader);
         let all: Vec<ReplicaId> = self.sim.ids().filter(leads).collect();
         all.get(scale(self.random.draw(), u32::try_from(all.len()).unwrap_or(0)) as usize).copied()
     }
 
     /// The command that fires a node's election timer now, if the timer is pending and may fire early.
-    fn stand(&self, who: ReplicaId) -> Option<Command> {
+    fn force_election(&self, who: ReplicaId) -> Option<Command> {
         let mut waiting = self.sim.pending().into_iter().map(|event| event.name);
-        let event = waiting.find(|&name| stands(name) == Some(who)).filter(|_| !self.keeps_time)?;
+        let event = waiting.find(|&name| election_timer_node(name) == Some(who)).filter(|_| !self.keeps_time)?;
         Some(Command::RunNow { event })
     }
 
     /// Crashes a node, which loses its unflushed state, and returns the command that restarts it.
-    fn bounce(&mut self, who: ReplicaId) -> Command {
-        self.act(Command::Crash { replica: who, keep_unflushed: false });
+    fn crash_for_restart(&mut self, who: ReplicaId) -> Command {
+        self.try_perform(Command::Crash { replica: who, keep_unflushed: false });
         Command::Restart { replica: who, is_wiped: false }
     }
 
     /// A fault or request that stresses elections and leaders, such as an early timeout, a partitioned leader, or a
     /// request to a leader that may be stale.
-    fn draw_trouble(&mut self) -> Option<Command> {
-        let any = self.any();
+    fn draw_leadership_fault(&mut self) -> Option<Command> {
+        let any = self.random_node();
         // A lease is short, so frequent reads are needed to reach its holder while another node is the leader.
         if self.has_leases && scale(self.random.draw(), 2) == 0 {
-            return Some(Command::Ask { replica: self.any_leader()?, ask: Ask::Read { key: 0 } });
+            return Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } });
         }
         match scale(self.random.draw(), 10) {
-            0 | 1 => self.stand(any),
-            2 => Some(self.bounce(any)),
+            0 | 1 => self.force_election(any),
+            2 => Some(self.crash_for_restart(any)),
             3 => {
-                let leader = self.any_leader()?;
+                let leader = self.random_leader()?;
                 match scale(self.random.draw(), 5) {
                     0 => {
-                        self.act(Command::Transfer { replica: leader, to: Some(any) });
+                        self.try_perform(Command::Transfer { replica: leader, to: Some(any) });
                     }
                     2 => {
                         let change = self.draw_change();
-                        self.act(change);
+                        self.try_perform(change);
                     }
                     1 => {
                         for voter in self.sim.ids().filter(|&id| id != leader && id != any) {
-                            let restart = self.bounce(voter);
-                            self.act(restart);
+                            let restart = self.crash_for_restart(voter);
+                            self.try_perform(restart);
                         }
                     }
                     _ => {}
                 }
                 let mut groups = Groups::default();
                 groups.put(leader, 1);
-                self.act(Command::Partition { groups });
-                self.stand(any)
+                self.try_perform(Command::Partition { groups });
+                self.force_election(any)
             }
             4 | 5 => Some(self.draw_change()),
-            6 | 7 => Some(Command::Ask { replica: self.any_leader()?, ask: Ask::Read { key: 0 } }),
+            6 | 7 => Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } }),
             _ => {
                 let value = u64::from(scale(self.random.draw(), 1_000));
-                Some(Command::Append { replica: self.any_leader()?, key: 0, value, count: 1 })
+                Some(Command::Append { replica: self.random_leader()?, key: 0, value, count: 1 })
             }
         }
     }
@@ -199,23 +199,23 @@ impl RandomRun {
 
     /// A stall of up to a timeout, or a crash during a sync.
     fn draw_disk_fault(&mut self) -> Action {
-        let replica = self.any();
+        let replica = self.random_node();
         if self.sim.work_event(replica).is_some() {
-            return self.bounce(replica).into();
+            return self.crash_for_restart(replica).into();
         }
         let longest_us = self.record.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
         Action::StallDisk { replica, duration_us: scale(self.random.draw(), longest_us) }
     }
 
     /// A random fault or request.
-    fn draw(&mut self) -> Command {
+    fn draw_fault(&mut self) -> Command {
         if scale(self.random.draw(), 3) == 0
-            && let Some(command) = self.draw_trouble()
+            && let Some(command) = self.draw_leadership_fault()
         {
             return command;
         }
-        let who = (self.any(), self.any(), self.any());
-        match any_command(&self.sim, &mut self.random, who, false) {
+        let who = (self.random_node(), self.random_node(), self.random_node());
+        match random_command(&self.sim, &mut self.random, who, false) {
             Command::Restart { replica, .. } => {
                 let is_wiped = self.wipes && scale(self.random.draw(), 4) == 0;
                 Command::Restart { replica, is_wiped }
@@ -224,17 +224,17 @@ impl RandomRun {
             Command::SetClock { replica, rate_ppm } if self.has_leases => {
                 Command::SetClock { replica, rate_ppm: PPM - 40_000 + rate_ppm % 80_000 }
             }
-            Command::RunNow { event } if self.keeps_time && stands(event).is_some() => Command::Heal,
+            Command::RunNow { event } if self.keeps_time && election_timer_node(event).is_some() => Command::Heal,
             command => command,
         }
     }
 
     /// Usually a membership change. Otherwise a disk loss, a read, a leadership transfer, an upgrade or a snapshot.
     fn draw_change(&mut self) -> Command {
-        let any = self.any();
-        match (self.any_leader(), scale(self.random.draw(), 6)) {
+        let any = self.random_node();
+        match (self.random_leader(), scale(self.random.draw(), 6)) {
             (Some(_), 0) if self.wipes && self.sim.replica(any).is_some() => {
-                self.act(Command::Crash { replica: any, keep_unflushed: false });
+                self.try_perform(Command::Crash { replica: any, keep_unflushed: false });
                 Command::Restart { replica: any, is_wiped: true }
             }
             (Some(_), 0) => Command::ClientRead { client: 0, key: 1 },
@@ -244,7 +244,7 @@ impl RandomRun {
             (Some(leader), 1) => Command::Upgrade { replica: leader },
             (Some(leader), _) => {
                 let one = ReplicaSet::only(any);
-                let (how, who) = match draw::any_change(&mut self.random, one, self.sim.replicas()) {
+                let (how, who) = match draw::random_member_change(&mut self.random, one, self.sim.replicas()) {
                     (MemberChange::Add | MemberChange::Remove, _) if self.sim.voters().contains(any) => {
                         (MemberChange::Remove, one)
                     }
@@ -258,18 +258,18 @@ impl RandomRun {
     }
 
     /// Heals the network, resumes and restarts all nodes, and resets their clock rates.
-    fn mend(&mut self) {
-        self.act(Command::Heal);
-        self.act(Command::SetLink { link: None, conditions: LinkConditions::default() });
+    fn repair_all(&mut self) {
+        self.try_perform(Command::Heal);
+        self.try_perform(Command::SetLink { link: None, conditions: LinkConditions::default() });
         for replica in (0..self.sim.replicas()).map(ReplicaId) {
-            self.act(Command::Resume { replica });
-            self.act(Command::Restart { replica, is_wiped: false });
-            self.act(Command::SetClock { replica, rate_ppm: PPM });
+            self.try_perform(Command::Resume { replica });
+            self.try_perform(Command::Restart { replica, is_wiped: false });
+            self.try_perform(Command::SetClock { replica, rate_ppm: PPM });
         }
     }
 
     /// Performs and records an action. Returns false if it is impossible in the current state.
-    fn act(&mut self, action: impl Into<Action>) -> bool {
+    fn try_perform(&mut self, action: impl Into<Action>) -> bool {
         let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
         let is_done = self.sim.perform(placed).is_ok();
         if is_done {

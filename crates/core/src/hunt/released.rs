@@ -7,12 +7,12 @@
     reason = "these are the released calls"
 )]
 
-use super::all::{All, Bounds};
+use super::all::{Bounds, ExhaustiveSearch};
 use super::found::Found;
 use super::play::FoundRun;
 use super::random::RandomRun;
-use super::search::Hunt;
-use super::shrink::{Shrink, without_action};
+use super::search::RandomSearch;
+use super::shrink::{RunShrinker, without_action};
 use crate::scenario::Record;
 
 impl RandomRun {
@@ -37,7 +37,7 @@ impl RandomRun {
     }
 }
 
-impl Hunt {
+impl RandomSearch {
     /// See [`search`](Self::search). A run that uses an extension is not returned.
     ///
     /// # Panics
@@ -47,7 +47,7 @@ impl Hunt {
     }
 }
 
-impl All {
+impl ExhaustiveSearch {
     /// See [`of`](Self::of).
     ///
     /// # Panics
@@ -63,7 +63,7 @@ impl All {
     }
 }
 
-impl Shrink {
+impl RunShrinker {
     /// See [`of`](Self::of).
     ///
     /// # Panics

@@ -1,7 +1,7 @@
 //! Plays random runs until one violates a safety property or meets a condition.
 
-use super::draw::{any_record, any_record_without};
-use super::play::{FoundRun, first_moment, is_for_want_of_a_rule};
+use super::draw::{random_record, random_record_without_rule};
+use super::play::{FoundRun, depends_on_rule_change, run_until_condition};
 use super::random::RandomRun;
 use crate::raft::Family;
 use crate::scenario::Run;
@@ -12,8 +12,8 @@ const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 
 /// The clusters to search, and the target of the search.
 #[derive(Clone, Debug, Default)]
-pub struct Wanted {
-    /// The only cluster to search, or `None` for random settings. [`Hunt::in_cluster`] accepts a cluster with
+pub struct SearchCriteria {
+    /// The only cluster to search, or `None` for random settings. [`RandomSearch::in_cluster`] accepts a cluster with
     /// extensions.
     #[expect(clippy::disallowed_types, reason = "a released field")]
     pub cluster: Option<crate::scenario::Record>,
@@ -25,9 +25,9 @@ pub struct Wanted {
     pub condition: Option<Condition>,
 }
 
-impl Wanted {
+impl SearchCriteria {
     /// The cluster for a seed, or `None` if it does not match the criteria.
-    fn record(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
+    fn cluster_for_seed(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
         let record = match (cluster, &self.off) {
             (Some(cluster), off) => {
                 let mut record = cluster.at_start(seed);
@@ -37,9 +37,11 @@ impl Wanted {
                 // The change may conflict with one that the cluster already has.
                 return record.validate().is_ok().then_some(record);
             }
-            (None, None) => any_record(seed),
+            (None, None) => random_record(seed),
             // Three to five nodes are easy to break, and easy to understand.
-            (None, Some(off)) => any_record_without(off, seed).filter(|record| (3..=5).contains(&record.replicas))?,
+            (None, Some(off)) => {
+                random_record_without_rule(off, seed).filter(|record| (3..=5).contains(&record.replicas))?
+            }
         };
         let is_wanted = self.family.is_none_or(|family| family == record.protocol.family());
         is_wanted.then(|| record.into())
@@ -48,8 +50,8 @@ impl Wanted {
 
 /// An incremental random search. The caller decides how long it continues.
 #[derive(Debug)]
-pub struct Hunt {
-    wanted: Wanted,
+pub struct RandomSearch {
+    wanted: SearchCriteria,
     cluster: Option<Run>,
     seed: u64,
     /// The current run, and its number of remaining events.
@@ -58,10 +60,10 @@ pub struct Hunt {
     runs: u64,
 }
 
-impl Hunt {
+impl RandomSearch {
     /// Creates a search whose first run uses `seed`.
     #[must_use]
-    pub const fn new(wanted: Wanted, seed: u64) -> Self {
+    pub const fn new(wanted: SearchCriteria, seed: u64) -> Self {
         Self { wanted, cluster: None, seed, run: None, events: 0, runs: 0 }
     }
 
@@ -101,13 +103,13 @@ impl Hunt {
             self.events += done;
             match self.wanted.condition {
                 None if found.is_some() => {
-                    let found = found.filter(|found| self.wanted.off.is_none() || is_for_want_of_a_rule(found));
+                    let found = found.filter(|found| self.wanted.off.is_none() || depends_on_rule_change(found));
                     if found.is_some() {
                         return found;
                     }
                 }
                 Some(condition) if found.is_some() || done >= left => {
-                    let found = first_moment(&run.run(), condition);
+                    let found = run_until_condition(&run.run(), condition);
                     if found.is_some() {
                         return found;
                     }
@@ -125,7 +127,7 @@ impl Hunt {
         if self.cluster.is_none() {
             self.cluster = self.wanted.cluster.take().map(Run::from);
         }
-        let record = self.wanted.record(self.cluster.as_ref(), seed)?;
+        let record = self.wanted.cluster_for_seed(self.cluster.as_ref(), seed)?;
         let length = LENGTHS[usize::try_from(self.runs % LENGTHS.len() as u64).unwrap_or(0)];
         self.runs += 1;
         Some((RandomRun::starting_from(record), length))

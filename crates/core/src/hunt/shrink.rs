@@ -4,21 +4,21 @@
 //! Each simplification is tested by a replay, and is kept if the result is still reproduced. Actions keep their times
 //! until no more of them can be removed. An action that has become impossible is skipped.
 
-use super::play::{Act, FoundRun, Player, acts_of, is_for_want_of_a_rule, play};
+use super::play::{FoundRun, Player, TimedAction, depends_on_rule_change, play, timed_actions};
 use crate::scenario::Run;
 use crate::sim::Durations;
 use crate::sim::{Extensions, LinkConditions};
 
 /// A simpler run may need more events than the original, up to this factor.
-const LONGER: u64 = 2;
+const LENGTH_FACTOR_MAX: u64 = 2;
 /// How many other seeds are tried.
 const SEEDS: u64 = 30;
 /// The smallest amount by which actions are moved, in microseconds.
-const SHORTEST_US: u64 = 1_000;
+const SHIFT_MIN_US: u64 = 1_000;
 
 /// The next simplification to try.
 #[derive(Clone, Copy, Debug)]
-enum Try {
+enum ShrinkStep {
     /// Use the default links, which do not lose, duplicate or reorder messages.
     Gentler,
     /// Reset all extended settings, or else only the durations or the sync interval.
@@ -35,13 +35,13 @@ enum Try {
 
 /// An incremental shrinker. When it has finished, no single action can be removed.
 #[derive(Debug)]
-pub struct Shrink {
+pub struct RunShrinker {
     least: FoundRun,
     /// The value that [`least`](Self::least) returns.
     #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
     pub(super) released: super::found::Found,
-    acts: Vec<Act>,
-    next: Option<Try>,
+    acts: Vec<TimedAction>,
+    next: Option<ShrinkStep>,
     /// The maximum length of a replay, in events.
     most: u64,
     /// Whether a simplification was accepted in the current pass.
@@ -50,19 +50,19 @@ pub struct Shrink {
     wants_rule: bool,
 }
 
-impl Shrink {
+impl RunShrinker {
     /// # Panics
     /// If the run of `found` cannot be opened.
     #[must_use]
     pub fn of(found: FoundRun) -> Self {
-        let acts = acts_of(&found.run);
-        let most = found.run.position * LONGER + 100;
-        let wants_rule = is_for_want_of_a_rule(&found);
+        let acts = timed_actions(&found.run);
+        let most = found.run.position * LENGTH_FACTOR_MAX + 100;
+        let wants_rule = depends_on_rule_change(&found);
         Self {
             released: found.without_extensions(),
             least: found,
             acts,
-            next: Some(Try::Gentler),
+            next: Some(ShrinkStep::Gentler),
             most,
             has_changed: false,
             wants_rule,
@@ -80,72 +80,80 @@ impl Shrink {
         let Some(next) = self.next else { return false };
         let half = self.acts.len().div_ceil(2);
         self.next = match next {
-            Try::Gentler => {
+            ShrinkStep::Gentler => {
                 let record = &self.least.run;
                 let links = LinkConditions::default();
-                let _ = record.links != links && self.takes(Run { links, ..record.clone() }, self.acts.clone());
-                Some(Try::Unextended)
+                let _ = record.links != links && self.try_candidate(Run { links, ..record.clone() }, self.acts.clone());
+                Some(ShrinkStep::Unextended)
             }
-            Try::Unextended => {
+            ShrinkStep::Unextended => {
                 let run = self.least.run.clone();
                 let (mut instant, mut reliable) = (run.extensions.clone(), run.extensions.clone());
                 (instant.disk.durations, reliable.disk.sync_interval_us) = (Durations::default(), 0);
                 let mut simpler =
                     [Extensions::default(), instant, reliable].into_iter().filter(|it| *it != run.extensions);
-                let _ = simpler.any(|extensions| self.takes(Run { extensions, ..run.clone() }, self.acts.clone()));
-                Some(Try::Smaller)
+                let _ =
+                    simpler.any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.acts.clone()));
+                Some(ShrinkStep::Smaller)
             }
             // Quorum sizes mean something else in a smaller cluster.
-            Try::Smaller if self.least.run.protocol.quorum().is_some() => Some(Try::Fewer { from: 0, size: half }),
-            Try::Smaller => {
+            ShrinkStep::Smaller if self.least.run.protocol.quorum().is_some() => {
+                Some(ShrinkStep::Fewer { from: 0, size: half })
+            }
+            ShrinkStep::Smaller => {
                 let mut record = self.least.run.clone();
                 record.replicas -= 1;
                 record.names.truncate(record.replicas.into());
                 record.starts.truncate(record.replicas.into());
-                let is_taken = record.replicas > 0 && self.takes(record, self.acts.clone());
-                Some(if is_taken { next } else { Try::Fewer { from: 0, size: half } })
+                let is_taken = record.replicas > 0 && self.try_candidate(record, self.acts.clone());
+                Some(if is_taken { next } else { ShrinkStep::Fewer { from: 0, size: half } })
             }
-            Try::Fewer { size: 0, .. } if std::mem::take(&mut self.has_changed) => Some(Try::Gentler),
-            Try::Fewer { size: 0, .. } => Some(self.earlier(0)),
-            Try::Fewer { from, size } if from >= self.acts.len() => {
-                Some(Try::Fewer { from: 0, size: size.min(half) / 2 })
+            ShrinkStep::Fewer { size: 0, .. } if std::mem::take(&mut self.has_changed) => Some(ShrinkStep::Gentler),
+            ShrinkStep::Fewer { size: 0, .. } => Some(self.shift_attempt(0)),
+            ShrinkStep::Fewer { from, size } if from >= self.acts.len() => {
+                Some(ShrinkStep::Fewer { from: 0, size: size.min(half) / 2 })
             }
-            Try::Fewer { from, size } => {
+            ShrinkStep::Fewer { from, size } => {
                 let mut fewer = self.acts.clone();
                 fewer.drain(from..(from + size).min(fewer.len()));
-                let is_taken = self.takes(self.least.run.clone(), fewer);
-                Some(Try::Fewer { from: if is_taken { from } else { from + size }, size })
+                let is_taken = self.try_candidate(self.least.run.clone(), fewer);
+                Some(ShrinkStep::Fewer { from: if is_taken { from } else { from + size }, size })
             }
-            Try::Earlier { act, by_us } if by_us < SHORTEST_US => Some(self.earlier(act + 1)),
-            Try::Earlier { act, by_us } => {
+            ShrinkStep::Earlier { act, by_us } if by_us < SHIFT_MIN_US => Some(self.shift_attempt(act + 1)),
+            ShrinkStep::Earlier { act, by_us } => {
                 let mut earlier = self.acts.clone();
                 earlier[act..].iter_mut().for_each(|it| it.at_us -= by_us);
-                let is_taken = self.takes(self.least.run.clone(), earlier);
-                Some(if is_taken { self.earlier(act + 1) } else { Try::Earlier { act, by_us: by_us / 2 } })
+                let is_taken = self.try_candidate(self.least.run.clone(), earlier);
+                Some(if is_taken { self.shift_attempt(act + 1) } else { ShrinkStep::Earlier { act, by_us: by_us / 2 } })
             }
-            Try::Luck { left: 0 } => self.has_changed.then_some(Try::Gentler),
-            Try::Luck { left } => {
+            ShrinkStep::Luck { left: 0 } => self.has_changed.then_some(ShrinkStep::Gentler),
+            ShrinkStep::Luck { left } => {
                 let record = self.least.run.clone();
                 let most = std::mem::replace(&mut self.most, record.position - 1);
-                let is_taken = self.takes(Run { seed: record.seed.wrapping_add(left), ..record }, self.acts.clone());
+                let is_taken =
+                    self.try_candidate(Run { seed: record.seed.wrapping_add(left), ..record }, self.acts.clone());
                 self.most = most;
-                Some(if is_taken { Try::Fewer { from: 0, size: half } } else { Try::Luck { left: left - 1 } })
+                Some(if is_taken {
+                    ShrinkStep::Fewer { from: 0, size: half }
+                } else {
+                    ShrinkStep::Luck { left: left - 1 }
+                })
             }
         };
         true
     }
 
     /// The attempt to move an action to the time of its predecessor. After the last action, other seeds are tried.
-    fn earlier(&self, act: usize) -> Try {
-        let Some(&Act { at_us, .. }) = self.acts.get(act) else { return Try::Luck { left: SEEDS } };
+    fn shift_attempt(&self, act: usize) -> ShrinkStep {
+        let Some(&TimedAction { at_us, .. }) = self.acts.get(act) else { return ShrinkStep::Luck { left: SEEDS } };
         let before_us = act.checked_sub(1).map_or(0, |before| self.acts[before].at_us);
-        Try::Earlier { act, by_us: at_us - before_us }
+        ShrinkStep::Earlier { act, by_us: at_us - before_us }
     }
 
     /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
-    fn takes(&mut self, record: Run, acts: Vec<Act>) -> bool {
+    fn try_candidate(&mut self, record: Run, acts: Vec<TimedAction>) -> bool {
         let found = play(&record, &acts, self.least.shows, self.most);
-        let Some(found) = found.filter(|found| !self.wants_rule || is_for_want_of_a_rule(found)) else { return false };
+        let Some(found) = found.filter(|found| !self.wants_rule || depends_on_rule_change(found)) else { return false };
         (self.least, self.acts, self.has_changed) = (found, acts, true);
         self.released = self.least.without_extensions();
         true
@@ -153,13 +161,13 @@ impl Shrink {
 }
 
 impl FoundRun {
-    /// The smallest run that [`Shrink`] finds.
+    /// The smallest run that [`RunShrinker`] finds.
     ///
     /// # Panics
     /// If the run cannot be opened.
     #[must_use]
     pub fn shrunk(self) -> Self {
-        let mut shrink = Shrink::of(self);
+        let mut shrink = RunShrinker::of(self);
         while shrink.step() {}
         shrink.least
     }
@@ -172,15 +180,15 @@ impl FoundRun {
 #[must_use]
 pub fn without_action(record: &Run, act: usize) -> Run {
     let mut end = Player::new(record).expect("the run can be opened");
-    let mut acts = acts_of(record);
+    let mut acts = timed_actions(record);
     let mut all = acts.iter().peekable();
-    while end.sim.steps() < record.position && end.go(record.replicas, &mut all, &mut Vec::new()) {}
+    while end.sim.steps() < record.position && end.perform_or_step(record.replicas, &mut all, &mut Vec::new()) {}
     let end_us = end.sim.now_us();
     acts.remove(act);
     let (mut player, mut commands) = (Player::new(record).expect("the run can be opened"), Vec::new());
     let mut acts = acts.iter().peekable();
     while player.sim.next_due_us() <= end_us || acts.peek().is_some() {
-        if !player.go(record.replicas, &mut acts, &mut commands) {
+        if !player.perform_or_step(record.replicas, &mut acts, &mut commands) {
             break;
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! Each choice carries a condition, so the run decides which one is correct. `crates/course/` generates
 //! `lessons/all.json` from scripts and checks their claims. The text is in one file for each language, such as
-//! `lessons/en.json`. A [`Lesson`] and its [`Words`] ignore the fields that only a `unit::Unit` holds.
+//! `lessons/en.json`. A [`Lesson`] and its [`LessonWording`] ignore the fields that only a `unit::Unit` holds.
 
 #[doc(hidden)]
 pub mod beat;
@@ -22,9 +22,10 @@ pub mod unit;
 #[doc(hidden)]
 pub mod walkthrough;
 
+pub use crate::compat::lesson::*;
 use crate::scenario::Run;
 use crate::session::{Condition, Session};
-pub use course::{Course, Guess, Stage};
+pub use course::{Course, Stage, StudentResponse};
 #[doc(hidden)]
 pub use course::{Ordering, Origin, StoryPlace};
 use serde::{Deserialize, Serialize};
@@ -59,7 +60,7 @@ impl Lesson {
     /// The URL fragment of a card that has no chapters. A walkthrough takes its title and notes from `words`.
     #[doc(hidden)]
     #[must_use]
-    pub fn fragment(&self, words: &Words) -> String {
+    pub fn fragment(&self, words: &LessonWording) -> String {
         let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut it| {
             it.title.clone_from(&words.title);
             it.steps.iter_mut().zip(&words.chapters).for_each(|(step, chapter)| step.note.clone_from(&chapter.says));
@@ -140,17 +141,17 @@ pub struct LessonStart {
 
 /// The text of a lesson in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Words {
+pub struct LessonWording {
     /// The question that the lesson answers.
     pub title: String,
     /// Search keywords, in addition to the title.
     pub found_by: String,
     /// The text of each chapter.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub chapters: Vec<ChapterWords>,
+    pub chapters: Vec<ChapterWording>,
 }
 
-impl Words {
+impl LessonWording {
     /// Whether the title, keywords and chapters contain every word of `query`, ignoring case. A number must follow the
     /// word before it, as in "figure 2", because most lessons contain most digits.
     #[must_use]
@@ -167,7 +168,7 @@ impl Words {
 
 /// The text of a chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ChapterWords {
+pub struct ChapterWording {
     /// The text before the question.
     pub says: String,
     /// The question, if one is asked.
@@ -186,14 +187,14 @@ pub struct ChapterWords {
 
 /// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
-pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, Words)>> {
+pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, LessonWording)>> {
     let lessons: Vec<Lesson> = serde_json::from_str(lessons).ok()?;
-    let mut words: BTreeMap<String, Words> = serde_json::from_str(words).ok()?;
+    let mut words: BTreeMap<String, LessonWording> = serde_json::from_str(words).ok()?;
     lessons.into_iter().map(|lesson| words.remove(&lesson.name).map(|words| (lesson, words))).collect()
 }
 
 /// The lesson of a first visit, which is embedded in the page. `words` is its text as JSON.
 #[must_use]
-pub fn first(words: &str) -> Option<(Lesson, Words)> {
+pub fn first(words: &str) -> Option<(Lesson, LessonWording)> {
     Some((serde_json::from_str(FIRST).ok()?, serde_json::from_str(words).ok()?))
 }

@@ -1,10 +1,10 @@
-//! A lesson with the parts that the released [`Lesson`] and [`Words`] cannot hold. Both are read from the same files.
+//! A lesson with the parts that the released [`Lesson`] and [`LessonWording`] cannot hold. Both are read from the same files.
 
 use super::beat::{BeatWords, Beats};
 use super::challenge::Challenge;
 use super::majorities::Group;
 use super::story::Story;
-use super::{ChapterWords, Lesson, Words};
+use super::{ChapterWording, Lesson, LessonWording};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ pub struct Unit {
     /// Set for the story, whose chapters have their runs there.
     pub story: Option<Arc<Story>>,
     pub lesson: Lesson,
-    pub words: Words,
+    pub words: LessonWording,
     pub challenge: Option<Challenge>,
     pub notes: Notes,
     /// For each chapter, why each choice is wrong; empty for the correct one. A question that asks for a node has one
@@ -47,7 +47,7 @@ pub struct Answer {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct FollowUp {
     #[serde(flatten)]
-    pub words: ChapterWords,
+    pub words: ChapterWording,
     /// Why each choice is wrong; empty for the correct one.
     pub wrong: Vec<String>,
     /// If the choices are to be put in order, their indexes in that order. `wrong` then says why one cannot come yet.
@@ -122,14 +122,14 @@ fn fill(text: &str, name: impl Fn(u8) -> String) -> String {
 }
 
 impl ChallengeWords {
-    pub fn as_chapter(&self) -> ChapterWords {
+    pub fn as_chapter(&self) -> ChapterWording {
         let Self { says, asks, then, .. } = self.clone();
-        ChapterWords { says, asks, then, ..ChapterWords::default() }
+        ChapterWording { says, asks, then, ..ChapterWording::default() }
     }
 
     /// Fills the placeholders of a template from [`Challenge::roles`]. Without roles, `{2}` is node 2.
     #[must_use]
-    pub fn cast(&self, roles: &[u8]) -> Self {
+    pub fn with_roles(&self, roles: &[u8]) -> Self {
         let mut words = self.clone();
         let lists = [&mut words.hints, &mut words.lacks, &mut words.failures].into_iter().flatten();
         for text in lists.chain([&mut words.says, &mut words.asks, &mut words.then]).filter(|it| it.contains('{')) {
@@ -176,7 +176,7 @@ struct TextEntry {
 #[derive(Deserialize)]
 struct ChapterEntry {
     #[serde(flatten)]
-    words: ChapterWords,
+    words: ChapterWording,
     #[serde(default)]
     wrong: Vec<String>,
     why: Option<FollowUp>,
@@ -187,7 +187,7 @@ struct ChapterEntry {
 
 fn join(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonEntry, text: TextEntry) -> Unit {
     let TextEntry { title, found_by, mut chapters, answers, mut notes } = text;
-    (notes.challenge, notes.template) = (notes.challenge.cast(&[]), notes.challenge);
+    (notes.challenge, notes.template) = (notes.challenge.with_roles(&[]), notes.challenge);
     let follow_ups = chapters.iter_mut().map(|it| it.why.take()).collect();
     let exercise = |(chapter, number): (&mut ChapterEntry, usize)| {
         Some(Exercise { challenge: exercises.remove(&number.to_string())?, words: chapter.exercise.take()? })
@@ -195,7 +195,7 @@ fn join(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonE
     let exercises = chapters.iter_mut().zip(1..).map(exercise).collect();
     let beat_words = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
     let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
-    let words = Words { title, found_by, chapters };
+    let words = LessonWording { title, found_by, chapters };
     Unit {
         story: None,
         lesson,
@@ -223,8 +223,8 @@ impl Unit {
     }
 }
 
-impl From<(Lesson, Words)> for Unit {
-    fn from((lesson, words): (Lesson, Words)) -> Self {
+impl From<(Lesson, LessonWording)> for Unit {
+    fn from((lesson, words): (Lesson, LessonWording)) -> Self {
         Self {
             story: None,
             lesson,

@@ -127,7 +127,7 @@ impl Ballots {
         }
     }
 
-    fn those(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
+    fn nodes_where(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
         (0..).zip(&self.nodes).filter(|(_, it)| test(it)).map(|(index, _)| ReplicaId(index)).collect()
     }
 
@@ -155,8 +155,8 @@ impl Ballots {
         }
         let defeat = self.nodes.iter().filter_map(|it| self.defeat(it)).max().unwrap_or(Defeat::VotesMissing);
         let nodes = match defeat {
-            Defeat::SplitVote => self.those(|it| !it.cast.is_empty()),
-            _ => self.those(|it| self.defeat(it) == Some(defeat)),
+            Defeat::SplitVote => self.nodes_where(|it| !it.cast.is_empty()),
+            _ => self.nodes_where(|it| self.defeat(it) == Some(defeat)),
         };
         (Outcome::NoWinner(defeat), nodes)
     }

@@ -2,7 +2,7 @@
 
 use super::ballots::{candidates, open_term};
 use super::script::{BUDGET, messages};
-use crate::explain::{change, is_loyal_until_timer, is_running};
+use crate::explain::{change, is_running, rejects_until_timer_fires};
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, Sim};
@@ -53,7 +53,7 @@ fn nominate(run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
     if pair.iter().any(|&id| is_prospective(run.sim(), id)) {
         // A follower that would reject the pre-vote until its own timeout has to time out as well.
         for voter in running_voters(run.sim()) {
-            if is_loyal_until_timer(run.sim(), voter, pair[0]) && !pair.contains(&voter) && run.time_out(voter) {
+            if rejects_until_timer_fires(run.sim(), voter, pair[0]) && !pair.contains(&voter) && run.time_out(voter) {
                 run.drop_where(|(from, ..)| from == voter);
             }
         }

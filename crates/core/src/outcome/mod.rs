@@ -21,7 +21,7 @@ pub use ballots::{Defeat, Outcome};
 pub use obstacle::Obstacle;
 pub use shares::{RUNS, Share, Shares, shares, wait_us};
 
-use crate::explain::{Because, is_timer_cancelled, prospect, reach};
+use crate::explain::{QuestionAnswer, is_timer_cancelled, prospect, reach};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
 use ballots::open_term;
@@ -103,14 +103,16 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
     // The prospect covers neither the states after a violation nor messages that wait for work.
     let is_doubtful = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
     let obstacle = match prospect.because {
-        Because::IsDown => return Err(Obstacle::Down),
-        Because::IsPaused => return Err(Obstacle::Paused),
-        because @ (Because::Leads | Because::IsObserver | Because::TooFewInReach { .. }) => {
+        QuestionAnswer::IsDown => return Err(Obstacle::Down),
+        QuestionAnswer::IsPaused => return Err(Obstacle::Paused),
+        because @ (QuestionAnswer::Leads | QuestionAnswer::IsObserver | QuestionAnswer::TooFewInReach { .. }) => {
             return Err(Obstacle::Now(because));
         }
-        Because::Nothing if is_timer_cancelled(sim, id) => Obstacle::Now(Because::Nothing),
-        Because::Nothing if is_doubtful && example.play(session).is_none() => Obstacle::NotFound,
-        Because::Nothing => return Ok(Possibility { outcome: Outcome::Winner(id), nodes: prospect.votes, example }),
+        QuestionAnswer::Nothing if is_timer_cancelled(sim, id) => Obstacle::Now(QuestionAnswer::Nothing),
+        QuestionAnswer::Nothing if is_doubtful && example.play(session).is_none() => Obstacle::NotFound,
+        QuestionAnswer::Nothing => {
+            return Ok(Possibility { outcome: Outcome::Winner(id), nodes: prospect.votes, example });
+        }
         because => Obstacle::Now(because),
     };
     let peers = reach(sim, id, sim.votes(id).unwrap_or_default().voters);

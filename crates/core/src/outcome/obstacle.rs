@@ -1,7 +1,7 @@
 //! Arguments that a node cannot win a term, whatever the order of messages and timeouts.
 
 use crate::explain::durability::has_guarantees;
-use crate::explain::{Because, delivers, is_running};
+use crate::explain::{QuestionAnswer, delivers, is_running};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{Action, Command, Sim};
@@ -30,7 +30,7 @@ pub enum Obstacle {
         ahead: ReplicaSet,
     },
     /// The current obstacle, if no election is in progress. It may be temporary.
-    Now(Because),
+    Now(QuestionAnswer),
     /// Neither a way to win nor an argument was found.
     NotFound,
 }

@@ -140,7 +140,7 @@ pub(super) fn example(session: &Session, seed: u32) -> Option<Session> {
     let mut sample = Sample::new(session, seed);
     sample.decide()?;
     let mut run = session.ending_at(session.position());
-    run.act_without_undo(Action::Reseed { seed }).ok()?;
+    run.perform_without_undo(Action::Reseed { seed }).ok()?;
     while run.position() < sample.sim.steps() && run.step() {}
     Some(run)
 }

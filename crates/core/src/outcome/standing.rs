@@ -12,7 +12,7 @@ use crate::sim::Sim;
 
 /// Why a voter's vote is not available to a candidate, from the most lasting cause to the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Hindrance {
+pub enum VoteObstacle {
     /// It has voted for another node in this term.
     VotedForRival,
     /// Its log is more up-to-date.
@@ -30,12 +30,12 @@ pub enum Hindrance {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum CandidateStatus {
     CanWin,
     /// The voters with more up-to-date logs are enough to defeat it.
     LogBehind,
     /// These voters together are enough to defeat it.
-    TooFewVotes(Vec<(Hindrance, ReplicaSet)>),
+    TooFewVotes(Vec<(VoteObstacle, ReplicaSet)>),
     Unknown,
 }
 
@@ -57,7 +57,7 @@ fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
 }
 
 /// The most lasting reason why a voter does not vote for a node.
-fn hindrance(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<Hindrance> {
+fn hindrance(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let (own, tally, theirs) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
     let is_pre_vote = own.role == RoleKind::Prospective;
@@ -65,30 +65,30 @@ fn hindrance(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<Hindr
     let now_us = sim.clock(voter).local_us(session.playhead_us());
     let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
     Some(match tally.refused.contains(voter) {
-        true if has_changed_rules => Hindrance::Rejected,
-        _ if theirs.epoch > own.epoch => Hindrance::LaterTerm,
+        true if has_changed_rules => VoteObstacle::Rejected,
+        _ if theirs.epoch > own.epoch => VoteObstacle::LaterTerm,
         _ if !is_pre_vote && theirs.epoch == own.epoch && theirs.voted.is_some_and(|voted| voted != id) => {
-            Hindrance::VotedForRival
+            VoteObstacle::VotedForRival
         }
-        _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => Hindrance::LogAhead,
-        true if is_pre_vote && has_leader() => Hindrance::HasLeader,
-        true => Hindrance::Rejected,
-        false if sim.replica(voter).is_none() => Hindrance::Down,
-        false if !reach(sim, id, tally.voters).contains(voter) => Hindrance::Unreachable,
-        false => Hindrance::Silent,
+        _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => VoteObstacle::LogAhead,
+        true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
+        true => VoteObstacle::Rejected,
+        false if sim.replica(voter).is_none() => VoteObstacle::Down,
+        false if !reach(sim, id, tally.voters).contains(voter) => VoteObstacle::Unreachable,
+        false => VoteObstacle::Silent,
     })
 }
 
 /// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
-fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> Standing {
+fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> CandidateStatus {
     let voters = session.sim().votes(id).unwrap_or_default().voters;
-    let mut groups = std::collections::BTreeMap::<Hindrance, ReplicaSet>::new();
+    let mut groups = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
     for voter in unavailable.iter() {
-        groups.entry(hindrance(session, id, voter).unwrap_or(Hindrance::Down)).or_default().insert(voter);
+        groups.entry(hindrance(session, id, voter).unwrap_or(VoteObstacle::Down)).or_default().insert(voter);
     }
     let is_enough = |lost: ReplicaSet| !voters.is_majority(voters.all().without(lost));
-    if groups.get(&Hindrance::LogAhead).is_some_and(|&ahead| is_enough(ahead)) {
-        return Standing::LogBehind;
+    if groups.get(&VoteObstacle::LogAhead).is_some_and(|&ahead| is_enough(ahead)) {
+        return CandidateStatus::LogBehind;
     }
     // Leaves out each reason without which the others still suffice, starting with the least lasting.
     let (mut reasons, mut lost): (Vec<_>, _) = (groups.into_iter().rev().collect(), unavailable);
@@ -98,7 +98,7 @@ fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> Standing
         is_needed
     });
     reasons.reverse();
-    Standing::TooFewVotes(reasons)
+    CandidateStatus::TooFewVotes(reasons)
 }
 
 /// Whether a candidate wins if its requests arrive first, and then the votes for it.
@@ -117,10 +117,10 @@ fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
 
 /// The standing of a candidate or a prospective node.
 #[must_use]
-pub fn standing(session: &Session, id: ReplicaId) -> Standing {
+pub fn standing(session: &Session, id: ReplicaId) -> CandidateStatus {
     let sim = session.sim();
     let Some((status, tally)) = sim.status(id).zip(sim.votes(id)).filter(|_| is_running(sim, id)) else {
-        return Standing::Unknown;
+        return CandidateStatus::Unknown;
     };
     let is_candidate = status.role == RoleKind::Candidate;
     let mut unavailable = final_rejections(sim, id);
@@ -133,8 +133,8 @@ pub fn standing(session: &Session, id: ReplicaId) -> Standing {
     if !tally.voters.is_majority(tally.voters.all().without(unavailable)) {
         defeat(session, id, unavailable.intersection(tally.voters.all()))
     } else if is_candidate && wins_by_delivery(session, id) {
-        Standing::CanWin
+        CandidateStatus::CanWin
     } else {
-        Standing::Unknown
+        CandidateStatus::Unknown
     }
 }

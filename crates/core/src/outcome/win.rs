@@ -1,7 +1,7 @@
 //! The strategy that elects a chosen node in a chosen term.
 
 use super::script::{BUDGET, Message, Script, is_vote, messages};
-use crate::explain::is_loyal_until_timer;
+use crate::explain::rejects_until_timer_fires;
 use crate::raft::{Log, ReplicaId, RoleKind, TimerKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};
@@ -37,7 +37,7 @@ fn catch_up(run: &mut Script, id: ReplicaId) {
 /// Times out the followers that would otherwise reject a pre-vote for ever.
 fn time_out_followers(run: &mut Script, id: ReplicaId) {
     for voter in run.sim().ids().filter(|&voter| voter != id) {
-        if is_loyal_until_timer(run.sim(), voter, id) {
+        if rejects_until_timer_fires(run.sim(), voter, id) {
             run.time_out(voter);
         }
     }

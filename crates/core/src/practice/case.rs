@@ -1,6 +1,6 @@
 //! The kinds of problems, and the cases that each kind covers.
 
-use super::random::Draws;
+use super::random::RandomStream;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
@@ -126,8 +126,8 @@ impl Kind {
         self.start(seed).0
     }
 
-    pub(super) fn start(self, seed: u64) -> (Case, Draws) {
-        let mut draws = Draws::new(seed, self as u8);
+    pub(super) fn start(self, seed: u64) -> (Case, RandomStream) {
+        let mut draws = RandomStream::new(seed, self as u8);
         (self.cases()[draws.index(self.cases().len())], draws)
     }
 }

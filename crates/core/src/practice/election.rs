@@ -2,7 +2,7 @@
 
 use super::case::Case;
 use super::delivery::NodeState;
-use super::random::Draws;
+use super::random::RandomStream;
 use super::run::Run;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Record;
@@ -73,7 +73,7 @@ fn example(running: &[&NodeState], case: Case) -> Option<usize> {
 
 impl Election {
     /// Crashes some nodes of a copy of the run and restarts its leaders, if the logs then illustrate the case.
-    pub(super) fn from(run: &Run, case: Case, draws: &mut Draws) -> Option<Self> {
+    pub(super) fn from(run: &Run, case: Case, draws: &mut RandomStream) -> Option<Self> {
         let ids = || run.sim.ids();
         let state = |id| Some(NodeState::of(id, run.replica(id).filter(|it| it.last_index() > 0)?));
         let nodes: Vec<_> = ids().map(state).collect::<Option<_>>()?;

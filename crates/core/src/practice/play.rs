@@ -5,7 +5,7 @@
 
 use super::case::{Case, Kind};
 use super::delivery::{Delivery, Message, NodeState};
-use super::random::Draws;
+use super::random::RandomStream;
 use super::response::Response;
 use super::run::Run;
 use crate::raft::{ReplicaId, RoleKind};
@@ -34,7 +34,7 @@ impl Decision {
         }
     }
 
-    fn says_yes(&self) -> bool {
+    fn is_positive_reply(&self) -> bool {
         matches!(self, Self::Delivery(it) if it.correct.reply == Some(true))
     }
 
@@ -103,8 +103,8 @@ impl Play {
     }
 
     /// The number of positive replies of a kind, minus the number of rejections.
-    fn lead_of_yes(&self, kind: Kind) -> i32 {
-        self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.says_yes() { 1 } else { -1 }).sum()
+    fn positive_reply_surplus(&self, kind: Kind) -> i32 {
+        self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.is_positive_reply() { 1 } else { -1 }).sum()
     }
 
     /// Lets the next event happen, or loses its message. No case is asked twice.
@@ -142,13 +142,17 @@ impl Play {
     }
 
     /// Tries a phase on copies until it succeeds.
-    fn then(&self, draws: &mut Draws, phase: impl Fn(Self, &mut Draws) -> Option<Self>) -> Option<Self> {
+    fn try_phase(
+        &self,
+        draws: &mut RandomStream,
+        phase: impl Fn(Self, &mut RandomStream) -> Option<Self>,
+    ) -> Option<Self> {
         (0..TRIES).find_map(|_| phase(self.clone(), draws))
     }
 
     /// Elects a leader while the student and `old_leader` are isolated. With a case, the student does get the
     /// RequestVote.
-    fn elect_apart(&mut self, leader: ReplicaId, old_leader: ReplicaId, case: Option<Case>) -> Option<()> {
+    fn elect_without_student(&mut self, leader: ReplicaId, old_leader: ReplicaId, case: Option<Case>) -> Option<()> {
         let Some(case) = case else {
             elect(&mut self.run, leader);
             return Some(());
@@ -165,7 +169,7 @@ impl Play {
 
     /// The history until the node rejoins the cluster. With `has_conflict`, the node stores entries that the next
     /// leader lacks.
-    fn prepare(&mut self, draws: &mut Draws, has_conflict: bool) -> Option<()> {
+    fn prepare(&mut self, draws: &mut RandomStream, has_conflict: bool) -> Option<()> {
         let first = draws.pick(self.others())?;
         let second = draws.pick(self.others().filter(|&id| id != first))?;
 
@@ -198,7 +202,7 @@ impl Play {
             } else {
                 asks_newer.then_some(Case::NewerLastTerm)
             };
-            self.elect_apart(leader, second, case)?;
+            self.elect_without_student(leader, second, case)?;
             let run = &mut self.run;
             if round == missed {
                 // The old leader stays behind, so that the student will have a follower to repair. If another node does
@@ -214,7 +218,7 @@ impl Play {
     }
 
     /// One event of the student as a follower, with late and duplicated messages, and without its own timeout.
-    fn follow(&mut self, draws: &mut Draws) -> Option<()> {
+    fn follow(&mut self, draws: &mut RandomStream) -> Option<()> {
         if self.run.sim.campaign(self.node) == Some(self.run.sim.next_event()?.name) {
             self.run.apply(Command::SetTimeout { replica: self.node, after_us: 1_000_000 });
         }
@@ -229,13 +233,13 @@ impl Play {
         // Accepting must not be a good guess, so a second positive reply needs a rejection before it.
         self.step(|play, it| {
             matches!(it.case(), Case::RepeatedRequest | Case::KnownEntries)
-                || !it.says_yes()
-                || play.lead_of_yes(it.kind()) < 1
+                || !it.is_positive_reply()
+                || play.positive_reply_surplus(it.kind()) < 1
         })
     }
 
     /// Ends when the node has accepted entries of the current leader.
-    fn catch_up(mut self, draws: &mut Draws) -> Option<Self> {
+    fn catch_up(mut self, draws: &mut RandomStream) -> Option<Self> {
         for _ in 0..EVENTS_MAX {
             self.follow(draws)?;
             if self.state(self.node)?.last().0 == self.run.sim.leader()?.1 {
@@ -246,13 +250,13 @@ impl Play {
     }
 
     /// Ends when the node has decided enough, could win an election, and would then have a follower to repair.
-    fn vote(mut self, draws: &mut Draws) -> Option<Self> {
+    fn vote(mut self, draws: &mut RandomStream) -> Option<Self> {
         let (lead_max, earlier_votes) = (draws.pick([0, 0, 1])?, self.count(Kind::Vote));
         for event in 0..EVENTS_MAX / 2 {
             let own = self.state(self.node).filter(|it| it.role == RoleKind::Follower && it.term + 2 <= NUMBER_MAX)?;
             if FOLLOWER_DECISIONS.contains(&self.decisions.len())
                 && self.count(Kind::Vote) > earlier_votes
-                && self.lead_of_yes(Kind::Vote) <= lead_max
+                && self.positive_reply_surplus(Kind::Vote) <= lead_max
             {
                 let logs: Vec<_> = self.others().filter_map(|id| self.state(id)).map(|it| it.last()).collect();
                 if logs.iter().filter(|&&last| last <= own.last()).count() >= 2
@@ -273,7 +277,7 @@ impl Play {
         None
     }
 
-    fn campaign(mut self, draws: &mut Draws) -> Option<Self> {
+    fn campaign(mut self, draws: &mut RandomStream) -> Option<Self> {
         self.run.apply(Command::Heal);
         // Entries that are still in flight would spoil the election.
         self.drop_all();
@@ -291,7 +295,7 @@ impl Play {
     }
 
     /// Ends when the node has lowered a nextIndex and committed an entry.
-    fn lead(mut self, draws: &mut Draws) -> Option<Self> {
+    fn lead(mut self, draws: &mut RandomStream) -> Option<Self> {
         let (committed, write_at) = (self.state(self.node)?.commit_index, draws.below(24));
         let asks_early = draws.below(3) > 0;
         for event in 0..EVENTS_MAX {
@@ -310,7 +314,7 @@ impl Play {
     }
 
     /// Another node starts an election, of which the leader learns from a response.
-    fn step_down(mut self, draws: &mut Draws) -> Option<Self> {
+    fn step_down(mut self, draws: &mut RandomStream) -> Option<Self> {
         self.run.time_out(draws.pick(self.others())?);
         for _ in 0..EVENTS_MAX {
             self.step(|_, it| it.case() == Case::StepsDown)?;
@@ -326,11 +330,12 @@ impl Play {
 
 /// Continues a new run to its end. Returns the student's node and its decisions, or `None` if this run does not work
 /// out.
-pub(super) fn play(run: &mut Run, draws: &mut Draws, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
+pub(super) fn play(run: &mut Run, draws: &mut RandomStream, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
     let mut play = Play { run: run.clone(), node: draws.pick(run.sim.ids())?, decisions: Vec::new() };
     play.prepare(draws, case == Case::Conflict)?;
-    let leader = play.then(draws, Play::catch_up)?.then(draws, |it, draws| it.vote(draws)?.campaign(draws))?;
-    let end = leader.then(draws, |it, draws| it.lead(draws)?.step_down(draws))?;
+    let leader =
+        play.try_phase(draws, Play::catch_up)?.try_phase(draws, |it, draws| it.vote(draws)?.campaign(draws))?;
+    let end = leader.try_phase(draws, |it, draws| it.lead(draws)?.step_down(draws))?;
     *run = end.run;
     Some((end.node, end.decisions))
 }

@@ -4,7 +4,7 @@ use super::case::{Case, Kind};
 use super::delivery::Delivery;
 use super::election::Election;
 use super::play::{Decision, play};
-use super::random::Draws;
+use super::random::RandomStream;
 use super::response::Response;
 use super::run::Run;
 use crate::raft::ReplicaId;
@@ -137,7 +137,11 @@ impl Problem {
 }
 
 /// Plays a run until `inspect`, which is called before each event, finds something.
-fn search<T>(run: &mut Run, draws: &mut Draws, mut inspect: impl FnMut(&Run, &mut Draws) -> Option<T>) -> Option<T> {
+fn search<T>(
+    run: &mut Run,
+    draws: &mut RandomStream,
+    mut inspect: impl FnMut(&Run, &mut RandomStream) -> Option<T>,
+) -> Option<T> {
     while !run.is_over() {
         run.disturb(draws);
         if let Some(found) = inspect(run, draws) {
@@ -149,7 +153,7 @@ fn search<T>(run: &mut Run, draws: &mut Draws, mut inspect: impl FnMut(&Run, &mu
 }
 
 /// Events of a run in their order: a violation at the index `violation`, and correct events of different cases.
-fn bug_events(run: &mut Run, draws: &mut Draws, case: Case, violation: usize) -> Option<Vec<Delivery>> {
+fn bug_events(run: &mut Run, draws: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
     let (mut events, mut is_found) = (Vec::<Delivery>::new(), false);
     search(run, draws, |run, draws| {
         let event = Delivery::next(run, |next| {

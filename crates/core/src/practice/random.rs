@@ -5,9 +5,9 @@ use crate::sim::{Stream, scale};
 
 /// One of the engine's frozen streams, on a link that no cluster has.
 #[derive(Clone, Debug)]
-pub struct Draws(Stream);
+pub struct RandomStream(Stream);
 
-impl Draws {
+impl RandomStream {
     pub fn new(seed: u64, purpose: u8) -> Self {
         Self(Stream::of_link(seed, ReplicaId(u8::MAX), ReplicaId(purpose)))
     }

@@ -1,6 +1,6 @@
 //! A run of five nodes under random faults, with short logs and single-digit terms.
 
-use super::random::Draws;
+use super::random::RandomStream;
 use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
 use crate::scenario::{Record, from_json};
@@ -88,13 +88,13 @@ impl Run {
     }
 
     /// Sometimes injects a fault or a client command.
-    pub fn disturb(&mut self, draws: &mut Draws) {
+    pub fn disturb(&mut self, draws: &mut RandomStream) {
         if let Some(command) = self.draw_command(draws) {
             self.apply(command);
         }
     }
 
-    pub fn draw_command(&mut self, draws: &mut Draws) -> Option<Command> {
+    pub fn draw_command(&mut self, draws: &mut RandomStream) -> Option<Command> {
         let ids = self.sim.ids();
         Some(match draws.below(100) {
             0..7 => {

@@ -1,8 +1,8 @@
 //! Links to documents that contain runs: walkthroughs and state tables.
 
 use super::json::read_json;
-use super::link::{FRAGMENT_MAX, LinkError, fragment_of, seal, unreadable, unseal};
-use super::v1::{Bundle, DocumentKind, Unreadable};
+use super::link::{FRAGMENT_MAX, LinkError, fragment_of, payload_error, seal, unseal};
+use super::v1::{Bundle, DocumentKind, PayloadError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -17,14 +17,14 @@ pub(crate) trait Document: Clone + Serialize + DeserializeOwned {
         let payload = |link: &mut String| unseal(fragment_of(&std::mem::take(link)))?.ok_or(LinkError::Damaged);
         let runs = rest.links().map(payload).collect::<Result<_, _>>()?;
         let json = serde_json::to_string(&rest).expect("plain data serializes");
-        let fragment = seal(&Bundle { json, runs }.pack(Self::KIND).map_err(unreadable)?);
-        if fragment.len() > FRAGMENT_MAX { Err(unreadable(Unreadable::TooMuch)) } else { Ok(fragment) }
+        let fragment = seal(&Bundle { json, runs }.pack(Self::KIND).map_err(payload_error)?);
+        if fragment.len() > FRAGMENT_MAX { Err(payload_error(PayloadError::TooMuch)) } else { Ok(fragment) }
     }
 
     /// `None` if the fragment holds something else. The content is not validated.
     fn decode(fragment: &str) -> Result<Option<Self>, LinkError> {
         let payload = unseal(fragment)?.unwrap_or_default();
-        let Some(bundle) = Bundle::unpack(Self::KIND, &payload).map_err(unreadable)? else { return Ok(None) };
+        let Some(bundle) = Bundle::unpack(Self::KIND, &payload).map_err(payload_error)? else { return Ok(None) };
         let mut document: Self = read_json("link", &bundle.json)?;
         for (link, run) in document.links().zip(&bundle.runs) {
             *link = seal(run);

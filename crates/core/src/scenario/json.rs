@@ -13,8 +13,8 @@ use serde_path_to_error::Track;
 /// The maximum size of the input, in bytes.
 const TEXT_MAX: usize = 8_000_000;
 /// The maximum lengths of an error's path and message, in characters.
-const PATH_SHOWN: usize = 120;
-const SAYS_SHOWN: usize = 600;
+const PATH_CHARS_MAX: usize = 120;
+const MESSAGE_CHARS_MAX: usize = 600;
 
 impl Run {
     /// Reads a scenario file. If it omits `behaviour`, opening the run selects the revision of the rules, so save or
@@ -84,7 +84,7 @@ pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, Input
         }
         let path = if path.is_empty() { what } else { &path };
         // The path and the message quote untrusted input.
-        InputError::new(Code::Shape, plain(path, PATH_SHOWN), plain(&says, SAYS_SHOWN))
+        InputError::new(Code::Shape, plain(path, PATH_CHARS_MAX), plain(&says, MESSAGE_CHARS_MAX))
     })
 }
 
@@ -105,7 +105,7 @@ pub fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
 
 #[doc(hidden)]
 pub fn to_current(run: &Run) -> v1::CurrentScenario {
-    v1::out(run)
+    v1::run_out(run)
 }
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.

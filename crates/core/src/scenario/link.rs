@@ -20,7 +20,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 /// The maximum length of a fragment, in characters. A longer one is rejected, so it must not be stored or shared.
 pub const FRAGMENT_MAX: usize = 2_000_000;
 /// The length of the checksum, in characters.
-const SUM_LEN: usize = 6;
+const CHECKSUM_LEN: usize = 6;
 /// The version this code writes.
 const VERSION: &str = "1";
 /// The standard CRC-32. It uses a single small lookup table to keep the page's download small.
@@ -52,14 +52,14 @@ impl LinkError {
     }
 }
 
-fn sum(text: &str) -> String {
+fn checksum(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(CRC_32.checksum(text.as_bytes()).to_be_bytes())
 }
 
 /// Wraps a payload in the envelope.
 pub(super) fn seal(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
-    let sum = sum(&text);
+    let sum = checksum(&text);
     text + &sum
 }
 
@@ -74,7 +74,7 @@ impl Run {
     /// The URL fragment, without `#`.
     #[must_use]
     pub fn to_link(&self) -> String {
-        seal(&v1::pack(v1::out(self)))
+        seal(&v1::pack(v1::run_out(self)))
     }
 
     /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives its first run.
@@ -87,23 +87,23 @@ impl Run {
             let says = "this is a state table, not a run; it opens in the page's state editor";
             return Err(InputError::new(Code::Shape, "link", says).into());
         }
-        let Some(bytes) = v1::first_run(bytes).map_err(unreadable)? else {
+        let Some(bytes) = v1::first_run(bytes).map_err(payload_error)? else {
             let says = "this walkthrough only refers to lessons, so it contains no run";
             return Err(InputError::new(Code::Shape, "link", says).into());
         };
-        let run = v1::into_run(v1::unpack(&bytes).map_err(unreadable)?)?;
+        let run = v1::into_run(v1::unpack(&bytes).map_err(payload_error)?)?;
         run.validate()?;
         Ok(Some(run))
     }
 }
 
-pub(super) fn unreadable(error: v1::Unreadable) -> LinkError {
+pub(super) fn payload_error(error: v1::PayloadError) -> LinkError {
     match error {
-        v1::Unreadable::Unknown => LinkError::Unknown(VERSION.to_owned()),
-        v1::Unreadable::Senseless => {
+        v1::PayloadError::Unknown => LinkError::Unknown(VERSION.to_owned()),
+        v1::PayloadError::Senseless => {
             InputError::new(Code::Shape, "record", "this version of Raftwerk cannot decode the data").into()
         }
-        v1::Unreadable::TooMuch => {
+        v1::PayloadError::TooMuch => {
             let says = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
             InputError::new(Code::TooMuch, "record", says).into()
         }
@@ -126,17 +126,17 @@ pub(super) fn unseal(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
     }
     let (version, body) = text.split_once('.').ok_or(LinkError::Damaged)?;
     let is_version = !version.is_empty() && version.len() <= 9 && version.bytes().all(|b| b.is_ascii_digit());
-    if !is_version || body.len() < SUM_LEN {
+    if !is_version || body.len() < CHECKSUM_LEN {
         return Err(LinkError::Damaged);
     }
-    let (before, said) = text.split_at(text.len() - SUM_LEN);
-    if sum(before) != said {
+    let (before, said) = text.split_at(text.len() - CHECKSUM_LEN);
+    if checksum(before) != said {
         return Err(LinkError::Damaged);
     }
     if version != VERSION {
         return Err(LinkError::Unknown(version.to_owned()));
     }
-    let payload = &body[..body.len() - SUM_LEN];
+    let payload = &body[..body.len() - CHECKSUM_LEN];
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| LinkError::Damaged)?;
     Ok(Some(bytes))
 }
@@ -201,7 +201,7 @@ mod tests {
     #[test]
     fn an_unknown_version_is_told_apart_from_damage() {
         let text = "7.AAAA";
-        assert_eq!(decode(&format!("{text}{}", sum(text))), Err(LinkError::Unknown("7".into())));
+        assert_eq!(decode(&format!("{text}{}", checksum(text))), Err(LinkError::Unknown("7".into())));
         assert_eq!(decode("7.AAAAAAAAAA"), Err(LinkError::Damaged));
     }
 

@@ -7,7 +7,7 @@ use super::validate::{Code, InputError};
 
 /// Formats `value / unit` as a decimal, where `unit` is a power of ten. For example, 1500 with a unit of 1000 is `1.5`.
 #[must_use]
-pub fn shown(value: u32, unit: u32) -> String {
+pub fn format_decimal(value: u32, unit: u32) -> String {
     let (whole, rest) = (value / unit, value % unit);
     if rest == 0 {
         return whole.to_string();
@@ -35,7 +35,7 @@ pub fn ascii_number(text: &str) -> String {
 ///
 /// # Errors
 /// [`InputError`] for the field at `path`.
-pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
+pub fn parse_decimal(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
     let bad = || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
     let text = ascii_number(text.trim());
     let (whole, rest) = text.split_once('.').unwrap_or((&text, "0"));
@@ -58,9 +58,9 @@ mod tests {
     #[test]
     fn numbers_from_other_keyboards_are_accepted() {
         for text in ["１．５", "1。5", "1,5", "\u{661}\u{66b}\u{665}", "\u{3000}１.５"] {
-            assert_eq!(read("x", text, 1_000), Ok(1_500), "{text}");
+            assert_eq!(parse_decimal("x", text, 1_000), Ok(1_500), "{text}");
         }
-        assert!(read("x", "1,500", 1_000).is_err());
+        assert!(parse_decimal("x", "1,500", 1_000).is_err());
     }
 
     #[test]
@@ -68,15 +68,15 @@ mod tests {
         for (value, unit, text) in
             [(1_500, 1_000, "1.5"), (60_000, 1_000, "60"), (7, 1, "7"), (1, 1_000_000, "0.000001")]
         {
-            assert_eq!(shown(value, unit), text);
-            assert_eq!(read("x", text, unit), Ok(value));
+            assert_eq!(format_decimal(value, unit), text);
+            assert_eq!(parse_decimal("x", text, unit), Ok(value));
         }
     }
 
     #[test]
     fn what_is_no_number_names_its_field() {
         for text in ["", "-1", "1.", ".5", "1.2345", "1e3", "4294967296", "x"] {
-            assert_eq!(read("delay", text, 1_000).map_err(|error| error.path), Err("delay".into()), "{text}");
+            assert_eq!(parse_decimal("delay", text, 1_000).map_err(|error| error.path), Err("delay".into()), "{text}");
         }
     }
 }

@@ -2,23 +2,23 @@
 //! length. Storage, links and exports keep the original text.
 
 /// The maximum length of a displayed name, in characters.
-const NAME_SHOWN: usize = 16;
+const NAME_CHARS_MAX: usize = 16;
 
 /// Whether a character is invisible or changes the text direction. The zero-width joiner is excluded, because emoji
 /// sequences need it.
-fn is_unseen(letter: char) -> bool {
+fn is_invisible(letter: char) -> bool {
     letter.is_control()
         || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200c}' | '\u{200e}' | '\u{200f}')
         || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fffe}'..='\u{ffff}' | '\u{e0000}'..='\u{e007f}')
 }
 
 /// Whether a character is written from right to left.
-const fn is_leftward(letter: char) -> bool {
+const fn is_right_to_left(letter: char) -> bool {
     matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
 }
 
 /// Whether a character combines with the preceding one.
-const fn is_joined(letter: char) -> bool {
+const fn is_combining(letter: char) -> bool {
     matches!(letter, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f3fb}'..='\u{1f3ff}')
 }
 
@@ -27,11 +27,11 @@ const fn is_joined(letter: char) -> bool {
 #[must_use]
 pub fn plain(text: &str, max_chars: usize) -> String {
     let seen = text.chars().map(|letter| if letter.is_whitespace() { ' ' } else { letter });
-    let mut letters: Vec<char> = seen.filter(|&letter| !is_unseen(letter)).take(max_chars + 1).collect();
+    let mut letters: Vec<char> = seen.filter(|&letter| !is_invisible(letter)).take(max_chars + 1).collect();
     if letters.len() > max_chars {
         letters.truncate(max_chars);
         // Avoid truncating inside a combining or emoji sequence.
-        while letters.last().is_some_and(|&last| is_joined(last)) {
+        while letters.last().is_some_and(|&last| is_combining(last)) {
             letters.pop();
         }
         letters.pop();
@@ -39,7 +39,7 @@ pub fn plain(text: &str, max_chars: usize) -> String {
     }
     let text: String = letters.iter().collect();
     let text = text.trim();
-    if text.chars().any(is_leftward) { format!("\u{2068}{text}\u{2069}") } else { text.to_owned() }
+    if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.to_owned() }
 }
 
 /// The display names of the nodes. An unnamed node has an empty string.
@@ -47,7 +47,7 @@ pub fn plain(text: &str, max_chars: usize) -> String {
 pub fn plain_names(names: &[String]) -> Vec<String> {
     let mut shown: Vec<String> = Vec::new();
     for (index, name) in names.iter().enumerate() {
-        let mut name = plain(name, NAME_SHOWN);
+        let mut name = plain(name, NAME_CHARS_MAX);
         // Distinguish names that are equal after truncation.
         if !name.is_empty() && shown.contains(&name) {
             name = format!("{name} ({})", index + 1);
@@ -65,7 +65,7 @@ mod tests {
     fn honest_names_stay_as_they_are() {
         for name in ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "hasOwnProperty", "NaN", ""]
         {
-            assert_eq!(plain(name, NAME_SHOWN), name);
+            assert_eq!(plain(name, NAME_CHARS_MAX), name);
         }
     }
 

@@ -83,7 +83,7 @@ impl InputError {
     }
 }
 
-fn within(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputError> {
+fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputError> {
     if (low..=high).contains(&value) {
         Ok(())
     } else {
@@ -101,7 +101,7 @@ fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
             ),
         ));
     }
-    within(&format!("{path}.latency_max_us"), c.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
+    check_range(&format!("{path}.latency_max_us"), c.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
     if c.latency_min_us > c.latency_max_us {
         return Err(InputError::new(
             Code::Contradiction,
@@ -111,7 +111,7 @@ fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
     }
     for (name, value) in [("loss_ppm", c.loss_ppm), ("duplicate_ppm", c.duplicate_ppm), ("reorder_ppm", c.reorder_ppm)]
     {
-        within(&format!("{path}.{name}"), value.into(), 0, PPM.into())?;
+        check_range(&format!("{path}.{name}"), value.into(), 0, PPM.into())?;
     }
     Ok(())
 }
@@ -124,9 +124,9 @@ fn check_kraft(path: &str, k: &KRaftSettings) -> Result<(), InputError> {
         ("retry_backoff_ms", k.retry_backoff_ms),
         ("fetch_max_wait_ms", k.fetch_max_wait_ms),
     ] {
-        within(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
+        check_range(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
     }
-    within(&format!("{path}.election_backoff_max_ms"), k.election_backoff_max_ms.into(), 0, TIMEOUT_MS_MAX.into())
+    check_range(&format!("{path}.election_backoff_max_ms"), k.election_backoff_max_ms.into(), 0, TIMEOUT_MS_MAX.into())
 }
 
 /// The range of clock rates: from a tenth to ten times the global rate.
@@ -134,7 +134,7 @@ const RATE_PPM: (u32, u32) = (PPM / 10, PPM * 10);
 /// The highest group number of a partition. With group 0, there is one group for each letter of the alphabet.
 const GROUPS_MAX: u64 = 25;
 /// The minimum interval between a client's continuous writes: one millisecond.
-const EVERY_US_MIN: u32 = 1_000;
+const WRITE_INTERVAL_US_MIN: u32 = 1_000;
 
 /// Validates a command for a cluster of `replicas` nodes. Whether the cluster's state allows the command is checked
 /// when it is applied.
@@ -186,7 +186,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         EventName::Delivery { from, to, .. } => link(*from, *to),
         EventName::Client { client, .. } => client_exists("client", *client),
     };
-    let later = |field: &str, us: u32| within(&format!("{path}.{field}"), us.into(), 0, LATENCY_US_MAX.into());
+    let later = |field: &str, us: u32| check_range(&format!("{path}.{field}"), us.into(), 0, LATENCY_US_MAX.into());
     match command {
         Command::Crash { replica, .. }
         | Command::Restart { replica, .. }
@@ -207,15 +207,15 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         Command::Ask { replica, .. } => exists("replica", *replica),
         Command::Append { replica, count, .. } => {
             exists("replica", *replica)?;
-            within(&format!("{path}.count"), (*count).into(), 1, BATCH_ENTRIES as u64)
+            check_range(&format!("{path}.count"), (*count).into(), 1, BATCH_ENTRIES as u64)
         }
         Command::Shutdown { replica, timeout_ms } => {
             exists("replica", *replica)?;
-            within(&format!("{path}.timeout_ms"), (*timeout_ms).into(), 0, TIMEOUT_MS_MAX.into())
+            check_range(&format!("{path}.timeout_ms"), (*timeout_ms).into(), 0, TIMEOUT_MS_MAX.into())
         }
         Command::SetClock { replica, rate_ppm } => {
             exists("replica", *replica)?;
-            within(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM.0.into(), RATE_PPM.1.into())
+            check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM.0.into(), RATE_PPM.1.into())
         }
         Command::RunNow { event: name } => event(name),
         Command::PushBack { event: name, by_us } => {
@@ -247,7 +247,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         }
         Command::Partition { groups } => {
             groups.apart().try_for_each(|(id, _)| end("groups", id))?;
-            within(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
+            check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
         }
         Command::Heal | Command::NumberEntries => Ok(()),
         Command::SetTimeout { replica, after_us } => exists("replica", *replica).and(later("after_us", *after_us)),
@@ -257,9 +257,9 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         Command::Edit { replica, .. } => exists("replica", *replica),
         Command::AddClient { options } => {
             let path = format!("{path}.options");
-            within(&format!("{path}.timeout_ms"), options.timeout_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
-            within(&format!("{path}.backoff_ms"), options.backoff_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
-            within(&format!("{path}.attempts"), options.attempts.into(), 1, 100)
+            check_range(&format!("{path}.timeout_ms"), options.timeout_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
+            check_range(&format!("{path}.backoff_ms"), options.backoff_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
+            check_range(&format!("{path}.attempts"), options.attempts.into(), 1, 100)
         }
         Command::ClientRequest { client, .. } | Command::ClientRead { client, .. } => client_exists("client", *client),
         Command::SetRate { client, every_us } => {
@@ -267,7 +267,12 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             if *every_us == 0 {
                 return Ok(());
             }
-            within(&format!("{path}.every_us"), (*every_us).into(), EVERY_US_MIN.into(), LATENCY_US_MAX.into())
+            check_range(
+                &format!("{path}.every_us"),
+                (*every_us).into(),
+                WRITE_INTERVAL_US_MIN.into(),
+                LATENCY_US_MAX.into(),
+            )
         }
         Command::SetLink { link: on, conditions } => {
             if let Some((from, to)) = on {
@@ -280,15 +285,15 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
 
 fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
     for (name, value) in [("election_min_ms", c.election_min_ms), ("heartbeat_ms", c.heartbeat_ms)] {
-        within(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
+        check_range(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
     }
     let (min_ms, max_ms) = (c.election_min_ms, c.election_max_ms);
-    within(&format!("{path}.election_max_ms"), max_ms.into(), min_ms.into(), TIMEOUT_MS_MAX.into())?;
-    within(&format!("{path}.batch"), c.batch.into(), 1, BATCH_ENTRIES as u64)?;
-    within(&format!("{path}.snapshot_chunks"), c.snapshot_chunks.into(), 1, 16)?;
-    within(&format!("{path}.catch_up_rounds"), c.catch_up_rounds.into(), 1, 100)?;
-    within(&format!("{path}.lease_drift_percent"), c.lease_drift_percent.into(), 0, 100)?;
-    within(&format!("{path}.sessions_max"), c.sessions_max.into(), 1, 100)?;
+    check_range(&format!("{path}.election_max_ms"), max_ms.into(), min_ms.into(), TIMEOUT_MS_MAX.into())?;
+    check_range(&format!("{path}.batch"), c.batch.into(), 1, BATCH_ENTRIES as u64)?;
+    check_range(&format!("{path}.snapshot_chunks"), c.snapshot_chunks.into(), 1, 16)?;
+    check_range(&format!("{path}.catch_up_rounds"), c.catch_up_rounds.into(), 1, 100)?;
+    check_range(&format!("{path}.lease_drift_percent"), c.lease_drift_percent.into(), 0, 100)?;
+    check_range(&format!("{path}.sessions_max"), c.sessions_max.into(), 1, 100)?;
     if c.reads == Reads::Lease && !c.rules.check_quorum {
         return Err(InputError::new(
             Code::Contradiction,
@@ -321,8 +326,8 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
         }
     }
     let Some(quorum) = raft.off.quorum() else { return Ok(()) };
-    within("protocol.classic.quorum.election", quorum.election.into(), 1, replicas.into())?;
-    within("protocol.classic.quorum.commit", quorum.commit.into(), 1, replicas.into())?;
+    check_range("protocol.classic.quorum.election", quorum.election.into(), 1, replicas.into())?;
+    check_range("protocol.classic.quorum.commit", quorum.commit.into(), 1, replicas.into())?;
     if !raft.newcomers.is_empty() {
         return conflict(
             "quorum",
@@ -420,7 +425,7 @@ fn check_chapters(record: &Run) -> Result<(), InputError> {
     let mut before = 0;
     for (index, chapter) in record.chapters.iter().enumerate() {
         let path = format!("chapters[{index}]");
-        within(&format!("{path}.position"), chapter.position, before, POSITION_MAX)?;
+        check_range(&format!("{path}.position"), chapter.position, before, POSITION_MAX)?;
         before = chapter.position;
         check_text(&format!("{path}.text"), &chapter.text)?;
         if chapter.choices.len() == 1 {
@@ -515,7 +520,7 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
     if start.epoch < last {
         return error("epoch", format!("the epoch is lower than that of the last record ({last})"));
     }
-    within(&format!("{path}.epoch"), start.epoch.into(), 0, EPOCH_MAX.into())?;
+    check_range(&format!("{path}.epoch"), start.epoch.into(), 0, EPOCH_MAX.into())?;
     if start.epoch == 0 && (start.leader.is_some() || start.voted.is_some()) {
         return error("epoch", "epoch 0 cannot have a vote or a leader".into());
     }
@@ -533,7 +538,7 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
         return error("voted", "a follower cannot start with a vote for itself".into());
     }
     if let Some(high_watermark) = start.high_watermark {
-        within(&format!("{path}.high_watermark"), high_watermark, 0, start.log.len() as u64)?;
+        check_range(&format!("{path}.high_watermark"), high_watermark, 0, start.log.len() as u64)?;
         if start.leader == Some(id) {
             return error(
                 "high_watermark",
@@ -545,7 +550,7 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
 }
 
 fn check_duration(path: &str, duration_us: u32) -> Result<(), InputError> {
-    within(path, duration_us.into(), 0, u64::from(TIMEOUT_MS_MAX) * 1_000)
+    check_range(path, duration_us.into(), 0, u64::from(TIMEOUT_MS_MAX) * 1_000)
 }
 
 fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
@@ -587,20 +592,20 @@ impl Run {
 
 fn check_run(record: &Run) -> Result<(), InputError> {
     check_text("title", &record.title)?;
-    within("replicas", record.replicas.into(), 1, REPLICAS_MAX.into())?;
+    check_range("replicas", record.replicas.into(), 1, REPLICAS_MAX.into())?;
     check_links("links", &record.links)?;
     let age_ms = record.client.poll_state_max_age_ms;
-    within("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
+    check_range("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
     check_duration("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
     check_durations("disk", record.extensions.disk.durations)?;
-    within("reserve_nodes", record.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
+    check_range("reserve_nodes", record.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
     let capacity = record.extensions.capacity(record.replicas);
     check_names(record)?;
     check_protocol(record)?;
     check_starts(record)?;
-    within("view.position", record.position, 0, POSITION_MAX)?;
-    within("view.playhead_us", record.playhead_us, 0, AT_US_MAX)?;
-    within("view.tasks", record.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
+    check_range("view.position", record.position, 0, POSITION_MAX)?;
+    check_range("view.playhead_us", record.playhead_us, 0, AT_US_MAX)?;
+    check_range("view.tasks", record.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
     if record.commands.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
@@ -611,9 +616,9 @@ fn check_run(record: &Run) -> Result<(), InputError> {
         if placed.step < at_least || placed.at_us < before.1 {
             return Err(InputError::new(Code::Contradiction, path, "commands must be in chronological order"));
         }
-        within(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
-        within(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
-        within(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
+        check_range(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
+        check_range(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
+        check_range(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
         before = (placed.step, placed.at_us);
         validate_action(&format!("{path}.command"), &placed.command, capacity)?;
     }
@@ -623,7 +628,7 @@ fn check_run(record: &Run) -> Result<(), InputError> {
     check_chapters(record)?;
     for (index, plan) in record.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
-        within(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
+        check_range(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
         validate_action(&format!("{path}.command"), &plan.command, capacity)?;
     }
     Ok(())

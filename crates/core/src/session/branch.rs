@@ -39,7 +39,7 @@ pub struct Fork<C = Command> {
 
 /// The id and the name of a branch, and where it began.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Head {
+pub(super) struct BranchHeader {
     pub(super) id: u32,
     pub(super) name: String,
     pub(super) fork: Option<Fork<Action>>,
@@ -48,7 +48,7 @@ pub(super) struct Head {
 /// A branch that is not the current one, as it was left.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
-    pub(super) head: Head,
+    pub(super) head: BranchHeader,
     pub(super) history: History,
     pub(super) playhead_us: u64,
 }
@@ -82,7 +82,7 @@ impl Fork<Action> {
 
 /// An undo or redo entry: an edit and the state to restore.
 #[derive(Clone, Debug)]
-pub(super) struct Kept {
+pub(super) struct UndoState {
     pub(super) edit: Edit,
     pub(super) line: Rc<Branch>,
     pub(super) others: Vec<Rc<Branch>>,

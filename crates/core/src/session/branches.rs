@@ -9,7 +9,9 @@
 //! Branch ids are never reused. The current branch is never in `others`.
 
 use super::Session;
-use super::branch::{ActError, BRANCHES_MAX, Branch, BranchView, Edit, Fork, Head, Kept, NAME_MAX, UNDO_MAX};
+use super::branch::{
+    ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Edit, Fork, NAME_MAX, UNDO_MAX, UndoState,
+};
 use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_action};
 use crate::sim::{Action, Command, History, Placed, Plan};
 use std::rc::Rc;
@@ -25,7 +27,7 @@ impl Session {
     /// Discards the recorded steps and actions after the current position.
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
-        self.recent.cut(self.begun());
+        self.recent.truncate_after(self.begun());
     }
 
     /// Discards all other branches, and the undo and redo history.
@@ -35,23 +37,24 @@ impl Session {
         self.redo.clear();
     }
 
-    fn line(&self) -> Branch {
+    fn current_branch_state(&self) -> Branch {
         Branch { head: self.head.clone(), history: self.history.clone(), playhead_us: self.playhead_us }
     }
 
     /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
-    fn keep(&mut self, edit: Edit, line: Rc<Branch>) {
+    fn push_undo(&mut self, edit: Edit, line: Rc<Branch>) {
         self.redo.clear();
         if self.undo.len() == UNDO_MAX {
             self.undo.remove(0);
         }
-        self.undo.push(Kept { edit, line, others: self.others.clone() });
+        self.undo.push(UndoState { edit, line, others: self.others.clone() });
     }
 
     fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Action) {
         let from = self.head.id;
         self.others.insert(self.others.partition_point(|branch| branch.head.id < from), line);
-        self.head = Head { id: self.branched, name: String::new(), fork: Some(Fork { from, step, at_us, command }) };
+        self.head =
+            BranchHeader { id: self.branched, name: String::new(), fork: Some(Fork { from, step, at_us, command }) };
         self.branched += 1;
     }
 
@@ -75,10 +78,10 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us) = (self.position(), self.playhead_us);
-        let line = Rc::new(self.line());
+        let line = Rc::new(self.current_branch_state());
         let before = Arc::new(self.sim().clone());
-        self.act_without_undo(command)?;
-        self.keep(Edit::of(command, Edit::Act), Rc::clone(&line));
+        self.perform_without_undo(command)?;
+        self.push_undo(Edit::of(command, Edit::Act), Rc::clone(&line));
         if forks {
             self.fork(line, step, at_us, command);
         }
@@ -89,14 +92,14 @@ impl Session {
     /// Runs a validated command at the playhead and discards the history after it. It does not copy the history, so its
     /// cost does not grow with the number of commands.
     #[doc(hidden)]
-    pub fn act_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
+    pub fn perform_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
         let (step, tasks) = (self.position(), self.sim().tasks_into());
         self.history.perform(Placed { tasks, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
-        self.recent.cut(step + u64::from(tasks > 0));
-        self.take_in();
+        self.recent.truncate_after(step + u64::from(tasks > 0));
+        self.retain_last_trace();
         Ok(())
     }
 
@@ -129,13 +132,13 @@ impl Session {
         if self.others.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.line()));
+        let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.current_branch_state()));
         let first = continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
-        self.keep(Edit::Search, Rc::clone(&line));
+        self.push_undo(Edit::Search, Rc::clone(&line));
         self.fork(line, step, at_us, first.unwrap_or(Command::Heal.into()));
         (self.head.name, self.head.fork) = (name, first.and(self.head.fork));
         self.history = continuation.history;
-        self.recent.cut(step);
+        self.recent.truncate_after(step);
         self.seek(step);
         self.look_back();
         self.set_playhead(at_us);
@@ -163,8 +166,8 @@ impl Session {
 
     /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
-        let line = Rc::new(self.line());
-        self.keep(Edit::Search, line);
+        let line = Rc::new(self.current_branch_state());
+        self.push_undo(Edit::Search, line);
     }
 
     /// Performs several actions at the playhead. They are undone as one.
@@ -178,7 +181,7 @@ impl Session {
             for &command in rest {
                 validate_action("command", &command, session.sim().capacity())?;
                 let before = Arc::new(session.sim().clone());
-                session.act_without_undo(command)?;
+                session.perform_without_undo(command)?;
                 session.before = Some(before);
             }
             if let (Some(kept), Some(&last)) = (session.undo.last_mut(), rest.last()) {
@@ -210,21 +213,21 @@ impl Session {
         if forks && self.others.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let line = Rc::new(self.line());
+        let line = Rc::new(self.current_branch_state());
         self.history.schedule(plan);
-        self.keep(Edit::of(plan.command, Edit::Plan), Rc::clone(&line));
+        self.push_undo(Edit::of(plan.command, Edit::Plan), Rc::clone(&line));
         if forks {
             let (step, at_us) = (self.position(), self.playhead_us);
             self.fork(line, step, at_us, plan.command);
         }
-        self.recent.cut(self.begun());
+        self.recent.truncate_after(self.begun());
         Ok(())
     }
 
     /// Cancels a scheduled action.
     pub fn unschedule(&mut self, plan: Plan<Action>) {
-        let line = Rc::new(self.line());
-        self.keep(Edit::of(plan.command, Edit::Plan), line);
+        let line = Rc::new(self.current_branch_state());
+        self.push_undo(Edit::of(plan.command, Edit::Plan), line);
         self.history.unschedule(plan);
     }
 
@@ -241,14 +244,18 @@ impl Session {
     }
 
     /// Restores a saved state, and returns the state that it replaces.
-    fn restore(&mut self, kept: Kept) -> Kept {
-        let Kept { edit, line, others } = kept;
-        let here = Kept { edit, line: Rc::new(self.line()), others: std::mem::replace(&mut self.others, others) };
-        self.open_line(&line);
+    fn restore(&mut self, kept: UndoState) -> UndoState {
+        let UndoState { edit, line, others } = kept;
+        let here = UndoState {
+            edit,
+            line: Rc::new(self.current_branch_state()),
+            others: std::mem::replace(&mut self.others, others),
+        };
+        self.load_branch(&line);
         here
     }
 
-    fn open_line(&mut self, line: &Branch) {
+    fn load_branch(&mut self, line: &Branch) {
         self.head = line.head.clone();
         self.history = line.history.clone();
         self.playhead_us = line.playhead_us;
@@ -276,7 +283,7 @@ impl Session {
     /// All branches in order of id, including the current one.
     #[must_use]
     pub fn branches(&self) -> Vec<BranchView> {
-        let view = |head: &Head, history: &History, is_current| BranchView {
+        let view = |head: &BranchHeader, history: &History, is_current| BranchView {
             id: head.id,
             name: head.name.clone(),
             fork: head.fork.and_then(Fork::as_command),
@@ -316,10 +323,10 @@ impl Session {
             return false;
         };
         let line = self.others.remove(place);
-        let left = Rc::new(self.line());
+        let left = Rc::new(self.current_branch_state());
         let after = self.others.iter().position(|branch| branch.head.id > left.head.id).unwrap_or(self.others.len());
         self.others.insert(after, left);
-        self.open_line(&line);
+        self.load_branch(&line);
         true
     }
 
@@ -328,7 +335,7 @@ impl Session {
     pub fn beside(&self, id: u32) -> Option<Self> {
         let line = self.others.iter().find(|branch| branch.head.id == id)?;
         let mut other = Self { others: Vec::new(), undo: Vec::new(), redo: Vec::new(), ..self.clone() };
-        other.open_line(line);
+        other.load_branch(line);
         Some(other)
     }
 
@@ -338,12 +345,12 @@ impl Session {
         while name.len() > NAME_MAX {
             name.pop();
         }
-        let line = Rc::new(self.line());
+        let line = Rc::new(self.current_branch_state());
         if id == self.head.id {
-            self.keep(Edit::Name(id), line);
+            self.push_undo(Edit::Name(id), line);
             self.head.name = name;
         } else if let Some(place) = self.others.iter().position(|branch| branch.head.id == id) {
-            self.keep(Edit::Name(id), line);
+            self.push_undo(Edit::Name(id), line);
             let mut branch = Branch::clone(&self.others[place]);
             branch.head.name = name;
             self.others[place] = Rc::new(branch);
@@ -353,8 +360,8 @@ impl Session {
     /// Removes a branch, unless it is the current one.
     pub fn remove(&mut self, id: u32) {
         if self.others.iter().any(|branch| branch.head.id == id) {
-            let line = Rc::new(self.line());
-            self.keep(Edit::Remove(id), line);
+            let line = Rc::new(self.current_branch_state());
+            self.push_undo(Edit::Remove(id), line);
             self.others.retain(|branch| branch.head.id != id);
         }
     }

@@ -2,7 +2,7 @@
 //! until one holds.
 
 use super::{Jump, Session};
-use crate::explain::{Because, Question, ask, has_quorum, reach};
+use crate::explain::{Question, QuestionAnswer, ask, has_quorum, reach};
 use crate::raft::{NoteCategory, Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::scenario::v1::Big;
 use crate::sim::{Mark, MarkKind, RequestResult, TraceEvent, TraceEventKind, fate};
@@ -196,7 +196,7 @@ impl Session {
             Condition::CanWin { node } => any(node, &|id| {
                 matches!(
                     ask(sim, self.playhead_us(), [], Question::WhyNotElected { replica: id }),
-                    Because::Nothing | Because::Leads
+                    QuestionAnswer::Nothing | QuestionAnswer::Leads
                 )
             }),
             Condition::NoMajority => {
@@ -242,13 +242,15 @@ impl Session {
             Condition::Term { node, from } => any(node, &|id| sim.status(id).is_some_and(|it| it.epoch >= from)),
             Condition::Gap { from_ms } => self.gap_ms().is_some_and(|gap_ms| gap_ms >= from_ms),
             Condition::Broken => !sim.violations().is_empty(),
-            Condition::Elected(count) => news().filter(|mark| Jump::Election.is_mark(mark)).count() == count as usize,
+            Condition::Elected(count) => {
+                news().filter(|mark| Jump::Election.matches_mark(mark)).count() == count as usize
+            }
             Condition::Restarted => sim.ids().all(|id| {
                 sim.replica(id).is_some() && news().any(|mark| mark.replica == id && mark.what == MarkKind::Stopped)
             }),
             Condition::NothingLeft => self.next_due_us() == crate::executor::NEVER,
             Condition::Next(jump) => {
-                news().any(|mark| jump.is_mark(mark)) || self.position() > since && jump.is_now(self)
+                news().any(|mark| jump.matches_mark(mark)) || self.position() > since && jump.matches_last_step(self)
             }
         }
     }
@@ -288,7 +290,7 @@ impl Session {
     fn gap_ms(&self) -> Option<u64> {
         let here = self.position();
         let marks = self.marks();
-        let leads = |mark: &&Mark| Jump::Election.is_mark(mark);
+        let leads = |mark: &&Mark| Jump::Election.matches_mark(mark);
         let last = marks.iter().rev().skip_while(|mark| mark.step > here).find(leads)?;
         let before = marks.iter().take_while(|mark| mark.step < last.step).filter(leads).last()?;
         let ends = |mark: &&Mark| {

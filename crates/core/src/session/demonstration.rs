@@ -3,7 +3,7 @@
 
 use super::Session;
 use super::driver::{Budget, Driver, in_flight, is_working};
-use crate::explain::{Because, holders, is_loyal_until_timer, prospect, stored_log};
+use crate::explain::{QuestionAnswer, holders, prospect, rejects_until_timer_fires, stored_log};
 use crate::raft::{Entry, Payload, Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, MarkKind, NextEvent, PPM, Sim};
 
@@ -68,7 +68,7 @@ impl Campaign {
         let node = self.node;
         let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).after;
         for voter in waiting(self.run.sim()).iter() {
-            if is_loyal_until_timer(self.run.sim(), voter, node) && self.run.time_out(voter) {
+            if rejects_until_timer_fires(self.run.sim(), voter, node) && self.run.time_out(voter) {
                 self.run.drop_where(|(from, ..)| from == voter);
             }
         }
@@ -189,7 +189,7 @@ impl Session {
             campaign.remove_obstacles(is_thorough);
             if !campaign.leads() {
                 let because = prospect(campaign.run.sim(), campaign.run.playhead_us(), node).because;
-                if matches!(because, Because::LogBehind { .. } | Because::IsObserver) {
+                if matches!(because, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
                     return None;
                 }
                 campaign.elect(ELECTIONS_MAX, false);
@@ -210,7 +210,7 @@ impl Session {
     pub fn demonstrate(&self, demonstration: Demonstration) -> Option<Self> {
         match demonstration {
             Demonstration::Election(node) => {
-                let wins = prospect(self.sim(), self.playhead_us(), node).because == Because::Nothing;
+                let wins = prospect(self.sim(), self.playhead_us(), node).because == QuestionAnswer::Nothing;
                 [(false, false), (true, false), (true, true)].into_iter().find_map(|(is_instant, is_undisturbed)| {
                     let mut campaign = Campaign { run: self.detached(), node, is_undisturbed };
                     if is_undisturbed {

@@ -10,7 +10,7 @@ use crate::sim::{Command, EventName, FlightName, NextEvent, Sim};
 pub(crate) struct Budget(pub u64);
 
 impl Budget {
-    pub const fn has_room_after(self, events: u64) -> bool {
+    pub const fn allows_more_after(self, events: u64) -> bool {
         events < self.0
     }
 }
@@ -84,7 +84,7 @@ impl Driver for Session {
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        self.act_without_undo(command).is_ok()
+        self.perform_without_undo(command).is_ok()
     }
 
     fn step(&mut self) -> bool {

@@ -52,8 +52,8 @@ use crate::sim::{
     Action, Command, CommandError, Digests, ExtendedEvent, History, Mark, Placed, Plan, SendOutcome, Sim, SimSettings,
     StepTrace, TraceEvent, TraceEventKind,
 };
-use branch::{Branch, Kept};
-use recent::Recent;
+use branch::{Branch, UndoState};
+use recent::RecentTraces;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -84,15 +84,15 @@ pub struct Session {
     lost: Vec<LostFlight>,
     last_trace: Vec<TraceEvent>,
     last_extended: Vec<ExtendedEvent>,
-    recent: Recent,
+    recent: RecentTraces,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
     /// The id, the name and the origin of the current branch.
-    head: branch::Head,
+    head: branch::BranchHeader,
     /// The other branches.
     others: Vec<Rc<Branch>>,
-    undo: Vec<Kept>,
-    redo: Vec<Kept>,
+    undo: Vec<UndoState>,
+    redo: Vec<UndoState>,
     /// The number of branches created so far, which is also the id of the next one.
     branched: u32,
     difference: Option<Difference>,
@@ -100,7 +100,7 @@ pub struct Session {
 
 /// The initial disk of a replica. Each record of its log is a separate batch, and its value is its index in the log,
 /// counted from 1.
-fn disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
+fn initial_disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
     let mut log = Log::default();
     for (offset, &epoch) in (0..).zip(&start.log) {
         log.append_batch(epoch, &[Payload::Set { key: 0, value: offset + 1 }]);
@@ -121,12 +121,12 @@ fn sim_settings(record: &Run) -> SimSettings {
         links: record.links,
         client: record.client,
         protocol: record.protocol.clone(),
-        disks: record.starts.iter().map(|start| disk(&record.protocol, start)).collect(),
+        disks: record.starts.iter().map(|start| initial_disk(&record.protocol, start)).collect(),
     }
 }
 
 /// The history of a run at its start.
-fn start(run: &Run) -> History {
+fn initial_history(run: &Run) -> History {
     let sim = Sim::with_extensions(sim_settings(run), run.extensions.clone());
     History::starting_from(sim, run.commands.clone(), run.plans.clone())
 }
@@ -170,12 +170,12 @@ impl Session {
     #[must_use]
     pub fn newcomer() -> Self {
         let record = Run::newcomer();
-        let history = start(&record);
-        Self::at(record, history)
+        let history = initial_history(&record);
+        Self::from_history(record, history)
     }
 
     /// Creates a session at the current position of a history.
-    fn at(record: Run, history: History) -> Self {
+    fn from_history(record: Run, history: History) -> Self {
         let now_us = history.now().now_us();
         let playhead_us = record.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
         let mut session = Self {
@@ -187,9 +187,9 @@ impl Session {
             lost: Vec::new(),
             last_trace: Vec::new(),
             last_extended: Vec::new(),
-            recent: Recent::default(),
+            recent: RecentTraces::default(),
             before: None,
-            head: branch::Head::default(),
+            head: branch::BranchHeader::default(),
             others: Vec::new(),
             undo: Vec::new(),
             redo: Vec::new(),
@@ -381,7 +381,7 @@ impl Session {
     pub fn seek_time(&mut self, at_us: u64) {
         let _ = self.history.seek_time(at_us);
         self.playhead_us = self.sim().now_us();
-        self.look_around();
+        self.refresh_traces();
         self.set_playhead(at_us);
     }
 
@@ -432,20 +432,20 @@ impl Session {
     /// Runs the next step. Returns false if nothing is pending or the run [is full](Self::is_full).
     pub fn step(&mut self) -> bool {
         self.before = None;
-        self.go_on(History::step)
+        self.advance_with(History::step)
     }
 
     /// Like [`step`](Self::step), but also saves a copy of the cluster for [`before`](Self::before).
     pub fn step_and_look(&mut self) -> bool {
         self.before = Some(Arc::new(self.sim().clone()));
-        self.go_on(History::step)
+        self.advance_with(History::step)
     }
 
     /// Runs one executor task of the next step. Returns false if nothing is pending or the run [is
     /// full](Self::is_full).
     pub fn step_task(&mut self) -> bool {
         self.before = Some(Arc::new(self.sim().clone()));
-        self.go_on(History::step_task)
+        self.advance_with(History::step_task)
     }
 
     /// Runs the next step without retaining its trace for display, which makes long runs a third faster. Call
@@ -457,14 +457,14 @@ impl Session {
         has_stepped
     }
 
-    fn go_on(&mut self, go: impl FnOnce(&mut History) -> Result<bool, CommandError>) -> bool {
+    fn advance_with(&mut self, go: impl FnOnce(&mut History) -> Result<bool, CommandError>) -> bool {
         if self.is_full() || !go(&mut self.history).unwrap_or(false) {
             return false;
         }
         self.playhead_us = self.sim().now_us();
         let now_us = self.playhead_us;
         self.lost.retain(|lost| lost.at_us > now_us);
-        self.take_in();
+        self.retain_last_trace();
         true
     }
 
@@ -475,7 +475,7 @@ impl Session {
     }
 
     /// Retains the trace of the last step for display.
-    fn take_in(&mut self) {
+    fn retain_last_trace(&mut self) {
         self.copy_last_trace();
         collect_lost(&mut self.lost, &self.last_trace);
         self.recent.put(self.begun(), self.history.now().last_trace());
@@ -490,7 +490,7 @@ impl Session {
     pub fn seek_task(&mut self, step: u64, tasks: u32) {
         let _ = self.history.seek(step, tasks);
         self.playhead_us = self.sim().now_us();
-        self.look_around();
+        self.refresh_traces();
     }
 
     /// Moves back by one step, or to the start of the current step if it is incomplete.
@@ -500,9 +500,9 @@ impl Session {
 
     /// Updates the traces, the lost messages and the previous state for this position. It replays the surrounding steps
     /// only if their traces are not retained.
-    fn look_around(&mut self) {
+    fn refresh_traces(&mut self) {
         let here = self.position();
-        if self.is_open() || !self.recent.covers(here.saturating_sub(LOST_STEPS), here) {
+        if self.is_open() || !self.recent.covers(here.saturating_sub(LOST_MESSAGE_WINDOW_STEPS), here) {
             self.look_back();
             return;
         }
@@ -510,7 +510,7 @@ impl Session {
         let before = self.history.before().filter(|before| before.steps() + 1 == here);
         self.before = before.cloned().or_else(|| self.after_step(here.checked_sub(1)?)).map(Arc::new);
         self.lost.clear();
-        let near = self.recent.iter().filter(|&(step, _)| step + LOST_STEPS > here && step <= here);
+        let near = self.recent.iter().filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > here && step <= here);
         for (_, trace) in near {
             collect_lost(&mut self.lost, trace.events);
         }
@@ -524,13 +524,13 @@ impl Session {
         let here = self.position();
         let now_us = self.sim().now_us();
         let mut lost = Vec::new();
-        let mut recent = Recent::default();
+        let mut recent = RecentTraces::default();
         let mut before = None;
         let is_open = self.is_open();
-        let last = if is_open { here } else { self.length().min(here + LOOK_AHEAD) };
-        self.history.visit(here.saturating_sub(LOOK_BACK), last, |sim, trace| {
+        let last = if is_open { here } else { self.length().min(here + REPLAY_STEPS_AFTER) };
+        self.history.visit(here.saturating_sub(REPLAY_STEPS_BEFORE), last, |sim, trace| {
             let step = sim.steps();
-            if step + LOST_STEPS > here && step <= here {
+            if step + LOST_MESSAGE_WINDOW_STEPS > here && step <= here {
                 collect_lost(&mut lost, trace);
             }
             if step + u64::from(!is_open) == here {
@@ -544,7 +544,7 @@ impl Session {
         self.before = before;
         self.lost = lost;
         if is_open {
-            self.take_in();
+            self.retain_last_trace();
         } else {
             self.copy_last_trace();
         }
@@ -554,10 +554,10 @@ impl Session {
 
 /// The number of past steps that are searched for lost messages. No cluster takes this many steps while one message is
 /// in flight.
-const LOST_STEPS: u64 = 200;
+const LOST_MESSAGE_WINDOW_STEPS: u64 = 200;
 /// The number of steps that are replayed for display before the current position, and after it if they are recorded.
-const LOOK_BACK: u64 = 800;
-const LOOK_AHEAD: u64 = 200;
+const REPLAY_STEPS_BEFORE: u64 = 800;
+const REPLAY_STEPS_AFTER: u64 = 200;
 
 fn collect_lost(lost: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
     for event in trace {

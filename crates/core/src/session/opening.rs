@@ -6,7 +6,7 @@
 //! file omits `behaviour`, it is replayed under the other rules too, and the best match is opened.
 
 use super::preview::Migration;
-use super::{Session, sim_settings, start};
+use super::{Session, initial_history, sim_settings};
 use crate::scenario::{Code, InputError, Run};
 use crate::sim::{CommandError, History};
 
@@ -54,7 +54,7 @@ impl Opening {
     pub fn of(record: Run) -> Result<Self, InputError> {
         record.validate()?;
         let (record, fallbacks) = record.into_candidates();
-        let history = start(&record);
+        let history = initial_history(&record);
         let last = record.commands.last().map_or(0, |placed| placed.step + 1);
         Ok(Self { record, history, last, phase: Phase::Replaying, fallbacks })
     }
@@ -104,7 +104,7 @@ impl Opening {
                     return Ok(false);
                 }
                 let (migration, outcome) = (Migration::clone(migration), outcome.clone());
-                self.choose(migration, outcome)?;
+                self.choose_migration(migration, outcome)?;
             }
             &mut Phase::Migrated(difference) => {
                 if !self.replay(most)? {
@@ -144,7 +144,11 @@ impl Opening {
     }
 
     /// Continues with the migrated record if the recorded digests fit the preview release better than this one.
-    fn choose(&mut self, migration: Migration, outcome: Result<Difference, InputError>) -> Result<(), InputError> {
+    fn choose_migration(
+        &mut self,
+        migration: Migration,
+        outcome: Result<Difference, InputError>,
+    ) -> Result<(), InputError> {
         let count = self.record.commands.len();
         let reached = self.record.commands.partition_point(|placed| placed.step < self.history.end());
         let mismatch = self.first_mismatch();
@@ -176,7 +180,7 @@ impl Opening {
         let now = self.history.now().steps();
         if now < next {
             if now < self.last {
-                return Err(self.cannot(CommandError::NoSuchEvent));
+                return Err(self.command_error(CommandError::NoSuchEvent));
             }
             return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before that position"));
         }
@@ -196,7 +200,7 @@ impl Opening {
     /// As with [`go_on`](Self::go_on).
     pub fn finish(mut self) -> Result<Session, InputError> {
         while !self.go_on(u64::MAX)? {}
-        let mut session = Session::at(self.record, self.history);
+        let mut session = Session::from_history(self.record, self.history);
         if let Phase::Done(difference) = self.phase {
             session.difference = difference;
         }
@@ -217,11 +221,11 @@ impl Opening {
     }
 
     fn seek(&mut self, step: u64, tasks: u32) -> Result<(), InputError> {
-        self.history.seek(step, tasks).map_err(|why| self.cannot(why))
+        self.history.seek(step, tasks).map_err(|why| self.command_error(why))
     }
 
     /// The error for the next command, which cannot be applied.
-    fn cannot(&self, why: CommandError) -> InputError {
+    fn command_error(&self, why: CommandError) -> InputError {
         let next = self.history.next_action();
         let index = next.and_then(|next| self.history.actions().iter().position(|&known| known == next)).unwrap_or(0);
         InputError::new(Code::CannotBeDone, format!("commands[{index}]"), why.to_string())

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 /// The number of trace events to retain. At twice this number, the oldest steps are dropped until at most this many
 /// remain.
-const RECENT_MAX: usize = 8_000;
+const TRACE_EVENTS_MAX: usize = 8_000;
 
 /// The traces of the steps around the current position, concatenated in one list.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Recent {
+pub(super) struct RecentTraces {
     lines: Vec<TraceEvent>,
     /// The position after each step, and the index of its first event in `lines`.
     steps: Vec<(u64, usize)>,
@@ -16,7 +16,7 @@ pub(super) struct Recent {
     extended: BTreeMap<u64, Vec<ExtendedEvent>>,
 }
 
-impl Recent {
+impl RecentTraces {
     /// Stores the trace of a step, which may be incomplete. A step before the last stored one is already known, and is
     /// ignored.
     pub(super) fn put(&mut self, step: u64, trace: StepTrace<'_>) {
@@ -38,8 +38,8 @@ impl Recent {
                 return;
             }
         }
-        if self.lines.len() >= 2 * RECENT_MAX {
-            let kept = self.steps.partition_point(|&(_, start)| start < self.lines.len() - RECENT_MAX);
+        if self.lines.len() >= 2 * TRACE_EVENTS_MAX {
+            let kept = self.steps.partition_point(|&(_, start)| start < self.lines.len() - TRACE_EVENTS_MAX);
             let from = self.steps.get(kept).map_or(self.lines.len(), |&(_, start)| start);
             self.steps.drain(..kept);
             self.extended = self.extended.split_off(&self.steps.first().map_or(step, |&(first, _)| first));
@@ -60,7 +60,7 @@ impl Recent {
     }
 
     /// Discards the traces of the steps after a position.
-    pub(super) fn cut(&mut self, step: u64) {
+    pub(super) fn truncate_after(&mut self, step: u64) {
         let kept = self.steps.partition_point(|&(last, _)| last <= step);
         if let Some(&(_, start)) = self.steps.get(kept) {
             self.lines.truncate(start);

@@ -2,7 +2,7 @@
 //! not saved.
 
 use super::Session;
-use super::branch::{Branch, Fork, Head};
+use super::branch::{Branch, BranchHeader, Fork};
 use crate::scenario::Run;
 use crate::sim::{Action, History};
 use std::iter;
@@ -31,7 +31,7 @@ impl Session {
     /// All branches, the current one first.
     #[doc(hidden)]
     pub fn save_branches(&self) -> Vec<SavedBranch> {
-        let save = |head: &Head, history: &History, playhead_us| SavedBranch {
+        let save = |head: &BranchHeader, history: &History, playhead_us| SavedBranch {
             id: head.id,
             name: head.name.clone(),
             fork: head.fork,
@@ -45,7 +45,7 @@ impl Session {
     /// Gives a session that was replayed from `saved.run` the id, name and origin of that branch.
     #[doc(hidden)]
     pub fn into_branch(mut self, saved: &SavedBranch) -> Self {
-        self.head = Head { id: saved.id, name: saved.name.clone(), fork: saved.fork };
+        self.head = BranchHeader { id: saved.id, name: saved.name.clone(), fork: saved.fork };
         self.branched = saved.id + 1;
         self
     }

@@ -39,7 +39,7 @@ pub enum Search {
 }
 
 impl Jump {
-    pub(super) fn is_mark(self, mark: &Mark) -> bool {
+    pub(super) fn matches_mark(self, mark: &Mark) -> bool {
         match self {
             Self::RoleChange => matches!(mark.what, MarkKind::Became { .. }),
             Self::Election => matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }),
@@ -50,7 +50,7 @@ impl Jump {
     }
 
     /// Whether the last step delivered a message or fired a timer. These events are too frequent to have marks.
-    pub(super) fn is_now(self, session: &Session) -> bool {
+    pub(super) fn matches_last_step(self, session: &Session) -> bool {
         session.last_step().iter().any(|event| {
             matches!(
                 (self, event.what),
@@ -107,6 +107,6 @@ impl Session {
         let here = self.position();
         let marks = self.marks();
         let before = &marks[..marks.partition_point(|mark| mark.step < here)];
-        before.iter().rev().find(|mark| jump.is_mark(mark)).map(|mark| mark.step)
+        before.iter().rev().find(|mark| jump.matches_mark(mark)).map(|mark| mark.step)
     }
 }

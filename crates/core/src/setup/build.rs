@@ -76,7 +76,7 @@ fn initial_record(table: &Table, state: &State) -> Run {
     if record.names.iter().all(String::is_empty) {
         record.names.clear();
     }
-    record.protocol.set_non_voters(state.those(|node| node.role == Role::Spare));
+    record.protocol.set_non_voters(state.nodes_where(|node| node.role == Role::Spare));
     record.at_start(record.seed)
 }
 
@@ -91,10 +91,10 @@ pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
     let sides: std::collections::BTreeSet<_> = state.nodes.iter().map(|node| node.side).collect();
     let mut groups = Groups::default();
     for (group, side) in (0..).zip(sides) {
-        state.those(|node| node.side == side).iter().for_each(|id| groups.put(id, group));
+        state.nodes_where(|node| node.side == side).iter().for_each(|id| groups.put(id, group));
     }
     let crashes = state
-        .those(|node| node.role == Role::Crashed)
+        .nodes_where(|node| node.role == Role::Crashed)
         .iter()
         .map(|replica| Command::Crash { replica, keep_unflushed: true });
     links.chain((groups.last() > 0).then_some(Command::Partition { groups })).chain(crashes).collect()
@@ -117,7 +117,7 @@ fn roles(state: &State) -> Vec<Command> {
 }
 
 fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> Result<(), Finding> {
-    let applied = commands.into_iter().try_for_each(|command| session.act_without_undo(command));
+    let applied = commands.into_iter().try_for_each(|command| session.perform_without_undo(command));
     applied
         .map_err(|error| Problem::Invalid(InputError::new(Code::CannotBeDone, "rows", error.to_string())).at(Cell::All))
 }

@@ -7,7 +7,7 @@ use super::table::{Column, Role, Row, Table};
 use crate::explain::{entry_on, stored_log};
 use crate::raft::{Family, Payload, Replica, ReplicaId, RoleKind};
 use crate::scenario::Run;
-use crate::scenario::number::shown;
+use crate::scenario::number::format_decimal;
 use crate::session::Session;
 use crate::sim::{Action, Command, LinkConditions, Placed, Sim};
 
@@ -122,8 +122,9 @@ fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
         set(Column::Match, peer.matched.filter(|&index| index > 0));
     }
     set(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
-    row.set(Column::Timeout, timeout_us(session, id).map(|us| shown(us, 1_000)).unwrap_or_default());
-    let latency = |it: LinkConditions| match [it.latency_min_us, it.latency_max_us].map(|us| shown(us, 1_000)) {
+    row.set(Column::Timeout, timeout_us(session, id).map(|us| format_decimal(us, 1_000)).unwrap_or_default());
+    let latency = |it: LinkConditions| match [it.latency_min_us, it.latency_max_us].map(|us| format_decimal(us, 1_000))
+    {
         [min, max] if min == max => min,
         both => both.join("-"),
     };

@@ -116,7 +116,7 @@ fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
         let (own, theirs) = (it.before(term), other.before(term));
         theirs.starts_with(own) && (theirs.len() > own.len() || other.id < it.id)
     };
-    state.those(|it| is_ahead(it) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, it)))
+    state.nodes_where(|it| is_ahead(it) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, it)))
 }
 
 /// Every term that has a leader or an entry was won by a majority.

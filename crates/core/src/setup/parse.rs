@@ -4,7 +4,7 @@ use super::finding::{Cell, Finding, Problem};
 use super::log_cell::{GAP, entries};
 use super::table::{Column, Role, Table};
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
-use crate::scenario::number::read;
+use crate::scenario::number::parse_decimal;
 use std::ops::RangeInclusive;
 
 pub const ENTRIES_MAX: usize = 10_000;
@@ -66,12 +66,12 @@ pub(super) struct State {
 }
 
 impl State {
-    pub fn those(&self, test: impl Fn(&Node) -> bool) -> ReplicaSet {
+    pub fn nodes_where(&self, test: impl Fn(&Node) -> bool) -> ReplicaSet {
         self.nodes.iter().filter(|node| test(node)).map(|node| node.id).collect()
     }
 
     pub fn is_majority(&self, test: impl Fn(&Node) -> bool) -> bool {
-        Voters::new(self.those(|node| node.role != Role::Spare)).is_majority(self.those(test))
+        Voters::new(self.nodes_where(|node| node.role != Role::Spare)).is_majority(self.nodes_where(test))
     }
 
     /// The leader with the highest term, to which nextIndex and matchIndex belong.
@@ -141,7 +141,7 @@ impl State {
 }
 
 fn number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
-    read("", text, 1).ok().filter(|it| (min..=max).contains(it)).ok_or_else(|| Problem::NotANumber {
+    parse_decimal("", text, 1).ok().filter(|it| (min..=max).contains(it)).ok_or_else(|| Problem::NotANumber {
         text: text.to_owned(),
         min,
         max,
@@ -149,7 +149,7 @@ fn number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
 }
 
 fn time_us(text: &str) -> Option<u32> {
-    read("", text.trim_end_matches("ms"), 1_000).ok().filter(|&us| us <= TIME_US_MAX)
+    parse_decimal("", text.trim_end_matches("ms"), 1_000).ok().filter(|&us| us <= TIME_US_MAX)
 }
 
 pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
@@ -172,7 +172,7 @@ pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
 /// A node by its name or number, or an explicit "no vote".
 fn vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
     let named = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
-    let typed = read("", text.trim_start_matches(['s', 'S']), 1).ok();
+    let typed = parse_decimal("", text.trim_start_matches(['s', 'S']), 1).ok();
     match named.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == typed)) {
         Some((id, _)) => Ok(Some(ReplicaId(id))),
         None if text == "null" || entries(text).is_empty() => Ok(None),

@@ -165,7 +165,7 @@ fn check(challenge: &Challenge, given: &[Check], seed: u64) -> Result<(), String
         let mut session = challenge.start(setting, seed).ok_or("the run is invalid")?;
         claim(session.skipped().next().is_none(), "every step of the setup is possible")?;
         claim(given.iter().all(|check| check.holds(&session, 0)), "the start is as described")?;
-        claim(challenge.judge(&session).is_none(), "the challenge is open at its start")?;
+        claim(challenge.evaluate(&session).is_none(), "the challenge is open at its start")?;
         let outcome = challenge.wait(&mut session);
         if outcome == Outcome::Solved && (setting != challenge.setting || !challenge.solution.is_empty()) {
             return Err(describe(&format!("waiting under setting {setting}"), outcome, &session));

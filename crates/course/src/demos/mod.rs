@@ -5,7 +5,7 @@ pub mod raft;
 
 use crate::plain::plain;
 use crate::play::Play;
-use raftwerk::page::settings::keeps;
+use raftwerk::page::settings::protected_property;
 use raftwerk::raft::{Impact, ProtocolSettings, Variant};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -33,7 +33,7 @@ fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, St
         while session.actions().iter().any(|placed| placed.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }
-        assert_eq!(session.sim().violations().is_empty(), keeps(rule).is_none(), "{rule}\n#{shown}");
+        assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule}\n#{shown}");
         (rule.to_owned(), plain(&shown))
     };
     let runs: BTreeMap<String, String> = all.into_iter().map(run).collect();

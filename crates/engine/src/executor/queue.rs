@@ -14,7 +14,7 @@ pub struct Handle {
 
 impl Handle {
     /// A handle that matches no entry of any queue. It marks a task that is stored outside the heap.
-    pub(super) const ELSEWHERE: Self = Self { slot: u32::MAX, generation: 0 };
+    pub(super) const NOT_IN_HEAP: Self = Self { slot: u32::MAX, generation: 0 };
 }
 
 #[derive(Clone, Debug)]

@@ -111,7 +111,7 @@ impl<T: Work> TaskQueue<T> {
         let waiting = Waiting { task: Some(task), queued_us: now_us };
         let handle = if due_us <= now_us && self.ready.back().is_none_or(|last| last.due_us <= due_us) {
             self.ready.push_back(Ready { due_us, number, waiting });
-            Handle::ELSEWHERE
+            Handle::NOT_IN_HEAP
         } else {
             self.delayed.push((due_us.min(NEVER - 1), number), waiting)
         };
@@ -121,7 +121,7 @@ impl<T: Work> TaskQueue<T> {
     /// The task's index in the ready queue, if it is pending there.
     #[inline]
     fn ready_position(&self, id: TaskId) -> Option<usize> {
-        if id.handle != Handle::ELSEWHERE {
+        if id.handle != Handle::NOT_IN_HEAP {
             return None;
         }
         let position = self.ready.binary_search_by_key(&id.number, |ready| ready.number).ok()?;
@@ -130,7 +130,7 @@ impl<T: Work> TaskQueue<T> {
 
     #[inline]
     fn is_pending(&self, id: TaskId) -> bool {
-        if id.handle == Handle::ELSEWHERE {
+        if id.handle == Handle::NOT_IN_HEAP {
             return self.ready_position(id).is_some();
         }
         self.delayed.get(id.handle).is_some_and(|((_, number), waiting)| number == id.number && waiting.task.is_some())
@@ -172,7 +172,7 @@ impl<T: Work> TaskQueue<T> {
     #[inline]
     pub fn replace(&mut self, id: TaskId, task: T, now_us: u64, due_us: u64) -> Result<TaskId, Rejected> {
         let can_reuse_slot = !self.keeps_cancelled && self.phase == Phase::Open && due_us > now_us;
-        if !can_reuse_slot || id.handle == Handle::ELSEWHERE || !self.is_pending(id) {
+        if !can_reuse_slot || id.handle == Handle::NOT_IN_HEAP || !self.is_pending(id) {
             self.cancel(id);
             return self.add(task, now_us, due_us);
         }
@@ -399,7 +399,7 @@ impl<T: Work> TaskQueue<T> {
     #[must_use]
     #[inline]
     pub fn find(&self, number: u64) -> Option<TaskId> {
-        let ready_id = TaskId { number, handle: Handle::ELSEWHERE };
+        let ready_id = TaskId { number, handle: Handle::NOT_IN_HEAP };
         if self.is_pending(ready_id) {
             return Some(ready_id);
         }

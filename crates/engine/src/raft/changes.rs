@@ -104,7 +104,7 @@ impl ProtocolSettings {
     #[inline]
     pub const fn committers(&self, voters: Voters) -> Voters {
         match self.options() {
-            Some(options) => options.committers(voters),
+            Some(options) => options.with_commit_quorum(voters),
             None => voters,
         }
     }
@@ -115,7 +115,7 @@ impl ProtocolSettings {
     pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {
         let options = self.options()?;
         let variant = options.variants().find(|variant| variant.standard_rule() == standard);
-        variant.map(Variant::rule).or_else(|| Some(options.stated(standard)).filter(|&rule| rule != standard))
+        variant.map(Variant::rule).or_else(|| Some(options.displayed_rule(standard)).filter(|&rule| rule != standard))
     }
 
     /// Whether the changes leave committed entries safe in a cluster of this size.

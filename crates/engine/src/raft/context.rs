@@ -8,7 +8,7 @@
 use super::either::{AnyMessage, AnyNote};
 use super::ids::ReplicaId;
 use super::log::Log;
-use super::request::{Answer, Fault};
+use super::request::{ClientResponse, Fault};
 use super::timers::{Timer, TimerTable};
 
 /// The purpose of a random draw. Each replica has a separate random stream for each purpose.
@@ -43,7 +43,7 @@ pub struct Effects {
     /// Explanations of the replica's decisions, for display.
     pub notes: Vec<AnyNote>,
     /// Responses to client requests, each with the ticket (request id) of its request.
-    pub answers: Vec<(u32, Answer)>,
+    pub answers: Vec<(u32, ClientResponse)>,
     /// The log before compaction, so that the simulator's safety checks can still see the discarded entries.
     pub forgotten: Option<Log>,
 }
@@ -87,7 +87,7 @@ impl<S> Context<'_, S> {
 
     /// Responds to the client request with this ticket.
     #[inline]
-    pub fn answer(&mut self, ticket: u32, answer: Answer) {
+    pub fn answer(&mut self, ticket: u32, answer: ClientResponse) {
         self.effects.answers.push((ticket, answer));
     }
 

@@ -226,7 +226,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         faults: &mut dyn FaultHandler,
     ) -> (CompletedTask, bool) {
         let is_quiet = self.client.poll_state_now(env);
-        let completed = self.after_unqueued(number, TaskKind::PollState, 0, Ok(None), env, faults);
+        let completed = self.finish_unqueued_task(number, TaskKind::PollState, 0, Ok(None), env, faults);
         (completed, is_quiet && completed.result.is_ok())
     }
 
@@ -242,7 +242,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         faults: &mut dyn FaultHandler,
     ) -> (CompletedTask, u64) {
         let next = self.client.handle_now(from, message, env);
-        (self.after_unqueued(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
+        (self.finish_unqueued_task(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
     }
 
     /// Adds a message to the front of the queue, under the task number that was reserved for it.
@@ -262,14 +262,14 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
             return None;
         }
         let (number, queued_for_us, is_quiet) = self.client.poll_state_if_due(time, env)?;
-        let completed = self.after_unqueued(number, TaskKind::PollState, queued_for_us, Ok(None), env, faults);
+        let completed = self.finish_unqueued_task(number, TaskKind::PollState, queued_for_us, Ok(None), env, faults);
         Some((completed, is_quiet && completed.result.is_ok()))
     }
 
     /// Finishes a task that the executor does not track: checks for a fatal error or a completed shutdown, and records
     /// the task as the last one.
     #[inline(always)]
-    fn after_unqueued(
+    fn finish_unqueued_task(
         &mut self,
         number: u64,
         kind: TaskKind,

@@ -90,8 +90,8 @@ impl AnyMessage {
     #[inline]
     pub fn summary(&self) -> MessageSummary<AnyKind> {
         match self {
-            Self::KRaft(message) => message.summary().of(Either::KRaft),
-            Self::Classic(message) => message.summary().of(Either::Classic),
+            Self::KRaft(message) => message.summary().map_kind(Either::KRaft),
+            Self::Classic(message) => message.summary().map_kind(Either::Classic),
         }
     }
 
@@ -160,7 +160,7 @@ impl AnyNote {
     /// The client response that the note records, if any.
     #[doc(hidden)]
     #[must_use]
-    pub const fn answer(&self) -> Option<super::Answer> {
+    pub const fn answer(&self) -> Option<super::ClientResponse> {
         match *self {
             Self::Classic(classic::note::Note::Answered { answer }) => Some(answer),
             _ => None,

@@ -117,7 +117,7 @@ impl Listener {
     }
 
     /// KRaft: applies the records before the offset `committed`, and returns how many were applied.
-    pub(in crate::raft) fn feed(&mut self, log: &Log, committed: u64) -> u64 {
+    pub(in crate::raft) fn apply_committed(&mut self, log: &Log, committed: u64) -> u64 {
         let before = self.next_offset;
         while self.next_offset < committed {
             let Some(entry) = log.get(self.next_offset) else { break };
@@ -191,7 +191,7 @@ impl Listener {
     }
 
     /// Notifies the listener of the leader of `epoch`. Returns whether the information is new.
-    pub(in crate::raft) fn tell(&mut self, epoch: u32, leader: Option<ReplicaId>) -> bool {
+    pub(in crate::raft) fn notify_leader(&mut self, epoch: u32, leader: Option<ReplicaId>) -> bool {
         // Epoch 0 without a leader is the initial state, so it is not reported.
         let is_new = (epoch, leader) != (0, None)
             && self.last_notification.is_none_or(|(last_epoch, last_leader)| {

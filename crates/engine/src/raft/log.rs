@@ -24,7 +24,7 @@ use std::sync::Arc;
 /// The maximum number of entries in a segment.
 pub const SEGMENT_ENTRIES: usize = 64;
 /// The number of segments in a group.
-const GROUP: usize = 64;
+const GROUP_SEGMENTS: usize = 64;
 /// The maximum number of entries in a batch.
 pub const BATCH_ENTRIES: usize = 16;
 
@@ -232,7 +232,7 @@ impl Log {
 
     /// The end offset of the common prefix with `other`. Entries with the same offset and epoch are assumed to be equal
     /// (Log Matching).
-    pub(crate) fn shared_end(&self, other: &Self) -> u64 {
+    pub(crate) fn common_prefix_end(&self, other: &Self) -> u64 {
         let differs = |&offset: &u64| self.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
         let end = self.end.min(other.end);
         (0..end).rev().take_while(differs).last().unwrap_or(end)
@@ -262,7 +262,7 @@ impl Log {
     /// entries.
     pub fn append_batch(&mut self, epoch: u32, payloads: &[Payload]) {
         assert!((1..=BATCH_ENTRIES).contains(&payloads.len()), "a batch of {}", payloads.len());
-        self.make_room(payloads.len());
+        self.reserve_batch(payloads.len());
         for (index, &payload) in payloads.iter().enumerate() {
             self.push(Entry { epoch, starts_batch: index == 0, payload });
         }
@@ -278,7 +278,7 @@ impl Log {
         while let Some(first) = rest.first() {
             assert!(first.starts_batch, "entry {} starts no batch", self.end);
             let len = 1 + rest[1..].iter().take_while(|entry| !entry.starts_batch).count();
-            self.make_room(len);
+            self.reserve_batch(len);
             for &entry in &rest[..len] {
                 self.push(entry);
             }
@@ -288,11 +288,11 @@ impl Log {
 
     /// Starts a new segment unless a batch of `len` entries fits into the last one.
     #[inline]
-    fn make_room(&mut self, len: usize) {
+    fn reserve_batch(&mut self, len: usize) {
         let is_full = self.segments.last().is_none_or(|(_, last)| last.len() + len > SEGMENT_ENTRIES);
         if is_full {
-            if self.segments.len() == 2 * GROUP {
-                let group: Arc<[Segment]> = self.segments.drain(..GROUP).collect();
+            if self.segments.len() == 2 * GROUP_SEGMENTS {
+                let group: Arc<[Segment]> = self.segments.drain(..GROUP_SEGMENTS).collect();
                 self.older.push((group[0].0, group));
             }
             self.segments.push((self.end, Arc::new(Vec::with_capacity(SEGMENT_ENTRIES))));

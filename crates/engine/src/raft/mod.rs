@@ -61,7 +61,7 @@ pub use any::Timing;
 pub use any::{AnyDisk, AnyReplica, Family, ProtocolSettings};
 pub use changes::QUORUM;
 pub use classic::{Impact, Quorum, Variant};
-pub use client::{ClientSettings, Environment, Form, NextWork, RaftClient};
+pub use client::{ClientSettings, Environment, ExecutorMode, NextWork, RaftClient};
 pub use clock::LocalClock;
 pub use context::{Context, Effects, Purpose, Random};
 pub use digest::Encoder;
@@ -76,12 +76,13 @@ pub(crate) use log::SnapshotContents;
 pub use log::{BATCH_ENTRIES, Entry, EpochEnd, Log, Payload, Records, SEGMENT_ENTRIES, encode_entry};
 pub use probe::Probe;
 pub use projection::{
-    Fields, LogEnd, MessageSummary, NoteCategory, NoteSummary, PeerView, RoleChange, RoleKind, Status, TRAFFIC_PARTS,
-    Traffic, Value, Verdict, Votes,
+    Fields, LogEnd, MessageSummary, NoteCategory, NoteSummary, PeerView, RoleChange, RoleKind, Status,
+    TRAFFIC_CATEGORIES, Traffic, Value, Verdict, Votes,
 };
 pub use replica::{DiskContents, Replica};
 pub use request::{
-    Answer, AppendError, Ask, ChangeError, Fault, MemberChange, RequestError, ShutdownOutcome, UserRequest,
+    AppendError, ChangeError, ClientResponse, Fault, MemberChange, RequestError, ShutdownOutcome, StateMachineRequest,
+    UserRequest,
 };
 pub use task::{Task, TaskError, TaskKind};
 pub use timers::{Timer, TimerKind, TimerState, TimerTable};

@@ -79,7 +79,7 @@ pub struct MessageSummary<K> {
 impl<K> MessageSummary<K> {
     /// Maps the kind to another type.
     #[inline]
-    pub(super) fn of<L>(self, name: impl Fn(K) -> L) -> MessageSummary<L> {
+    pub(super) fn map_kind<L>(self, name: impl Fn(K) -> L) -> MessageSummary<L> {
         let Self { kind, epoch, verdict, entries } = self;
         MessageSummary { kind: name(kind), epoch, verdict, entries }
     }
@@ -155,7 +155,7 @@ pub enum Traffic {
 }
 
 /// The number of [`Traffic`] categories.
-pub const TRAFFIC_PARTS: usize = 6;
+pub const TRAFFIC_CATEGORIES: usize = 6;
 
 /// The end of a log, packed into twelve bytes to keep notes small.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -53,11 +53,11 @@ pub enum UserRequest {
     ChangeMembers { how: MemberChange, who: ReplicaSet },
     /// Transfer leadership to `to`, or to the most up-to-date voter if it is `None`.
     Transfer { to: Option<ReplicaId> },
-    /// Execute a client request and respond with an [`Answer`].
+    /// Execute a client request and respond with an [`ClientResponse`].
     Ask {
         /// The request id, which matches the response to the request.
         ticket: u32,
-        ask: Ask,
+        ask: StateMachineRequest,
     },
     /// Take a snapshot of the state machine and compact the log.
     TakeSnapshot,
@@ -86,7 +86,7 @@ pub enum MemberChange {
 
 /// A client request that returns a result from the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum StateMachineRequest {
     /// Read the value of a key.
     Read { key: u16 },
     /// Register a client session, in which each sequence number is executed once.
@@ -95,7 +95,7 @@ pub enum Ask {
     Add { session: u32, number: u32, key: u16, by: u8 },
 }
 
-impl Ask {
+impl StateMachineRequest {
     /// Encodes the request for a [digest](Encoder), a hash that verifies a replay.
     pub fn encode(self, out: &mut Encoder) {
         match self {
@@ -118,7 +118,7 @@ impl Ask {
 /// The response to a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Answer {
+pub enum ClientResponse {
     /// The command was applied, or the read was served.
     Done {
         /// The offset (exclusive) up to which the state machine had applied the log.

@@ -41,7 +41,7 @@ impl Voters {
     }
 
     #[inline]
-    const fn needed_in(self, set: ReplicaSet) -> u32 {
+    const fn quorum_size(self, set: ReplicaSet) -> u32 {
         if self.has_quorum_size() { self.quorum as u32 } else { set.len() / 2 + 1 }
     }
 
@@ -81,14 +81,14 @@ impl Voters {
     #[must_use]
     #[inline]
     pub fn is_majority(self, nodes: ReplicaSet) -> bool {
-        self.sets().all(|set| set.intersection(nodes).len() >= self.needed_in(set))
+        self.sets().all(|set| set.intersection(nodes).len() >= self.quorum_size(set))
     }
 
     /// The size of a majority. During joint consensus, the larger of the two sizes.
     #[must_use]
     #[inline]
     pub fn majority(self) -> u32 {
-        self.sets().map(|set| self.needed_in(set)).max().unwrap_or(0)
+        self.sets().map(|set| self.quorum_size(set)).max().unwrap_or(0)
     }
 
     /// The first set in which `nodes` lacks a majority, if any.
@@ -118,7 +118,7 @@ impl Voters {
             let mut ends = [0; REPLICAS_MAX as usize];
             let ends = &mut ends[..set.len() as usize];
             ends.iter_mut().zip(set.iter()).for_each(|(end, id)| *end = reached(id));
-            reached_by(self.needed_in(set), ends)
+            quorum_value(self.quorum_size(set), ends)
         };
         self.sets().map(agreed_in).min().unwrap_or(0)
     }
@@ -133,7 +133,7 @@ impl Voters {
 }
 
 /// The largest value that at least `quorum` of `ends` have reached; 0 if there are too few. Sorts `ends`.
-pub fn reached_by(quorum: u32, ends: &mut [u64]) -> u64 {
+pub fn quorum_value(quorum: u32, ends: &mut [u64]) -> u64 {
     ends.sort_unstable();
     ends.len().checked_sub(quorum as usize).and_then(|first| ends.get(first)).copied().unwrap_or(0)
 }

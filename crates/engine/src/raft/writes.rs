@@ -101,7 +101,7 @@ impl AnyMessage {
     /// A copy of this message that acknowledges only the entries of `log` before `end`, which a follower can send while
     /// its later entries are still being synced. `None` if the message is not an acknowledgement, or if a Fetch request
     /// needs an epoch that `log` does not have.
-    pub(crate) fn acknowledging(&self, log: &Log, end: u64) -> Option<Self> {
+    pub(crate) fn limit_acknowledgement(&self, log: &Log, end: u64) -> Option<Self> {
         let mut message = self.clone();
         match &mut message {
             Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, last_epoch, .. }, .. }) => {

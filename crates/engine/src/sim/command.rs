@@ -9,7 +9,7 @@
 
 use super::clients::{CLIENTS_MAX, ClientOptions, ClientTimer, WAITING_MAX, client_id, client_number};
 use super::settings::LinkConditions;
-use crate::raft::{Ask, Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, Timer};
+use crate::raft::{Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, StateMachineRequest, Timer};
 
 /// Identifies a message that has been sent and has not arrived: (sender, receiver, sequence number on their link,
 /// whether it is the second copy of a duplicated message).
@@ -155,7 +155,7 @@ pub enum Command {
         to: Option<ReplicaId>,
     },
     /// Submits a client request directly to a replica, bypassing the network.
-    Ask { replica: ReplicaId, ask: Ask },
+    Ask { replica: ReplicaId, ask: StateMachineRequest },
     /// Makes a replica write a snapshot and discard the entries that it covers.
     TakeSnapshot { replica: ReplicaId },
     /// Asks a KRaft leader to upgrade to kraft.version 1, which stores the voter set in the log so that it can change.

@@ -36,7 +36,7 @@ pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> Request
         return if is_same_entry { RequestResult::Committed } else { RequestResult::Overwritten };
     }
     let is_in_a_log = sim.ids().any(|id| epoch_at(id) == Some(epoch));
-    if is_in_a_log || sim.pending_requests().holds(client, number, offset) {
+    if is_in_a_log || sim.pending_requests().has_accepted(client, number, offset) {
         RequestResult::Open
     } else {
         RequestResult::Lost

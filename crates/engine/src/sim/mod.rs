@@ -58,8 +58,8 @@ pub use self::trace::{Mark, MarkKind, TraceEvent, TraceEventKind};
 pub use crate::compat::sim::*;
 pub use action::Action;
 pub use clients::{
-    AppendedAt, Ask, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
-    NetworkMessage, Outcome, Reply, ReplyStatus, Tally, WAITING_MAX, Writes, client_id, client_number,
+    AppendedAt, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
+    NetworkMessage, Outcome, Reply, ReplyStatus, RequestMessage, Tally, WAITING_MAX, Writes, client_id, client_number,
 };
 #[doc(hidden)]
 pub use cluster::NodeState;

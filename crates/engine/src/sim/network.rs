@@ -268,7 +268,7 @@ impl Network {
     #[inline]
     pub fn set_held(&mut self, key: FlightName, is_held: bool, now_us: u64) -> bool {
         let (from, to, number, is_copy) = key;
-        if !self.can_hold(key, is_held) {
+        if !self.can_set_held(key, is_held) {
             return false;
         }
         let Some((key, flight)) = self.take(from, to, number, is_copy) else {
@@ -408,7 +408,7 @@ impl Network {
     /// state.
     #[must_use]
     #[inline]
-    pub fn can_hold(&self, (from, to, number, is_copy): FlightName, is_held: bool) -> bool {
+    pub fn can_set_held(&self, (from, to, number, is_copy): FlightName, is_held: bool) -> bool {
         let flight = self.find(from, to, number, is_copy).and_then(|handle| self.flights.get(handle));
         flight.is_some_and(|(_, flight)| flight.held.is_some() != is_held)
     }

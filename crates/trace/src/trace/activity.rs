@@ -5,7 +5,7 @@
 
 use super::calls::{Calls, Stage, stage};
 use super::import::{Format, Trace};
-use super::line::{Event, Kind, Message, Note, What};
+use super::line::{Event, EventKind, Kind, Message, Note};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -43,7 +43,7 @@ impl Campaign {
         self.replies.iter().filter(|it| *it.1 == reply).map(|it| *it.0).collect()
     }
 
-    fn note(&mut self, voter: ReplicaId, reply: Reply) {
+    fn record_reply(&mut self, voter: ReplicaId, reply: Reply) {
         let known = self.replies.entry(voter).or_insert(reply);
         *known = reply.max(*known);
     }
@@ -96,7 +96,7 @@ impl Activity {
         (lines.count > 1 && self.leaderless.is_some()).then_some((candidate, lines))
     }
 
-    fn reach_term(&mut self, term: Option<u32>, event: usize) {
+    fn observe_term(&mut self, term: Option<u32>, event: usize) {
         if term > self.term {
             self.term = term;
             if std::mem::take(&mut self.is_leading) {
@@ -105,7 +105,7 @@ impl Activity {
         }
     }
 
-    fn meet(&mut self, contact: Contact) {
+    fn record_leader_contact(&mut self, contact: Contact) {
         (self.contact, self.timer_reset) = (Some(contact), Some(contact.event));
         (self.leaderless, self.leaderless_term, self.aborted) = (None, None, None);
         if !self.rejections.is_empty() {
@@ -114,7 +114,7 @@ impl Activity {
     }
 
     /// Several lines about one term count once.
-    fn lack_leader(&mut self, event: usize, term: Option<u32>) {
+    fn record_no_leader(&mut self, event: usize, term: Option<u32>) {
         if self.leaderless.is_none() {
             // It rejected those candidates because it had a leader.
             self.rejections.retain(|_, lines| lines.events[0] == event);
@@ -140,14 +140,14 @@ impl Activity {
         })
     }
 
-    fn miss(&mut self, peer: ReplicaId, event: usize) {
+    fn record_unreachable(&mut self, peer: ReplicaId, event: usize) {
         self.unreachable.insert(peer);
         let contact = self.contact.map(|it| it.event);
         if let Some(campaign) = self.campaign.as_mut().filter(|it| Some(it.event) >= contact) {
-            campaign.note(peer, Reply::Unreachable);
+            campaign.record_reply(peer, Reply::Unreachable);
         }
         if self.leaderless.is_some() {
-            self.lack_leader(event, None);
+            self.record_no_leader(event, None);
         }
     }
 
@@ -155,25 +155,33 @@ impl Activity {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
-                self.meet(Contact { event, leader: Some(leader).filter(|&it| it != node), term: None });
+                self.record_leader_contact(Contact {
+                    event,
+                    leader: Some(leader).filter(|&it| it != node),
+                    term: None,
+                });
             }
             Note::LostLeader(leader) if self.contact.is_none() => {
-                self.meet(Contact { event, leader: Some(leader), term: None });
+                self.record_leader_contact(Contact { event, leader: Some(leader), term: None });
             }
-            Note::SteppedDown if self.contact.is_none() => self.meet(Contact { event, leader: Some(node), term: None }),
+            Note::SteppedDown if self.contact.is_none() => {
+                self.record_leader_contact(Contact { event, leader: Some(node), term: None })
+            }
             _ => {}
         }
         match note {
-            Note::Follows => self.meet(Contact { event, leader: None, term }),
-            Note::NoLeader => self.lack_leader(event, None),
+            Note::Follows => self.record_leader_contact(Contact { event, leader: None, term }),
+            Note::NoLeader => self.record_no_leader(event, None),
             Note::ElectionAborted { .. } => {
                 if self.aborted.is_none() {
-                    self.lack_leader(event, None);
+                    self.record_no_leader(event, None);
                 }
                 self.aborted = Some(event);
             }
-            Note::LostLeader(_) => self.lack_leader(event, term),
-            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => self.miss(peer, event),
+            Note::LostLeader(_) => self.record_no_leader(event, term),
+            Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
+                self.record_unreachable(peer, event)
+            }
             Note::Reachable(peer) => self.unreachable.remove(peer),
             // An excerpt may lack the line in which the node became a candidate.
             Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|it| it.term.is_none()) => {
@@ -187,15 +195,15 @@ impl Activity {
     fn read_state(&mut self, format: Format, event: usize, Event { node, what, now, .. }: &Event) {
         self.has_lines = true;
         match *what {
-            What::Start | What::Note(Note::NewServer) => {
+            EventKind::Start | EventKind::Note(Note::NewServer) => {
                 (self.started, self.stopped, self.timer_reset) = (Some(event), None, Some(event));
                 (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
             }
-            What::Stop => self.stopped = Some(event),
-            What::Note(note) => self.read_note(*node, note, event, now.term),
+            EventKind::Stop => self.stopped = Some(event),
+            EventKind::Note(note) => self.read_note(*node, note, event, now.term),
             _ => {}
         }
-        self.reach_term(now.term, event);
+        self.observe_term(now.term, event);
         let term = now.term;
         match (now.role, now.leader) {
             (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
@@ -203,19 +211,19 @@ impl Activity {
                 // A known system logs changes of role, while another program may repeat its role in every line.
                 let is_known =
                     self.campaign.as_ref().is_some_and(|it| (it.term, it.is_pre_vote) == (term, is_pre_vote));
-                if !is_known || *what == What::State && (format.is_known_system() || term.is_none()) {
+                if !is_known || *what == EventKind::State && (format.is_known_system() || term.is_none()) {
                     self.start_campaign(event, term, is_pre_vote);
                 }
             }
-            (Some(RoleKind::Leader), _) => self.meet(Contact { event, leader: Some(*node), term }),
+            (Some(RoleKind::Leader), _) => self.record_leader_contact(Contact { event, leader: Some(*node), term }),
             (_, leader @ Some(_)) => {
-                self.meet(Contact { event, leader, term });
+                self.record_leader_contact(Contact { event, leader, term });
                 // Only etcd logs that a peer is reachable again.
                 if format != Format::Etcd {
                     self.unreachable = ReplicaSet::default();
                 }
             }
-            (Some(RoleKind::Unattached), _) => self.lack_leader(event, term),
+            (Some(RoleKind::Unattached), _) => self.record_no_leader(event, term),
             // It does not log whether it then finds a leader.
             (Some(RoleKind::Follower), _) if format == Format::Hashicorp => {
                 (self.leaderless, self.aborted, self.unreachable) = (None, None, ReplicaSet::default());
@@ -226,7 +234,7 @@ impl Activity {
 
     fn read_replication(&mut self, stage: Stage, message: &Message, event: usize) {
         if stage <= Stage::HandlerStart && (message.term.is_none() || message.term >= self.term) {
-            self.meet(Contact { event, leader: Some(message.from), term: message.term });
+            self.record_leader_contact(Contact { event, leader: Some(message.from), term: message.term });
             self.is_leading = stage == Stage::Request;
         }
     }
@@ -244,16 +252,16 @@ impl Activity {
         }
         if let Some(campaign) = self.campaign_of(request.kind, term) {
             campaign.term = campaign.term.or(term);
-            campaign.note(request.to, if is_cut { Reply::Unreachable } else { Reply::None });
+            campaign.record_reply(request.to, if is_cut { Reply::Unreachable } else { Reply::None });
         }
     }
 
-    fn answer_vote(&mut self, response: &Message, event: usize) {
+    fn record_vote_response(&mut self, response: &Message, event: usize) {
         if response.ok == Some(false) {
             let earlier = self.rejections.get(&response.to).copied();
             self.rejections.insert(response.to, Repeats::extended(earlier, event));
             if earlier.is_some() && self.leaderless.is_some() {
-                self.lack_leader(event, None);
+                self.record_no_leader(event, None);
             }
         } else if response.kind == Kind::Vote {
             self.rejections.remove(&response.to);
@@ -272,10 +280,10 @@ fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (
         Stage::HandlerStart => return,
         Stage::HandlerEnd => {
             let voter = &mut all[from.index()];
-            voter.answer_vote(message, event);
+            voter.record_vote_response(message, event);
             let is_new_term = term == voter.term && term > voter.contact.and_then(|it| it.term);
             if matches!(trace.format, Format::Etcd | Format::Kafka) && kind == Kind::Vote && is_new_term {
-                voter.lack_leader(event, term);
+                voter.record_no_leader(event, term);
             }
             let candidate = &mut all[to.index()];
             let is_next = |it: &Campaign| it.term < term || it.term == term && it.replies.contains_key(&from);
@@ -290,7 +298,7 @@ fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (
     }
     let (others_needed, candidate) = (all.len() / 2, &mut all[to.index()]);
     let Some(campaign) = candidate.campaign_of(kind, term) else { return };
-    campaign.note(from, reply);
+    campaign.record_reply(from, reply);
     let has_won = kind == Kind::Vote && campaign.voters(Reply::Granted).len() as usize >= others_needed;
     candidate.is_leading |= has_won && candidate.term == term;
 }
@@ -303,7 +311,7 @@ pub(super) fn activities(trace: &Trace, calls: &Calls) -> Vec<Activity> {
         own.read_state(trace.format, position, event);
         let Some((stage, message)) = stage(event).filter(|(_, it)| it.from != it.to) else { continue };
         if message.kind != Kind::PreVote {
-            own.reach_term(message.term, position);
+            own.observe_term(message.term, position);
         }
         match message.kind {
             Kind::Vote | Kind::PreVote => read_vote(&mut all, trace, calls, position, (stage, message)),

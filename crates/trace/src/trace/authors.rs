@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
-use super::line::{Note, What};
+use super::line::{EventKind, Note};
 use super::servers::Servers;
 use super::sources::Sources;
 use super::split::{Part, Record};
@@ -30,8 +30,8 @@ impl Stream {
     fn follow_role(&mut self, draft: &Draft) {
         use RoleKind::{Leader, Prospective, Unattached};
         let role = match (&draft.what, draft.role) {
-            (What::Start | What::Note(Note::NewServer), _) => Unattached,
-            (What::Note(Note::Timeout { .. }), _) => Prospective,
+            (EventKind::Start | EventKind::Note(Note::NewServer), _) => Unattached,
+            (EventKind::Note(Note::Timeout { .. }), _) => Prospective,
             (_, Some(role)) => role,
             _ => return,
         };
@@ -116,8 +116,10 @@ impl<'a> Authors<'a> {
             draft.is_event()
                 && !matches!(
                     draft.what,
-                    What::Stop
-                        | What::Note(Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader)
+                    EventKind::Stop
+                        | EventKind::Note(
+                            Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader
+                        )
                 )
         };
         let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
@@ -147,12 +149,12 @@ impl<'a> Authors<'a> {
             }
             let stream = &self.streams[file][record.origin];
             let is_banner = draft.alias.as_ref().is_some_and(|alias| alias.is_banner)
-                || matches!(draft.what, What::Start | What::Note(Note::NewServer | Note::Timeout { .. }));
+                || matches!(draft.what, EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. }));
             let stands_alone = match draft.what {
-                What::Note(Note::LogLost { .. }) => true,
-                What::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
-                | What::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows | Note::SteppedDown)
-                | What::Send(_) => is_excerpt,
+                EventKind::Note(Note::LogLost { .. }) => true,
+                EventKind::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
+                | EventKind::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows | Note::SteppedDown)
+                | EventKind::Send(_) => is_excerpt,
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);

@@ -3,7 +3,7 @@
 //! A call has up to four lines: the caller sends the request, the handler starts, the handler returns, and the caller
 //! receives the response.
 
-use super::line::{Event, Known, Message, What};
+use super::line::{Event, EventKind, Message, ReportedState};
 use super::numbering::{Numbering, Request};
 use serde::{Deserialize, Serialize};
 
@@ -34,10 +34,10 @@ pub(super) enum Stage {
 /// The message of an event, and its stage.
 pub(super) const fn stage(event: &Event) -> Option<(Stage, &Message)> {
     match &event.what {
-        What::Send(message) if message.is_answer => Some((Stage::HandlerEnd, message)),
-        What::Send(message) => Some((Stage::Request, message)),
-        What::Receive(message) if message.is_answer => Some((Stage::Response, message)),
-        What::Receive(message) => Some((Stage::HandlerStart, message)),
+        EventKind::Send(message) if message.is_answer => Some((Stage::HandlerEnd, message)),
+        EventKind::Send(message) => Some((Stage::Request, message)),
+        EventKind::Receive(message) if message.is_answer => Some((Stage::Response, message)),
+        EventKind::Receive(message) => Some((Stage::HandlerStart, message)),
         _ => None,
     }
 }
@@ -68,14 +68,14 @@ const TEARDOWN_US: u64 = 250_000;
 fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
     let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
-        ordinal += u32::from(event.what != What::State);
-        follows_stop |= event.what == What::Stop;
+        ordinal += u32::from(event.what != EventKind::State);
+        follows_stop |= event.what == EventKind::Stop;
         let (_, tag) = tags.next_if(|it| it.0 == position)?;
         (stage(event)?.0 == Stage::Request).then_some(Request { id: tag.id, ordinal, line: event.line, follows_stop })
     })
 }
 
-fn encode(position: Option<usize>) -> u32 {
+fn encode_position(position: Option<usize>) -> u32 {
     position.and_then(|position| u32::try_from(position + 1).ok()).unwrap_or(0)
 }
 
@@ -130,8 +130,12 @@ impl Calls {
                 // The network may duplicate a message, so a later stage can have several lines.
                 for (copy, &(position, tag)) in lines.iter().enumerate() {
                     let previous = earlier.get(copy).or(earlier.last()).map(|&(position, _)| position as usize);
-                    links[position as usize] =
-                        Link { previous: encode(previous), is_tagged: true, is_cut: tag.is_cut, is_continued: false };
+                    links[position as usize] = Link {
+                        previous: encode_position(previous),
+                        is_tagged: true,
+                        is_cut: tag.is_cut,
+                        is_continued: false,
+                    };
                     if let Some(previous) = previous {
                         links[previous].is_continued = true;
                     }
@@ -142,7 +146,7 @@ impl Calls {
         if !is_recorded && (ambiguous * 10 > requests || linked * 10 < responses * 9) {
             return Self::default();
         }
-        let has_state = |event: &Event| stage(event).is_some() && event.now != Known::default();
+        let has_state = |event: &Event| stage(event).is_some() && event.now != ReportedState::default();
         Self { links, has_only_messages: !events.iter().any(has_state), numbering, silence_us: 0 }
     }
 
@@ -156,7 +160,7 @@ impl Calls {
         for (position, target) in targets.iter().enumerate() {
             let Some(target) = target else { continue };
             let previous = self.previous(position).and_then(|it| targets[it]).filter(|previous| previous < target);
-            links[*target] = Link { previous: encode(previous), ..self.links[position] };
+            links[*target] = Link { previous: encode_position(previous), ..self.links[position] };
         }
         self.links = links;
     }

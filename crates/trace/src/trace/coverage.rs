@@ -2,8 +2,8 @@
 
 use super::calls::Calls;
 use super::import::Trace;
-use super::judge::Judge;
-use super::line::{Event, Kind, What};
+use super::judge::StateChecker;
+use super::line::{Event, EventKind, Kind};
 use super::rpc::Checked;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
@@ -53,11 +53,11 @@ impl Check {
         let any = |filter: fn(&Event) -> bool| events.iter().any(filter);
         let grants = || {
             any(
-                |it| matches!(&it.what, What::Send(it) if it.kind == Kind::Vote && it.ok == Some(true) && it.term.is_some()),
+                |it| matches!(&it.what, EventKind::Send(it) if it.kind == Kind::Vote && it.ok == Some(true) && it.term.is_some()),
             )
         };
         let appends =
-            || any(|it| matches!(&it.what, What::Receive(it) if it.kind == Kind::Append && it.index.is_some()));
+            || any(|it| matches!(&it.what, EventKind::Receive(it) if it.kind == Kind::Append && it.index.is_some()));
         match self {
             Self::OneLeader => any(|it| it.now.role == Some(RoleKind::Leader) && it.now.term.is_some()),
             Self::OneVote => grants() || any(|it| it.now.vote.flatten().is_some() && it.now.term.is_some()),
@@ -65,13 +65,13 @@ impl Check {
                 grants()
                     && any(|it| it.now.last_term.is_some() || it.now.log.is_some())
                     && any(
-                        |it| matches!(&it.what, What::Send(it) | What::Receive(it) if it.kind == Kind::Vote && it.log_term.is_some()),
+                        |it| matches!(&it.what, EventKind::Send(it) | EventKind::Receive(it) if it.kind == Kind::Vote && it.log_term.is_some()),
                     )
             }
-            Self::Persistence => any(|it| it.what == What::Start) && any(|it| it.now.term.is_some()),
+            Self::Persistence => any(|it| it.what == EventKind::Start) && any(|it| it.now.term.is_some()),
             Self::Replication => appends() && any(|it| it.now.last.is_some() || it.now.log.is_some()),
             Self::Commit | Self::FollowerCommit => appends() && any(|it| it.now.commit.is_some()),
-            Self::Apply => any(|it| matches!(it.what, What::Apply(_))) && any(|it| it.what == What::Start),
+            Self::Apply => any(|it| matches!(it.what, EventKind::Apply(_))) && any(|it| it.what == EventKind::Start),
         }
     }
 }
@@ -91,13 +91,13 @@ pub struct Coverage {
 impl Coverage {
     #[must_use]
     pub fn of(trace: &Trace) -> Self {
-        let mut judge = Judge::new(trace.names.len());
-        trace.events.iter().for_each(|event| _ = judge.go_on(event));
+        let mut judge = StateChecker::new(trace.names.len());
+        trace.events.iter().for_each(|event| _ = judge.check_event(event));
         Self::after(trace, &judge)
     }
 
     /// The coverage of printed state, once `judge` has seen all of it.
-    pub(super) fn after(trace: &Trace, judge: &Judge) -> Self {
+    pub(super) fn after(trace: &Trace, judge: &StateChecker) -> Self {
         let mut nodes_without_lines: ReplicaSet = (0..).map(ReplicaId).take(trace.names.len()).collect();
         trace.events.iter().for_each(|event| nodes_without_lines.remove(event.node));
         let impossible = Check::ALL.into_iter().filter(|check| !check.is_possible(&trace.events)).collect();
@@ -108,14 +108,14 @@ impl Coverage {
     pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, checked: &Checked) {
         let requests = |kind: Kind| {
             events.iter().filter_map(move |event| match &event.what {
-                What::Send(request) if request.kind == kind && !request.is_answer => Some(request),
+                EventKind::Send(request) if request.kind == kind && !request.is_answer => Some(request),
                 _ => None,
             })
         };
         let has_handlers =
-            !calls.is_empty() && events.iter().any(|it| matches!(&it.what, What::Send(it) if it.is_answer));
+            !calls.is_empty() && events.iter().any(|it| matches!(&it.what, EventKind::Send(it) if it.is_answer));
         let states_results = |kind: Kind| {
-            let lacks_result = |it: &Event| matches!(&it.what, What::Send(it) | What::Receive(it) if it.kind == kind && it.is_answer && it.ok.is_none());
+            let lacks_result = |it: &Event| matches!(&it.what, EventKind::Send(it) | EventKind::Receive(it) if it.kind == kind && it.is_answer && it.ok.is_none());
             has_handlers && !events.iter().any(lacks_result)
         };
         let (has_votes, has_acknowledgements) = (states_results(Kind::Vote), states_results(Kind::Append));
@@ -136,7 +136,7 @@ impl Coverage {
             Check::OneVote => !(has_votes && requests(Kind::Vote).all(|it| it.term.is_some())),
             Check::UpToDate => !(has_logs && has_votes && states_entries(Kind::Vote)),
             Check::Persistence => {
-                !(has_handlers && checked.is_intact && events.iter().any(|it| it.what == What::Start))
+                !(has_handlers && checked.is_intact && events.iter().any(|it| it.what == EventKind::Start))
             }
             Check::Replication => !has_logs,
             Check::Commit => !counts_commits,

@@ -22,7 +22,7 @@ impl Entry {
 
 /// The evidence that a log lacks an entry: its end, or the terms that it has instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Instead {
+pub enum ActualContent {
     /// The log has no entry after this index.
     Ends(u64),
     Term(u32),
@@ -44,7 +44,7 @@ pub enum Detail {
     Mismatch {
         is_heartbeat: bool,
         previous_term: Option<u32>,
-        instead: Instead,
+        instead: ActualContent,
     },
     /// The node rejected an append request although it had stored this previous entry.
     Rejected(Entry),
@@ -71,7 +71,7 @@ impl Detail {
         Self::Request(if is_heartbeat { Kind::Heartbeat } else { request.kind })
     }
 
-    pub(super) fn mismatch(request: &Message, instead: Instead) -> Self {
+    pub(super) fn mismatch(request: &Message, instead: ActualContent) -> Self {
         Self::Mismatch { is_heartbeat: request.entries == Some(0), previous_term: request.log_term, instead }
     }
 }

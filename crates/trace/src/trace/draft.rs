@@ -1,7 +1,7 @@
 //! A reader's result for one line: an event whose nodes still have names.
 
 use super::calls::Tag;
-use super::line::{Message, Note, What};
+use super::line::{EventKind, Message, Note};
 use super::timestamp::Stamp;
 use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub(super) struct Draft {
     pub alias: Option<Alias>,
     pub identity: Option<Identity>,
     pub time: Option<Stamp>,
-    pub what: What<String>,
+    pub what: EventKind<String>,
     pub call: Option<Tag>,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
@@ -54,7 +54,7 @@ pub(super) struct Draft {
 
 impl Draft {
     pub(super) fn with_note(self, note: Note<String>) -> Self {
-        Self { what: What::Note(note), ..self }
+        Self { what: EventKind::Note(note), ..self }
     }
 
     pub(super) const fn is_event(&self) -> bool {
@@ -68,7 +68,7 @@ impl Draft {
 
     /// The leader that Consul announces, by its node name.
     pub(super) fn announced_leader(&self) -> Option<&str> {
-        self.leader.as_deref().filter(|_| self.what == What::Note(Note::Announced) && self.term.is_none())
+        self.leader.as_deref().filter(|_| self.what == EventKind::Note(Note::Announced) && self.term.is_none())
     }
 
     /// Every node that the line names, except its own and those in `vote` and `leader`.
@@ -80,17 +80,19 @@ impl Draft {
     pub(super) fn forget_peers(&mut self, node: &str) {
         let had_leader = self.leader.take().is_some();
         match &mut self.what {
-            What::Note(Note::Timeout { leader: Some(peer) } | Note::NewerTerm(peer)) => node.clone_into(peer),
-            What::State if had_leader => self.what = What::Note(Note::Follows),
-            what if what.peer().is_some() => self.what = What::State,
+            EventKind::Note(Note::Timeout { leader: Some(peer) } | Note::NewerTerm(peer)) => node.clone_into(peer),
+            EventKind::State if had_leader => self.what = EventKind::Note(Note::Follows),
+            what if what.peer().is_some() => self.what = EventKind::State,
             _ => {}
         }
     }
 
     pub(super) fn validate(self) -> Result<Self, String> {
         let (index, commit) = match self.what {
-            What::Send(Message { index, commit, .. }) | What::Receive(Message { index, commit, .. }) => (index, commit),
-            What::Apply(index) => (Some(index), None),
+            EventKind::Send(Message { index, commit, .. }) | EventKind::Receive(Message { index, commit, .. }) => {
+                (index, commit)
+            }
+            EventKind::Apply(index) => (Some(index), None),
             _ => (None, None),
         };
         for (field, value) in [("last", self.last), ("commit", self.commit.max(commit)), ("index", index)] {

@@ -1,7 +1,7 @@
 //! Finds the earlier lines that prove a violation.
 
-use super::judge::{Fault, Wrong};
-use super::line::{Event, Kind, Message, What};
+use super::judge::{Fault, FaultKind};
+use super::line::{Event, EventKind, Kind, Message};
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ type Filter<'a> = &'a dyn Fn(&Event) -> bool;
 
 fn received(event: &Event, kind: Kind, is_answer: bool) -> Option<&Message> {
     match &event.what {
-        What::Receive(message) if message.kind == kind && message.is_answer == is_answer => Some(message),
+        EventKind::Receive(message) if message.kind == kind && message.is_answer == is_answer => Some(message),
         _ => None,
     }
 }
@@ -17,7 +17,7 @@ fn received(event: &Event, kind: Kind, is_answer: bool) -> Option<&Message> {
 /// The node for which an event votes.
 fn vote(event: &Event) -> Option<ReplicaId> {
     match &event.what {
-        What::Send(message) if message.kind == Kind::Vote && message.ok == Some(true) => Some(message.to),
+        EventKind::Send(message) if message.kind == Kind::Vote && message.ok == Some(true) => Some(message.to),
         _ => event.now.vote.flatten().or((event.now.role == Some(RoleKind::Candidate)).then_some(event.node)),
     }
 }
@@ -30,9 +30,10 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let current = |filter: Filter<'_>| if filter(event) { None } else { previous(filter) };
     let has_log = |it: &Event| it.now.last.is_some() || it.now.log.is_some();
     let has_term = |it: &Event| it.now.term.is_some();
-    let start = || current(&|it| it.what == What::Start);
+    let start = || current(&|it| it.what == EventKind::Start);
     let request = |kind| {
-        let is_answered = |message: &Message| !matches!(&event.what, What::Send(answer) if answer.to != message.from);
+        let is_answered =
+            |message: &Message| !matches!(&event.what, EventKind::Send(answer) if answer.to != message.from);
         previous(&|it| received(it, kind, false).is_some_and(is_answered))
     };
     let first_as = |node, role, term| {
@@ -49,22 +50,24 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
         responses.map(Some).chain([since, current(&|it| it.now.voters.is_some())]).collect()
     };
     let places: Vec<Option<usize>> = match fault.wrong {
-        Wrong::VotedTwice { first, .. } => vec![previous(&|it| vote(it) == Some(first))],
-        Wrong::VotedForOlderLog { .. } | Wrong::KeptVote { .. } => vec![request(Kind::Vote), current(&has_log)],
-        Wrong::LedWithoutMajority { .. } => quorum(RoleKind::Candidate, Kind::Vote),
-        Wrong::SecondLeader { term, first } => vec![first_as(first, RoleKind::Leader, Some(term))],
-        Wrong::TermFell { .. } => vec![previous(&has_term)],
-        Wrong::IgnoredTerm { told, .. } => {
-            vec![previous(&|it| matches!(&it.what, What::Receive(message) if message.term == Some(told)))]
+        FaultKind::VotedTwice { first, .. } => vec![previous(&|it| vote(it) == Some(first))],
+        FaultKind::VotedForOlderLog { .. } | FaultKind::KeptVote { .. } => vec![request(Kind::Vote), current(&has_log)],
+        FaultKind::LedWithoutMajority { .. } => quorum(RoleKind::Candidate, Kind::Vote),
+        FaultKind::SecondLeader { term, first } => vec![first_as(first, RoleKind::Leader, Some(term))],
+        FaultKind::TermFell { .. } => vec![previous(&has_term)],
+        FaultKind::IgnoredTerm { told, .. } => {
+            vec![previous(&|it| matches!(&it.what, EventKind::Receive(message) if message.term == Some(told)))]
         }
-        Wrong::ObeyedOldLeader { .. } => vec![request(Kind::Append), current(&has_term)],
-        Wrong::TookWithoutMatch { .. } | Wrong::CutLog { .. } => vec![request(Kind::Append), previous(&has_log)],
-        Wrong::CommittedTooFar { .. } => vec![request(Kind::Append), previous(&|it| it.now.commit.is_some())],
-        Wrong::CommittedOldTerm { .. } => {
+        FaultKind::ObeyedOldLeader { .. } => vec![request(Kind::Append), current(&has_term)],
+        FaultKind::TookWithoutMatch { .. } | FaultKind::CutLog { .. } => {
+            vec![request(Kind::Append), previous(&has_log)]
+        }
+        FaultKind::CommittedTooFar { .. } => vec![request(Kind::Append), previous(&|it| it.now.commit.is_some())],
+        FaultKind::CommittedOldTerm { .. } => {
             vec![first_as(fault.node, RoleKind::Leader, event.now.term), previous(&|it| it.now.commit.is_some())]
         }
-        Wrong::CommittedWithoutMajority { .. } => quorum(RoleKind::Leader, Kind::Append),
-        Wrong::CommittedOther { index } => {
+        FaultKind::CommittedWithoutMajority { .. } => quorum(RoleKind::Leader, Kind::Append),
+        FaultKind::CommittedOther { index } => {
             let term = |it: &Event| it.now.log.as_ref()?.get(usize::try_from(index).ok()?.checked_sub(1)?).copied();
             vec![
                 before
@@ -72,15 +75,15 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
                     .position(|it| it.now.commit >= Some(index) && term(it).is_some() && term(it) != term(event)),
             ]
         }
-        Wrong::ForgotTerm { .. } => vec![previous(&has_term), start()],
-        Wrong::ForgotVote { .. } => vec![previous(&|it| vote(it).is_some()), start()],
-        Wrong::ForgotLog { .. } => {
+        FaultKind::ForgotTerm { .. } => vec![previous(&has_term), start()],
+        FaultKind::ForgotVote { .. } => vec![previous(&|it| vote(it).is_some()), start()],
+        FaultKind::ForgotLog { .. } => {
             let acknowledges =
-                |it: &Event| matches!(&it.what, What::Send(it) if it.kind == Kind::Append && it.ok == Some(true));
+                |it: &Event| matches!(&it.what, EventKind::Send(it) if it.kind == Kind::Append && it.ok == Some(true));
             vec![previous(&has_log), previous(&acknowledges), start()]
         }
-        Wrong::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, What::Apply(_)))],
-        Wrong::AppliedTooEarly { .. } => Vec::new(),
+        FaultKind::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, EventKind::Apply(_)))],
+        FaultKind::AppliedTooEarly { .. } => Vec::new(),
     };
     places.into_iter().flatten().chain([fault.event]).collect::<BTreeSet<_>>().into_iter().collect()
 }

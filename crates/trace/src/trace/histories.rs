@@ -4,7 +4,7 @@
 //! that the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
 
 use super::import::{Format, Restart};
-use super::line::{Event, Known, Note, What};
+use super::line::{Event, EventKind, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::BTreeMap;
 
@@ -32,7 +32,7 @@ struct Sighting {
     term: u32,
 }
 
-fn sighting(event: &Event) -> Option<Sighting> {
+fn leader_sighting(event: &Event) -> Option<Sighting> {
     let leader = if event.now.role == Some(RoleKind::Leader) { event.node } else { event.now.leader? };
     Some(Sighting { at: moment(event), leader, term: event.now.term? })
 }
@@ -72,7 +72,7 @@ struct Log<'a> {
 }
 
 fn is_start(event: &Event) -> bool {
-    matches!(event.what, What::Start | What::Note(Note::NewServer))
+    matches!(event.what, EventKind::Start | EventKind::Note(Note::NewServer))
 }
 
 impl Log<'_> {
@@ -80,8 +80,9 @@ impl Log<'_> {
     fn with_preamble(&self, sequence: &[usize], mut place: usize) -> usize {
         let start_us = self.events[sequence[place]].at_us;
         while let Some(Event { what, now, at_us, .. }) = place.checked_sub(1).map(|it| &self.events[sequence[it]]) {
-            let is_configuration = *what == What::State && now.voters.is_some() && now.term.is_none();
-            if !(*what == What::Note(Note::Initializing) || is_configuration && start_us.abs_diff(*at_us) <= 1_000_000)
+            let is_configuration = *what == EventKind::State && now.voters.is_some() && now.term.is_none();
+            if !(*what == EventKind::Note(Note::Initializing)
+                || is_configuration && start_us.abs_diff(*at_us) <= 1_000_000)
             {
                 break;
             }
@@ -99,12 +100,12 @@ impl Log<'_> {
         let first_victory = self.victories.iter().find(|it| it.term == FIRST_TERM).map(|it| it.at);
         for (place, &index) in sequence.iter().enumerate() {
             let event = &self.events[index];
-            if is_start(event) || event.what == What::Note(Note::Gap) {
+            if is_start(event) || event.what == EventKind::Note(Note::Gap) {
                 restart = Some(place).filter(|&place| place > 0);
                 last_start = restart.filter(|_| is_start(event)).or(last_start);
             }
             let mut reason = match (event.now.term, restart) {
-                (_, Some(_)) if event.what == What::Note(Note::NewServer) => Some(Restart::Empty),
+                (_, Some(_)) if event.what == EventKind::Note(Note::NewServer) => Some(Restart::Empty),
                 (Some(term), Some(start)) => {
                     let is_candidate = event.now.role == Some(RoleKind::Candidate);
                     let fell = term < led || term == led && led > 0 && is_candidate || term <= 1 && stated > 1;
@@ -135,10 +136,10 @@ impl Log<'_> {
             if let Some(term) = event.now.term {
                 (stated, restart) = (stated.max(term), None);
             }
-            led = led.max(sighting(event).map_or(0, |it| it.term));
+            led = led.max(leader_sighting(event).map_or(0, |it| it.term));
             if let Some(reset) = resets.last_mut() {
-                reset.next = reset.next.or_else(|| sighting(event));
-                reset.misses_entries |= matches!(event.what, What::Note(Note::LogLost { .. }));
+                reset.next = reset.next.or_else(|| leader_sighting(event));
+                reset.misses_entries |= matches!(event.what, EventKind::Note(Note::LogLost { .. }));
             }
         }
         resets
@@ -154,7 +155,7 @@ impl Log<'_> {
     }
 
     /// Whether a reset starts a new history. `group` has it and the resets that would belong to that history.
-    fn is_founding(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
+    fn starts_new_history(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
         let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
         let victories = &self.victories[self.victories.partition_point(|it| it.at < since)..];
         let old_terms = victories.iter().take_while(|it| it.at < reset.at).map(|it| it.term);
@@ -185,10 +186,10 @@ impl Log<'_> {
 
     /// The position at which a node without a reset enters the history that `reset` starts: its first line if that is
     /// later than the reset, or its next start if it would not log a reset.
-    fn entry(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
+    fn entry_position(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
         let events = || sequence.iter().map(|&index| &self.events[index]).enumerate().skip(from);
         let first = events().next()?.1;
-        let first_leader = || events().find_map(|(_, event)| sighting(event)).map(|it| it.at);
+        let first_leader = || events().find_map(|(_, event)| leader_sighting(event)).map(|it| it.at);
         let is_newcomer =
             moment(first) >= reset.at || self.format != Format::Hashicorp && first_leader() > Some(reset.at);
         if from == 0 && is_newcomer {
@@ -229,7 +230,8 @@ pub(super) fn split(
         return vec![History { restart: None, sequences, reformatted: ReplicaSet::default() }];
     }
     let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&index| &events[index]);
-    let mut victories: Vec<_> = wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(sighting).collect();
+    let mut victories: Vec<_> =
+        wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(leader_sighting).collect();
     victories.sort_by_key(|it| it.at);
     let log = Log { events, sequences: &sequences, format, directories, victories };
     let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| log.resets(sequence)).collect();
@@ -244,12 +246,12 @@ pub(super) fn split(
             continue;
         }
         let group = group(&reset, &pending);
-        if !log.is_founding(&reset, &group, since) {
+        if !log.starts_new_history(&reset, &group, since) {
             continue;
         }
         let entry = |(node, sequence): (usize, &Vec<usize>)| {
             let own = group.iter().find(|it| it.node.index() == node).map(|it| it.place);
-            own.or_else(|| log.entry(sequence, places[node], &reset)).filter(|&place| place >= places[node])
+            own.or_else(|| log.entry_position(sequence, places[node], &reset)).filter(|&place| place >= places[node])
         };
         let entries: Vec<_> = sequences.iter().enumerate().map(entry).collect();
         places.iter_mut().zip(&entries).for_each(|(place, entry)| *place = entry.unwrap_or(*place));
@@ -269,10 +271,10 @@ pub(super) fn split(
             let history = &mut histories[cuts[cuts.partition_point(|it| it.0 <= place) - 1].1];
             if replaced.contains(&place) {
                 let Event { line, at_us, node, .. } = events[index];
-                let now = Known { voters: Some(ReplicaSet::default()), ..Known::default() };
+                let now = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };
                 history.reformatted.insert(node);
                 history.sequences[node.index()].push(events.len());
-                events.push(Event { line, at_us, node, what: What::Note(Note::NewServer), now });
+                events.push(Event { line, at_us, node, what: EventKind::Note(Note::NewServer), now });
             }
             if history.sequences[node].is_empty() {
                 // The voters are unknown until a line states them.

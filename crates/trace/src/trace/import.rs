@@ -7,7 +7,7 @@ use super::calls::Calls;
 use super::clock::Clock;
 use super::line::Event;
 use super::printing::Misprint;
-use super::problem::Trouble;
+use super::problem::ProblemReport;
 use super::tester::{EmptyRun, Outcome};
 use crate::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
@@ -41,7 +41,7 @@ impl Format {
 
 /// A line that was not read. `why` is empty unless it looks like a trace line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Unread {
+pub struct UnreadLine {
     pub line: u32,
     pub why: String,
 }
@@ -55,7 +55,7 @@ pub struct Trace {
     pub events: Vec<Event>,
     /// How many lines were not read, and the first of them. Only [`read`](super::read()) fills this in; an [`Import`]
     /// counts lines for all its sections together.
-    pub unread: (usize, Vec<Unread>),
+    pub unread: (usize, Vec<UnreadLine>),
     /// The number of events that were moved after their cause because the clocks disagree.
     pub moved: usize,
 }
@@ -106,7 +106,7 @@ pub struct Section {
     #[doc(hidden)]
     pub test: Outcome,
     #[doc(hidden)]
-    pub troubles: Vec<Trouble>,
+    pub troubles: Vec<ProblemReport>,
     #[doc(hidden)]
     pub calls: Calls,
     /// The mistakes in print statements that were corrected.
@@ -151,7 +151,7 @@ pub struct Import {
     /// Whether the lines of several servers were attributed to one, because no known prefix distinguishes them.
     pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
-    pub unread: Vec<Unread>,
+    pub unread: Vec<UnreadLine>,
     /// The recorder's notes about output that it omitted, without duplicates.
     #[doc(hidden)]
     pub recorder_notes: Vec<String>,
@@ -175,7 +175,7 @@ impl Import {
     }
 
     /// The first rejected lines, with reasons.
-    pub fn rejections(&self) -> impl Iterator<Item = &Unread> {
+    pub fn rejections(&self) -> impl Iterator<Item = &UnreadLine> {
         self.unread.iter().filter(|unread| !unread.why.is_empty())
     }
 }

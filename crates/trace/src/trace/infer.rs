@@ -1,14 +1,14 @@
 //! Completes a node's events with values that follow from its neighbouring lines.
 
 use super::import::Format;
-use super::line::{Event, Kind, Known, Note, What};
+use super::line::{Event, EventKind, Kind, Note, ReportedState};
 use crate::raft::{ReplicaSet, RoleKind};
 
 pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format) {
     match format {
-        Format::Lines | Format::Pattern => return enclosed_terms(events, sequence),
-        Format::Etcd | Format::RaftRs => initializations(events, sequence),
-        Format::Hashicorp => leader_terms(events, sequence),
+        Format::Lines | Format::Pattern => return infer_enclosed_terms(events, sequence),
+        Format::Etcd | Format::RaftRs => infer_initializations(events, sequence),
+        Format::Hashicorp => infer_leader_terms(events, sequence),
         Format::Kafka => {}
     }
     // Membership changes in real systems, so the voters are unknown until a line states them.
@@ -19,7 +19,7 @@ pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format)
 
 /// Keeps a Kafka controller's lines only until the node's first Raft line. They repeat its changes of state, but lag.
 pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
-    let is_announcement = |place: usize| events[place].what == What::Note(Note::Announced);
+    let is_announcement = |place: usize| events[place].what == EventKind::Note(Note::Announced);
     let is_raft = |&&place: &&usize| events[place].now.term.is_some() && !is_announcement(place);
     let Some(first_us) = files.iter().flatten().filter(is_raft).map(|&place| events[place].at_us).min() else { return };
     for file in files {
@@ -32,7 +32,7 @@ pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
 }
 
 /// Terms never decrease, so a vote or a victory between two lines of one term is in that term.
-fn enclosed_terms(events: &mut [Event], sequence: &[usize]) {
+fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     let mut previous = None;
     for (end, &place) in sequence.iter().enumerate() {
         let Some(term) = events[place].now.term else { continue };
@@ -40,8 +40,10 @@ fn enclosed_terms(events: &mut [Event], sequence: &[usize]) {
         for &between in &sequence[start + 1..end] {
             let Event { what, now, .. } = &mut events[between];
             match what {
-                What::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => vote.term = vote.term.or(Some(term)),
-                What::State if now.vote.is_some() || now.role == Some(RoleKind::Leader) => now.term = Some(term),
+                EventKind::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => {
+                    vote.term = vote.term.or(Some(term))
+                }
+                EventKind::State if now.vote.is_some() || now.role == Some(RoleKind::Leader) => now.term = Some(term),
                 _ => {}
             }
         }
@@ -49,24 +51,30 @@ fn enclosed_terms(events: &mut [Event], sequence: &[usize]) {
 }
 
 /// etcd and raft-rs log "became follower" with the stored term just before the line that marks a start.
-fn initializations(events: &mut [Event], sequence: &[usize]) {
+fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
     for pair in sequence.windows(2) {
         let (first, start) = (&events[pair[0]], &events[pair[1]]);
-        let is_transition = first.what == What::State && first.now.role == Some(RoleKind::Follower);
-        if is_transition && start.what == What::Start && first.now.term == start.now.term && first.now.last.is_none() {
-            (events[pair[0]].what, events[pair[0]].now) = (What::Note(Note::Initializing), Known::default());
+        let is_transition = first.what == EventKind::State && first.now.role == Some(RoleKind::Follower);
+        if is_transition
+            && start.what == EventKind::Start
+            && first.now.term == start.now.term
+            && first.now.last.is_none()
+        {
+            (events[pair[0]].what, events[pair[0]].now) =
+                (EventKind::Note(Note::Initializing), ReportedState::default());
         }
     }
 }
 
 /// hashicorp/raft logs the term when a campaign starts, but not when the node enters the leader state.
-fn leader_terms(events: &mut [Event], sequence: &[usize]) {
+fn infer_leader_terms(events: &mut [Event], sequence: &[usize]) {
     let mut campaign = None;
     for &place in sequence {
         let Event { what, now, .. } = &mut events[place];
         match (now.role, what) {
             (Some(RoleKind::Leader), _) => now.term = campaign.take(),
-            (Some(RoleKind::Follower), _) | (_, What::Start | What::Note(Note::Gap | Note::Timeout { .. })) => {
+            (Some(RoleKind::Follower), _)
+            | (_, EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { .. })) => {
                 campaign = None;
             }
             _ => campaign = now.term.or(campaign),

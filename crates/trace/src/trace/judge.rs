@@ -4,8 +4,8 @@
 //! paper leaves open is accepted.
 
 use super::detail::{Detail, Entry};
-use super::line::{Event, Kind, Known, Message, Note, What};
-use super::mind::{Heard, Mind};
+use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
+use super::mind::{InferredNode, LeaderLogEvidence};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub(super) const FAULTS_MAX: usize = 200;
 
 /// The kind of a violation, with the values that prove it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Wrong {
+pub enum FaultKind {
     /// The node voted for two candidates in one term.
     VotedTwice {
         term: u32,
@@ -117,13 +117,13 @@ pub struct Fault {
     /// The index of the violating event in the trace.
     pub event: usize,
     pub node: ReplicaId,
-    pub wrong: Wrong,
+    pub wrong: FaultKind,
 }
 
 /// Tracks the known state of all nodes, and checks each event against it.
 #[derive(Clone, Debug, Default)]
-pub struct Judge {
-    pub minds: Vec<Mind>,
+pub struct StateChecker {
+    pub minds: Vec<InferredNode>,
     /// The first leader of each term, and its voters.
     leaders: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
     /// The terms of committed entries.
@@ -135,17 +135,17 @@ pub struct Judge {
     /// The number of elections whose majority was checked.
     pub counted_elections: usize,
     /// The violations in the last event, and the values behind some of them.
-    found: Vec<Wrong>,
-    details: Vec<(Wrong, Detail)>,
+    found: Vec<FaultKind>,
+    details: Vec<(FaultKind, Detail)>,
 }
 
 /// Checks the events of `nodes` nodes, and returns the proven violations in order. It stops once it has found 200.
 #[must_use]
 pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
-    let mut judge = Judge::new(nodes);
+    let mut judge = StateChecker::new(nodes);
     let mut faults = Vec::new();
     for (place, event) in events.iter().enumerate() {
-        let found = judge.go_on(event);
+        let found = judge.check_event(event);
         faults.extend(found.iter().map(|&wrong| Fault { line: event.line, event: place, node: event.node, wrong }));
         if faults.len() >= FAULTS_MAX {
             break;
@@ -154,20 +154,20 @@ pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
     faults
 }
 
-impl Judge {
+impl StateChecker {
     /// Creates a checker that has seen no event.
     #[must_use]
     pub fn new(nodes: usize) -> Self {
-        Self { minds: vec![Mind::default(); nodes], ..Self::default() }
+        Self { minds: vec![InferredNode::default(); nodes], ..Self::default() }
     }
 
     /// Continues from known node states. Rules that compare nodes are checked only against later events.
-    pub(super) fn resume(minds: Vec<Mind>) -> Self {
+    pub(super) fn resume(minds: Vec<InferredNode>) -> Self {
         Self { minds, ..Self::default() }
     }
 
     /// Processes the next event, and returns the violations that it proves.
-    pub fn go_on(&mut self, event: &Event) -> &[Wrong] {
+    pub fn check_event(&mut self, event: &Event) -> &[FaultKind] {
         self.found.clear();
         self.details.clear();
         let id = event.node;
@@ -175,28 +175,28 @@ impl Judge {
         // A process still logs while it closes its connections.
         if !matches!(
             event.what,
-            What::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown | Note::Pause { .. })
-                | What::Note(Note::ProbeFailed(_) | Note::NoLeader)
+            EventKind::Note(Note::Unreachable(_) | Note::Reachable(_) | Note::ShuttingDown | Note::Pause { .. })
+                | EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader)
         ) {
             (mind.is_down, mind.is_unreachable) = (false, false);
         }
         match &event.what {
-            What::Start => mind.start(event.now.term),
-            What::Note(note) => self.note(id, *note),
-            What::Stop => mind.is_down = true,
-            What::Receive(message) => self.receive(id, message),
-            What::Apply(_) | What::Send(_) | What::State => {}
+            EventKind::Start => mind.start(event.now.term),
+            EventKind::Note(note) => self.note(id, *note),
+            EventKind::Stop => mind.is_down = true,
+            EventKind::Receive(message) => self.receive(id, message),
+            EventKind::Apply(_) | EventKind::Send(_) | EventKind::State => {}
         }
-        let is_arrival = matches!(event.what, What::Receive(_));
-        self.look(id, &event.now, is_arrival);
-        if let What::Receive(message) = &event.what
+        let is_arrival = matches!(event.what, EventKind::Receive(_));
+        self.check_state(id, &event.now, is_arrival);
+        if let EventKind::Receive(message) = &event.what
             && event.now.last.is_some() | event.now.log.is_some()
         {
             self.minds[id.index()].compare_again(message);
         }
         // A bare change of role marks the start of a campaign; a dump of the whole state may come at any time.
-        let Known { role, commit, last, log, .. } = &event.now;
-        if event.what == What::State
+        let ReportedState { role, commit, last, log, .. } = &event.now;
+        if event.what == EventKind::State
             && *role == Some(RoleKind::Candidate)
             && commit.or(*last).is_none()
             && log.is_none()
@@ -204,20 +204,20 @@ impl Judge {
             self.minds[id.index()].is_term_complete = true;
         }
         match &event.what {
-            What::Send(message) if message.is_answer => self.answer(id, message, event.now.term),
-            What::Send(message) => self.send(id, message),
-            What::Apply(index) => self.apply(id, *index, event.now.commit),
-            What::Start | What::Stop | What::Receive(_) | What::State | What::Note(_) => {}
+            EventKind::Send(message) if message.is_answer => self.check_response(id, message, event.now.term),
+            EventKind::Send(message) => self.record_request(id, message),
+            EventKind::Apply(index) => self.check_apply(id, *index, event.now.commit),
+            EventKind::Start | EventKind::Stop | EventKind::Receive(_) | EventKind::State | EventKind::Note(_) => {}
         }
         &self.found
     }
 
     /// The values behind a violation in the last event.
-    pub(super) fn detail(&self, wrong: Wrong) -> Detail {
+    pub(super) fn detail(&self, wrong: FaultKind) -> Detail {
         self.details.iter().find(|(it, _)| *it == wrong).map(|(_, detail)| detail.clone()).unwrap_or_default()
     }
 
-    fn report(&mut self, wrong: Wrong, detail: Detail) {
+    fn report(&mut self, wrong: FaultKind, detail: Detail) {
         self.found.push(wrong);
         self.details.push((wrong, detail));
     }
@@ -226,7 +226,7 @@ impl Judge {
         let mind = &mut self.minds[id.index()];
         match note {
             Note::Gap => mind.skip_gap(),
-            Note::NewServer => *mind = Mind::default(),
+            Note::NewServer => *mind = InferredNode::default(),
             Note::Initializing => mind.is_initializing = true,
             Note::Tally(votes) => mind.tally = votes,
             Note::LostLeader(_) | Note::Timeout { .. } | Note::NoLeader | Note::ElectionAborted { .. } => {
@@ -234,11 +234,11 @@ impl Judge {
             }
             Note::LogLost { commit, last } if !mind.has_lost_log => {
                 mind.has_lost_log = true;
-                self.found.push(Wrong::ForgotLog { from: commit, to: last });
+                self.found.push(FaultKind::ForgotLog { from: commit, to: last });
             }
             Note::Unreachable(peer) | Note::RequestFailed(peer) => self.minds[peer.index()].is_unreachable = true,
             Note::Reachable(peer) => self.minds[peer.index()].is_unreachable = false,
-            Note::HigherTerm { from, term } => self.minds[from.index()].persisted(term),
+            Note::HigherTerm { from, term } => self.minds[from.index()].record_persisted_term(term),
             _ => {}
         }
     }
@@ -253,7 +253,7 @@ impl Judge {
     }
 
     /// Checks and records the state that a line reports for its node.
-    fn look(&mut self, id: ReplicaId, now: &Known, is_arrival: bool) {
+    fn check_state(&mut self, id: ReplicaId, now: &ReportedState, is_arrival: bool) {
         let mind = &mut self.minds[id.index()];
         if now.voters.is_some() {
             (mind.voters, mind.has_stale_voters) = (now.voters, false);
@@ -261,36 +261,38 @@ impl Judge {
         if let Some(term) = now.term {
             match mind.term {
                 Some(before) if term < before && mind.is_fresh => {
-                    self.found.push(Wrong::ForgotTerm { from: before, to: term });
+                    self.found.push(FaultKind::ForgotTerm { from: before, to: term });
                 }
-                Some(before) if term < before => self.found.push(Wrong::TermFell { from: before, to: term }),
-                _ if term < mind.told && !is_arrival => self.found.push(Wrong::IgnoredTerm { told: mind.told, term }),
+                Some(before) if term < before => self.found.push(FaultKind::TermFell { from: before, to: term }),
+                _ if term < mind.told && !is_arrival => {
+                    self.found.push(FaultKind::IgnoredTerm { told: mind.told, term })
+                }
                 _ => {}
             }
             if !is_arrival {
                 mind.told = 0;
             }
             if mind.term != Some(term) {
-                mind.enter(term);
+                mind.enter_term(term);
             }
             mind.is_after_gap = false;
             if mind.is_fresh || now.role == Some(RoleKind::Leader) {
                 mind.durable_term = term;
             }
             // A member that has followed a leader has stored some term.
-            mind.persisted(now.leader.map_or(0, |_| 1));
+            mind.record_persisted_term(now.leader.map_or(0, |_| 1));
         }
-        self.look_at_vote(id, now);
-        self.look_at_role(id, now);
-        self.look_at_log(id, now);
+        self.check_vote(id, now);
+        self.check_role(id, now);
+        self.check_log(id, now);
         if let Some(commit) = now.commit {
-            self.commit(id, commit, now);
+            self.check_commit(id, commit, now);
         }
         let mind = &mut self.minds[id.index()];
-        mind.is_fresh &= *now == Known::default();
+        mind.is_fresh &= *now == ReportedState::default();
     }
 
-    fn look_at_vote(&mut self, id: ReplicaId, now: &Known) {
+    fn check_vote(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let Some(vote) = now.vote else { return };
         let Some(term) = now.term else {
@@ -299,16 +301,18 @@ impl Judge {
         };
         let before = mind.voted.filter(|&(in_term, _)| in_term == term).map(|(_, whom)| whom);
         match (before, vote) {
-            (Some(first), whom) if mind.is_fresh && whom != Some(first) => self.found.push(Wrong::ForgotVote { term }),
+            (Some(first), whom) if mind.is_fresh && whom != Some(first) => {
+                self.found.push(FaultKind::ForgotVote { term })
+            }
             (Some(first), Some(second)) if first != second => {
-                self.found.push(Wrong::VotedTwice { term, first, second });
+                self.found.push(FaultKind::VotedTwice { term, first, second });
             }
             _ => {}
         }
         mind.voted = vote.map(|whom| (term, whom)).or(mind.voted);
     }
 
-    fn look_at_role(&mut self, id: ReplicaId, now: &Known) {
+    fn check_role(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let term = mind.term.unwrap_or(0);
         if let Some(leader) = now.leader {
@@ -322,7 +326,7 @@ impl Judge {
             if now.term.is_some()
                 && let Some((_, first)) = mind.voted.replace((term, id)).filter(|&vote| vote.0 == term && vote.1 != id)
             {
-                self.found.push(Wrong::VotedTwice { term, first, second: id });
+                self.found.push(FaultKind::VotedTwice { term, first, second: id });
             }
         }
         if role != RoleKind::Leader || before == Some(role) {
@@ -344,7 +348,7 @@ impl Judge {
         // Leaders without a common voter belong to separate clusters, for example before and after a restore.
         let is_other_cluster = voters.zip(first_voters).is_some_and(|(own, other)| own.intersection(other).is_empty());
         if first != id && !is_other_cluster {
-            self.found.push(Wrong::SecondLeader { term, first });
+            self.found.push(FaultKind::SecondLeader { term, first });
         }
         if let Some(voters) = voters.filter(|_| has_all_votes) {
             self.counted_elections += 1;
@@ -352,21 +356,21 @@ impl Judge {
             granted.insert(id);
             let (have, need) = (granted.intersection(voters).len().max(tally), voters.len() / 2 + 1);
             if have < need {
-                self.found.push(Wrong::LedWithoutMajority { term, have, need });
+                self.found.push(FaultKind::LedWithoutMajority { term, have, need });
             }
         }
     }
 
-    fn look_at_log(&mut self, id: ReplicaId, now: &Known) {
+    fn check_log(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let last = now.last.or_else(|| now.log.as_ref().map(|log| log.len() as u64));
         if let Some(last) = last {
             match mind.last {
                 _ if mind.is_fresh && last < mind.promised => {
-                    self.found.push(Wrong::ForgotLog { from: mind.promised, to: last });
+                    self.found.push(FaultKind::ForgotLog { from: mind.promised, to: last });
                 }
                 Some(before) if last < before && mind.heard.changes_nothing && !mind.heard.may_cut => {
-                    self.found.push(Wrong::CutLog { from: before, to: last });
+                    self.found.push(FaultKind::CutLog { from: before, to: last });
                 }
                 _ => {}
             }
@@ -379,7 +383,7 @@ impl Judge {
     }
 
     /// Checks and records a node's commit index.
-    fn commit(&mut self, id: ReplicaId, index: u64, now: &Known) {
+    fn check_commit(&mut self, id: ReplicaId, index: u64, now: &ReportedState) {
         let voters = self.voters(id);
         let mind = &mut self.minds[id.index()];
         let before = mind.commit.replace(index);
@@ -396,15 +400,15 @@ impl Judge {
                 entry_term: now.log.as_ref().and(mind.log.get(&index).copied()),
             };
             if by_counting {
-                self.found.push(Wrong::CommittedOldTerm { index });
-                self.details.push((Wrong::CommittedOldTerm { index }, detail()));
+                self.found.push(FaultKind::CommittedOldTerm { index });
+                self.details.push((FaultKind::CommittedOldTerm { index }, detail()));
             }
             if let Some(voters) = voters {
                 let has = |it: ReplicaId| it == id || mind.matched.get(&it.0).is_some_and(|&matched| matched >= index);
                 let (have, need) = (voters.iter().filter(|&it| has(it)).count(), voters.len() / 2 + 1);
                 let have = u32::try_from(have).unwrap_or(u32::MAX);
                 if have < need && self.prints_answers && mind.is_term_complete && !by_counting {
-                    let wrong = Wrong::CommittedWithoutMajority { index, have, need };
+                    let wrong = FaultKind::CommittedWithoutMajority { index, have, need };
                     self.found.push(wrong);
                     self.details.push((wrong, detail()));
                 }
@@ -412,14 +416,14 @@ impl Judge {
         } else if let Some(agrees) = mind.agrees.filter(|_| mind.has_heard && mind.role == Some(RoleKind::Follower))
             && index > agrees.max(before)
         {
-            self.found.push(Wrong::CommittedTooFar { index, agrees });
+            self.found.push(FaultKind::CommittedTooFar { index, agrees });
         }
         let known = mind.log.range(before + 1..=index).filter(|_| now.log.is_some());
         let known: Vec<(u64, u32)> = known.map(|(&index, &term)| (index, term)).collect();
         for (index, term) in known {
             let committed = *self.committed.entry(index).or_insert(term);
             if committed != term {
-                self.report(Wrong::CommittedOther { index }, Detail::Replaced { committed, sent: term });
+                self.report(FaultKind::CommittedOther { index }, Detail::Replaced { committed, sent: term });
             }
         }
     }
@@ -428,7 +432,7 @@ impl Judge {
         let term = message.term.unwrap_or(0);
         if message.kind == Kind::Vote && message.ok == Some(true) && message.from != id {
             let voter = &mut self.minds[message.from.index()];
-            voter.persisted(term);
+            voter.record_persisted_term(term);
             voter.durable_vote_term = voter.durable_vote_term.max(term);
         }
         let mind = &mut self.minds[id.index()];
@@ -438,7 +442,7 @@ impl Judge {
                 if is_new && !mind.is_after_gap {
                     mind.is_free_for = Some((term, message.from));
                 }
-                let end = mind.end();
+                let end = mind.last_entry();
                 mind.asked.insert(message.from.0, (message.clone(), end));
             }
             (Kind::Vote, true) => {
@@ -447,7 +451,7 @@ impl Judge {
                     mind.granted.insert(message.from);
                 }
             }
-            (Kind::Append | Kind::Heartbeat | Kind::Snapshot, false) => mind.hear_append(message),
+            (Kind::Append | Kind::Heartbeat | Kind::Snapshot, false) => mind.receive_append(message),
             (Kind::Append, true) => {
                 if let Some(index) = message.index.filter(|_| message.ok == Some(true) && mind.term == message.term) {
                     let matched = mind.matched.entry(message.from.0).or_default();
@@ -458,14 +462,14 @@ impl Judge {
             (Kind::PreVote | Kind::Heartbeat | Kind::Snapshot, _) => {}
         }
         // A node may ignore vote requests while it has an active leader.
-        let must_heed = if message.is_answer { mind.is_timely(message.from) } else { message.kind != Kind::Vote };
+        let must_heed = if message.is_answer { mind.record_response(message.from) } else { message.kind != Kind::Vote };
         if must_heed && message.kind != Kind::PreVote {
             mind.told = mind.told.max(term);
         }
     }
 
     /// Records a request that a node sends. An append request shows which entries the leader has.
-    fn send(&mut self, id: ReplicaId, message: &Message) {
+    fn record_request(&mut self, id: ReplicaId, message: &Message) {
         let mind = &mut self.minds[id.index()];
         mind.open.entry(message.to.0).or_default().0 += 1;
         if message.kind == Kind::Vote {
@@ -480,29 +484,30 @@ impl Judge {
     }
 
     /// Checks a response that a node sends.
-    fn answer(&mut self, id: ReplicaId, message: &Message, term: Option<u32>) {
+    fn check_response(&mut self, id: ReplicaId, message: &Message, term: Option<u32>) {
         // No election has term 0, so a response with it has left its term unset.
         let (to, term) = (message.to, message.term.filter(|&term| term > 0).or(term));
         match (message.kind, message.ok) {
-            (Kind::Vote, Some(ok)) if to != id => self.answer_vote(id, message, ok, term),
+            (Kind::Vote, Some(ok)) if to != id => self.check_vote_response(id, message, ok, term),
             (Kind::Append, Some(true)) => {
                 let mind = &mut self.minds[id.index()];
                 let Some((append, lacked, _)) = mind.appended.remove(&to.0) else { return };
                 let old = append.term.zip(mind.term).filter(|(theirs, own)| theirs < own);
                 // Its log may have grown since it received the request.
-                let mismatch = append.index.filter(|&index| mind.has(index, append.log_term) != Some(true)).zip(lacked);
-                mind.take(&append);
-                mind.heard = Heard::default();
+                let mismatch =
+                    append.index.filter(|&index| mind.has_entry(index, append.log_term) != Some(true)).zip(lacked);
+                mind.accept_entries(&append);
+                mind.heard = LeaderLogEvidence::default();
                 if let Some((old, term)) = old {
-                    self.report(Wrong::ObeyedOldLeader { old, term }, Detail::request(&append));
+                    self.report(FaultKind::ObeyedOldLeader { old, term }, Detail::request(&append));
                 } else if let Some((index, instead)) = mismatch {
-                    self.report(Wrong::TookWithoutMatch { index }, Detail::mismatch(&append, instead));
+                    self.report(FaultKind::TookWithoutMatch { index }, Detail::mismatch(&append, instead));
                 }
             }
             // A rejected request has not truncated or extended the log, so its assumed effects are reverted.
             (Kind::Append, Some(false)) => {
                 let mind = &mut self.minds[id.index()];
-                mind.heard = Heard::default();
+                mind.heard = LeaderLogEvidence::default();
                 if let Some((append, _, agrees)) = mind.appended.remove(&to.0)
                     && append.term == mind.term
                 {
@@ -513,7 +518,7 @@ impl Judge {
         }
     }
 
-    fn answer_vote(&mut self, id: ReplicaId, message: &Message, ok: bool, term: Option<u32>) {
+    fn check_vote_response(&mut self, id: ReplicaId, message: &Message, ok: bool, term: Option<u32>) {
         let to = message.to;
         let mind = &mut self.minds[id.index()];
         // The node may have entered a later term than the last one that it printed.
@@ -524,41 +529,41 @@ impl Judge {
         let asked = mind.asked.get(&to.0).filter(|(asked, _)| asked.term.is_none_or(|asked| asked == term));
         let (asked, end) = asked.cloned().unwrap_or_else(|| (message.clone(), None));
         let theirs = asked.log_term.zip(asked.index);
-        let is_behind = theirs.zip(mind.end()).map(|(theirs, own)| theirs < own);
+        let is_behind = theirs.zip(mind.last_entry()).map(|(theirs, own)| theirs < own);
         let before = mind.voted.filter(|&(in_term, _)| in_term == term).map(|(_, whom)| whom);
         let entry = |(term, index)| Entry { term, index };
-        let compared = theirs.map(entry).zip(mind.end().map(entry));
+        let compared = theirs.map(entry).zip(mind.last_entry().map(entry));
         let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
         if !ok {
             // If the trace shows candidates, it would also show that this node had voted for itself.
             let is_free = mind.is_free_for == Some((term, to)) && mind.term == Some(term) && before.is_none();
             if is_free && self.prints_candidates && is_behind == Some(false) {
-                self.report(Wrong::KeptVote { term, to }, detail);
+                self.report(FaultKind::KeptVote { term, to }, detail);
             }
             return;
         }
         if let Some(first) = before.filter(|&first| first != to) {
-            self.found.push(Wrong::VotedTwice { term, first, second: to });
+            self.found.push(FaultKind::VotedTwice { term, first, second: to });
         }
         // It may have decided before its log grew, and have printed its response later.
         let was_behind = theirs.zip(end).is_none_or(|(theirs, own)| theirs < own);
         mind.voted = Some((term, to));
         if is_behind == Some(true) && was_behind {
-            self.report(Wrong::VotedForOlderLog { to }, detail);
+            self.report(FaultKind::VotedForOlderLog { to }, detail);
         }
     }
 
-    fn apply(&mut self, id: ReplicaId, index: u64, commit: Option<u64>) {
+    fn check_apply(&mut self, id: ReplicaId, index: u64, commit: Option<u64>) {
         let mind = &mut self.minds[id.index()];
         match mind.applied.map(|applied| applied + 1) {
             // Unless starts are printed, the node may have restarted.
             Some(next) if next != index && mind.prints_starts && !mind.may_skip_to(index) => {
-                self.found.push(Wrong::AppliedOutOfOrder { index, next });
+                self.found.push(FaultKind::AppliedOutOfOrder { index, next });
             }
             _ => {}
         }
         if let Some(commit) = commit.filter(|&commit| index > commit) {
-            self.found.push(Wrong::AppliedTooEarly { index, commit });
+            self.found.push(FaultKind::AppliedTooEarly { index, commit });
         }
         mind.applied = Some(index);
         mind.snapshots.retain(|&snapshot| snapshot.is_none_or(|snapshot| snapshot >= index));

@@ -185,7 +185,7 @@ impl Message<String> {
 
 /// The state that a line reports for its node. Any field may be unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Known {
+pub struct ReportedState {
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
     /// The node's votedFor. The inner value is `None` if the line states that it has not voted.
@@ -279,7 +279,7 @@ pub enum Note<Node = ReplicaId> {
 
 /// The kind of an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum What<Node = ReplicaId> {
+pub enum EventKind<Node = ReplicaId> {
     /// The line only reports the node's state.
     #[default]
     State,
@@ -292,7 +292,7 @@ pub enum What<Node = ReplicaId> {
     Note(Note<Node>),
 }
 
-impl<Node> What<Node> {
+impl<Node> EventKind<Node> {
     /// The other node that the event involves.
     pub const fn peer(&self) -> Option<&Node> {
         match self {
@@ -321,16 +321,16 @@ impl<Node> What<Node> {
     }
 }
 
-impl What<String> {
-    pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> What {
+impl EventKind<String> {
+    pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> EventKind {
         match self {
-            Self::State => What::State,
-            Self::Start => What::Start,
-            Self::Stop => What::Stop,
-            Self::Apply(index) => What::Apply(index),
-            Self::Send(message) => What::Send(message.numbered(id)),
-            Self::Receive(message) => What::Receive(message.numbered(id)),
-            Self::Note(note) => What::Note(match note {
+            Self::State => EventKind::State,
+            Self::Start => EventKind::Start,
+            Self::Stop => EventKind::Stop,
+            Self::Apply(index) => EventKind::Apply(index),
+            Self::Send(message) => EventKind::Send(message.numbered(id)),
+            Self::Receive(message) => EventKind::Receive(message.numbered(id)),
+            Self::Note(note) => EventKind::Note(match note {
                 Note::Timeout { leader } => Note::Timeout { leader: leader.as_deref().map(id) },
                 Note::HigherTerm { from, term } => Note::HigherTerm { from: id(&from), term },
                 Note::LogLost { commit, last } => Note::LogLost { commit, last },
@@ -372,6 +372,6 @@ pub struct Event {
     /// The time of the event, in microseconds since the start of the trace.
     pub at_us: u64,
     pub node: ReplicaId,
-    pub what: What,
-    pub now: Known,
+    pub what: EventKind,
+    pub now: ReportedState,
 }

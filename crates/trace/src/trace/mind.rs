@@ -1,16 +1,16 @@
 //! The state of one node, as far as the trace has shown it.
 
-use super::detail::Instead;
-use super::line::{Kind, Known, Message};
+use super::detail::ActualContent;
+use super::line::{Kind, Message, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of entries at the end of a log whose terms are kept.
-pub(super) const ENTRIES: u64 = 200;
+pub(super) const TRACKED_ENTRIES_MAX: u64 = 200;
 
 /// The possible effects of the leaders' requests that a node has received since its log was last printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Heard {
+pub(super) struct LeaderLogEvidence {
     /// Whether some request may make the node truncate its log.
     pub may_cut: bool,
     /// Whether some request cannot have changed the log.
@@ -19,7 +19,7 @@ pub(super) struct Heard {
 
 /// The known state of a node. A value that the trace has not shown is `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Mind {
+pub struct InferredNode {
     pub is_down: bool,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
@@ -55,13 +55,13 @@ pub struct Mind {
     /// The last vote request from each candidate, with the term and index of this node's last entry when it arrived.
     pub(super) asked: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
     /// The last request from each leader, the evidence that the log lacked its previous entry, and `agrees` before it.
-    pub(super) appended: BTreeMap<u8, (Message, Option<Instead>, Option<u64>)>,
+    pub(super) appended: BTreeMap<u8, (Message, Option<ActualContent>, Option<u64>)>,
     /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
     pub(super) snapshots: BTreeSet<Option<u64>>,
     /// Whether `last` is only a lower bound.
     #[doc(hidden)]
     pub may_have_more: bool,
-    pub(super) heard: Heard,
+    pub(super) heard: LeaderLogEvidence,
     /// The highest index up to which its log may match that of the current term's leader; `None` if unknown.
     pub(super) agrees: Option<u64>,
     /// Whether it has received entries or a heartbeat from that leader.
@@ -96,9 +96,9 @@ pub struct Mind {
     pub(super) is_unreachable: bool,
 }
 
-impl Mind {
+impl InferredNode {
     /// The term and index of the node's last entry, if it has printed them.
-    pub(super) fn end(&self) -> Option<(u32, u64)> {
+    pub(super) fn last_entry(&self) -> Option<(u32, u64)> {
         let last = self.last.filter(|_| self.prints_last)?;
         let term = if last == 0 { Some(0) } else { self.said_term };
         Some((term?, last))
@@ -121,28 +121,33 @@ impl Mind {
             promised,
             prints_last,
             prints_log,
-            ..self.lasting()
+            ..self.persistent_state()
         };
     }
 
-    pub(super) fn persisted(&mut self, term: u32) {
+    pub(super) fn record_persisted_term(&mut self, term: u32) {
         self.durable_term = self.durable_term.max(term);
     }
 
     /// Returns the state that survives both a restart and a gap in the log.
-    fn lasting(&self) -> Self {
+    fn persistent_state(&self) -> Self {
         let Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, .. } = *self;
         Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, ..Self::default() }
     }
 
     /// Forgets everything that missing lines could have changed unnoticed.
     pub(super) fn skip_gap(&mut self) {
-        *self =
-            Self { role: self.role, leader: self.leader, has_stale_voters: true, is_after_gap: true, ..self.lasting() };
+        *self = Self {
+            role: self.role,
+            leader: self.leader,
+            has_stale_voters: true,
+            is_after_gap: true,
+            ..self.persistent_state()
+        };
     }
 
     /// Adopts a term, and resets the state that belongs to the previous one.
-    pub(super) fn enter(&mut self, term: u32) {
+    pub(super) fn enter_term(&mut self, term: u32) {
         // Messages that it received in this term before the trace began are unknown.
         self.is_term_complete = self.term.is_some() && !self.is_after_gap;
         let agrees = self.is_term_complete.then_some(0);
@@ -158,7 +163,7 @@ impl Mind {
 
     /// Records a response from a peer, and returns whether it certainly answers a request of the current term. A node
     /// may drop a stale response, whatever term it carries.
-    pub(super) fn is_timely(&mut self, from: ReplicaId) -> bool {
+    pub(super) fn record_response(&mut self, from: ReplicaId) -> bool {
         let (now, before) = self.open.entry(from.0).or_default();
         let is_timely = *before == 0 && *now > 0;
         let count = if is_timely { now } else { before };
@@ -169,14 +174,14 @@ impl Mind {
     /// Sets the last index, and forgets the entries beyond it or too far before it.
     pub(super) fn set_last(&mut self, last: u64) {
         if self.last.replace(last) != Some(last) {
-            self.heard = Heard::default();
+            self.heard = LeaderLogEvidence::default();
         }
-        self.log = self.log.split_off(&last.saturating_sub(ENTRIES));
+        self.log = self.log.split_off(&last.saturating_sub(TRACKED_ENTRIES_MAX));
         self.log.split_off(&last.saturating_add(1));
     }
 
     /// Whether the log contains the entry with this index and term; `None` if unknown.
-    pub(super) fn has(&self, index: u64, term: Option<u32>) -> Option<bool> {
+    pub(super) fn has_entry(&self, index: u64, term: Option<u32>) -> Option<bool> {
         if index == 0 {
             return Some(true);
         }
@@ -187,16 +192,16 @@ impl Mind {
     }
 
     /// Returns the evidence that the printed log lacks a request's previous entry, if it certainly does.
-    fn lacks_previous(&self, request: &Message) -> Option<Instead> {
-        let index = request.index.filter(|&index| self.has(index, request.log_term) == Some(false))?;
-        let ends = self.last.filter(|&last| last < index).map(Instead::Ends);
-        ends.or_else(|| self.log.get(&index).copied().map(Instead::Term))
+    fn lacks_previous(&self, request: &Message) -> Option<ActualContent> {
+        let index = request.index.filter(|&index| self.has_entry(index, request.log_term) == Some(false))?;
+        let ends = self.last.filter(|&last| last < index).map(ActualContent::Ends);
+        ends.or_else(|| self.log.get(&index).copied().map(ActualContent::Term))
     }
 
     /// Repeats the comparison with a request whose line also states the log, which may have changed since the node's
     /// previous line.
     pub(super) fn compare_again(&mut self, request: &Message) {
-        let (lacked, end) = (self.lacks_previous(request), self.end());
+        let (lacked, end) = (self.lacks_previous(request), self.last_entry());
         let from = request.from.0;
         match (request.kind, self.appended.get_mut(&from), self.asked.get_mut(&from)) {
             _ if request.is_answer => {}
@@ -213,14 +218,14 @@ impl Mind {
     }
 
     /// Records the arrival of a leader's entries, heartbeat or snapshot.
-    pub(super) fn hear_append(&mut self, message: &Message) {
+    pub(super) fn receive_append(&mut self, message: &Message) {
         if message.kind == Kind::Snapshot {
             self.snapshots.insert(message.index);
-            if self.snapshots.len() as u64 > ENTRIES {
+            if self.snapshots.len() as u64 > TRACKED_ENTRIES_MAX {
                 self.snapshots = BTreeSet::from([None]);
             }
         }
-        let fits = message.index.and_then(|index| self.has(index, message.log_term));
+        let fits = message.index.and_then(|index| self.has_entry(index, message.log_term));
         let (Kind::Append, Some(prev), Some(count)) = (message.kind, message.index, message.entries) else {
             // The effect of this message on the log is unknown.
             (self.heard.may_cut, self.agrees) = (true, None);
@@ -245,7 +250,7 @@ impl Mind {
     }
 
     /// Appends the entries of a request that the node has accepted.
-    pub(super) fn take(&mut self, message: &Message) {
+    pub(super) fn accept_entries(&mut self, message: &Message) {
         let (Some(prev), Some(count)) = (message.index, message.entries) else { return };
         let end = prev + u64::from(count);
         self.promised = self.promised.max(end);
@@ -265,7 +270,7 @@ impl Mind {
     }
 
     /// Records the log that a line reports.
-    pub(super) fn set_log(&mut self, now: &Known) {
+    pub(super) fn set_log(&mut self, now: &ReportedState) {
         if now.last.is_some() || now.log.is_some() {
             (self.prints_last, self.prints_log) = (true, now.log.is_some());
             self.said_term = now.last_term.or_else(|| now.log.as_ref()?.last().copied());

@@ -65,30 +65,31 @@ mod unwrap;
 mod verdict;
 mod violation;
 
+pub use crate::compat::trace::*;
 pub use clock::Clock;
 pub use coverage::{Check, Coverage};
 pub use elections::{Cause, Election, Interval, elections};
 pub use error::{FileProblem, Limit, ReadError};
 pub use evidence::evidence;
-pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, Unread};
-pub use judge::{Fault, Wrong, judge};
-pub use line::{Event, Kind, Known, Message, Note, What, wire};
-pub use mind::Mind;
+pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, UnreadLine};
+pub use judge::{Fault, FaultKind, judge};
+pub use line::{Event, EventKind, Kind, Message, Note, ReportedState, wire};
+pub use mind::InferredNode;
 pub use read::{Importer, read};
-pub use replay::{Flying, Replay, Turn};
+pub use replay::{MessageInFlight, Replay, RoleTransition};
 
 #[doc(hidden)]
 pub use activity::{Activity, Campaign, Contact, Reply};
 #[doc(hidden)]
 pub use calls::Calls;
 #[doc(hidden)]
-pub use detail::{Detail, Entry, Instead};
+pub use detail::{ActualContent, Detail, Entry};
 #[doc(hidden)]
 pub use elections::listed_elections;
 #[doc(hidden)]
 pub use printing::Misprint;
 #[doc(hidden)]
-pub use problem::{Problem, Trouble};
+pub use problem::{Problem, ProblemReport};
 #[doc(hidden)]
 pub use tester::Ending;
 #[doc(hidden)]

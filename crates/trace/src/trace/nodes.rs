@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
-use super::line::{Event, Known};
+use super::line::{Event, ReportedState};
 use super::servers::Servers;
 use crate::raft::{REPLICAS_MAX, ReplicaId, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -61,7 +61,7 @@ impl Nodes {
     pub(super) fn event(&self, line: u32, draft: Draft, servers: &Servers) -> Option<Event> {
         let id = |name: &str| self.ids.get(servers.name(name, draft.time)).copied();
         let node = *self.ids.get(&draft.node).filter(|_| draft.is_event())?;
-        let now = Known {
+        let now = ReportedState {
             role: draft.role,
             term: draft.term,
             vote: draft.vote.map(|vote| vote.as_deref().and_then(id)),

@@ -5,14 +5,14 @@
 
 use super::calls::Calls;
 use super::import::Format;
-use super::line::{Event, Kind, Message, Note, What};
+use super::line::{Event, EventKind, Kind, Message, Note};
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeMap;
 
 /// The fields that identify a message. Messages with equal keys are assumed to arrive in the order of sending.
-pub type Name = (Kind, bool, [u8; 2], [Option<u64>; 5]);
+pub type MessageKey = (Kind, bool, [u8; 2], [Option<u64>; 5]);
 
-pub fn name(message: &Message) -> Name {
+pub fn message_key(message: &Message) -> MessageKey {
     let Message { kind, is_answer, from, to, term, index, log_term, entries, ok, .. } = *message;
     // Only one end of a vote logs the candidate's last entry.
     let (index, log_term) = if matches!(kind, Kind::Vote | Kind::PreVote) { (None, None) } else { (index, log_term) };
@@ -33,9 +33,9 @@ type Milestone = (ReplicaId, u32, Step);
 /// Only role changes count, because a truncated log may first mention a term long after the node entered it.
 fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
     let steps: &[Step] = match (&event.what, event.now.role) {
-        (What::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
-        (What::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[Step::Entered],
-        (What::Note(Note::Transfer), _) => &[Step::Transferred],
+        (EventKind::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
+        (EventKind::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[Step::Entered],
+        (EventKind::Note(Note::Transfer), _) => &[Step::Transferred],
         _ => &[],
     };
     steps.iter().filter_map(|&step| Some((event.node, event.now.term?, step)))
@@ -43,9 +43,11 @@ fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
 
 fn required_milestone(event: &Event) -> Option<Milestone> {
     let milestone = match &event.what {
-        What::Note(Note::HigherTerm { from, term }) => (*from, *term, Step::Entered),
-        What::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, Step::Transferred),
-        What::Send(vote) if vote.kind == Kind::Vote && vote.ok == Some(true) => (vote.to, vote.term?, Step::Entered),
+        EventKind::Note(Note::HigherTerm { from, term }) => (*from, *term, Step::Entered),
+        EventKind::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, Step::Transferred),
+        EventKind::Send(vote) if vote.kind == Kind::Vote && vote.ok == Some(true) => {
+            (vote.to, vote.term?, Step::Entered)
+        }
         _ => (event.now.leader?, event.now.term?, Step::Won),
     };
     (milestone.0 != event.node).then_some(milestone)
@@ -55,13 +57,15 @@ fn required_milestone(event: &Event) -> Option<Milestone> {
 fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
     let untagged = || sequences.iter().flatten().filter(|&&place| !calls.has_id(place));
     let all = || untagged().map(|&place| (place, &events[place]));
-    let mut sends: BTreeMap<Name, Vec<usize>> = BTreeMap::new();
+    let mut sends: BTreeMap<MessageKey, Vec<usize>> = BTreeMap::new();
     let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
     for (_, event) in all() {
         match &event.what {
             // Pre-votes repeat without anything that identifies the round.
-            What::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
-            What::Receive(message) if message.from != message.to => drop(sends.insert(name(message), Vec::new())),
+            EventKind::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
+            EventKind::Receive(message) if message.from != message.to => {
+                drop(sends.insert(message_key(message), Vec::new()))
+            }
             _ if format.is_known_system() => reached.extend(required_milestone(event).map(|it| (it, None))),
             _ => {}
         }
@@ -73,13 +77,13 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
         for &place in sequence {
             let Event { what, now, .. } = &events[place];
             stays_in_term[place] = now.role == Some(RoleKind::Follower) && term.is_none_or(|it| Some(it) >= now.term);
-            term = now.term.or(term).filter(|_| *what != What::Note(Note::Gap));
+            term = now.term.or(term).filter(|_| *what != EventKind::Note(Note::Gap));
         }
     }
     let mut victories = BTreeMap::new();
     for (place, event) in all().rev() {
-        if let What::Send(message) = &event.what {
-            sends.entry(name(message)).and_modify(|sends| sends.push(place));
+        if let EventKind::Send(message) = &event.what {
+            sends.entry(message_key(message)).and_modify(|sends| sends.push(place));
         }
         for milestone in milestones(event).filter(|_| !stays_in_term[place]) {
             victories.extend((milestone.2 == Step::Won).then_some((milestone.1, place)));
@@ -89,7 +93,7 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     let mut causes: Vec<_> = (0..events.len()).map(|place| calls.previous(place)).collect();
     for (place, event) in all() {
         causes[place] = match &event.what {
-            What::Receive(message) => sends.get_mut(&name(message)).and_then(Vec::pop),
+            EventKind::Receive(message) => sends.get_mut(&message_key(message)).and_then(Vec::pop),
             _ => required_milestone(event).and_then(|milestone| {
                 // Without the leader's own line, its election still follows one of an earlier term at the same time.
                 let earlier = victories.range(..milestone.1).next_back().map(|(_, &place)| place);

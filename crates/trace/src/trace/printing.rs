@@ -1,6 +1,6 @@
 //! Corrects common mistakes in print statements, which would otherwise make a correct program look faulty.
 
-use super::line::{Event, Kind, Known, What};
+use super::line::{Event, EventKind, Kind, ReportedState};
 use crate::raft::{REPLICAS_MAX, RoleKind};
 use serde::{Deserialize, Serialize};
 
@@ -30,13 +30,13 @@ pub(super) fn correct(events: &mut [Event]) -> Vec<Misprint> {
 }
 
 /// Whether a printed length exceeds the last index in its node's vote requests by one. `None` without such requests.
-fn counts_one_more(events: &[Event], length: fn(&Known) -> Option<u64>) -> Option<bool> {
+fn is_length_off_by_one(events: &[Event], length: fn(&ReportedState) -> Option<u64>) -> Option<bool> {
     let mut lengths = [None; REPLICAS_MAX as usize];
     let (mut equal, mut one_more) = (0_usize, 0_usize);
     for event in events {
         let printed = &mut lengths[event.node.index()];
         *printed = length(&event.now).or(*printed);
-        if let (What::Send(request), Some(length)) = (&event.what, *printed)
+        if let (EventKind::Send(request), Some(length)) = (&event.what, *printed)
             && let (Kind::Vote, false, Some(index)) = (request.kind, request.is_answer, request.index)
         {
             equal += usize::from(length == index);
@@ -51,10 +51,10 @@ fn remove_placeholder(events: &mut [Event]) -> bool {
     // No real entry has term 0, and a log with a placeholder is never empty.
     let is_in_log = logs().next().is_some()
         && logs().all(|log| !log.is_empty())
-        && counts_one_more(events, |now| Some(now.log.as_ref()?.len() as u64))
+        && is_length_off_by_one(events, |now| Some(now.log.as_ref()?.len() as u64))
             .unwrap_or_else(|| logs().next().is_some_and(|log| log[0] == 0) && !is_numbered_from_placeholder(events));
     let is_in_last = events.iter().all(|event| event.now.last != Some(0))
-        && counts_one_more(events, |now| now.last).unwrap_or(false);
+        && is_length_off_by_one(events, |now| now.last).unwrap_or(false);
     for Event { now, .. } in events {
         if let Some(log) = now.log.as_mut().filter(|_| is_in_log) {
             log.remove(0);
@@ -67,7 +67,7 @@ fn remove_placeholder(events: &mut [Event]) -> bool {
 /// Whether the program gives the placeholder index 1, as `last` or an append request shows.
 fn is_numbered_from_placeholder(events: &[Event]) -> bool {
     events.iter().any(|event| match &event.what {
-        What::Send(it) | What::Receive(it) if (it.index, it.log_term) == (Some(1), Some(0)) => true,
+        EventKind::Send(it) | EventKind::Receive(it) if (it.index, it.log_term) == (Some(1), Some(0)) => true,
         _ => event.now.log.as_deref() == Some(&[0]) && event.now.last == Some(1),
     })
 }
@@ -76,7 +76,7 @@ fn is_numbered_from_placeholder(events: &[Event]) -> bool {
 fn ignore_early_roles(events: &mut [Event]) -> bool {
     let mut campaigns = [None; REPLICAS_MAX as usize];
     let (mut is_early, mut is_timely) = (false, false);
-    for Event { node, now, .. } in events.iter().filter(|event| event.what == What::State) {
+    for Event { node, now, .. } in events.iter().filter(|event| event.what == EventKind::State) {
         let campaign = &mut campaigns[node.index()];
         match (now.role, now.term) {
             (Some(RoleKind::Candidate), term) => (*campaign, is_early) = (term, is_early || term == Some(0)),
@@ -89,7 +89,7 @@ fn ignore_early_roles(events: &mut [Event]) -> bool {
         }
     }
     if is_early && !is_timely {
-        for Event { now, .. } in events.iter_mut().filter(|event| event.what == What::State) {
+        for Event { now, .. } in events.iter_mut().filter(|event| event.what == EventKind::State) {
             if now.role.take_if(|role| *role == RoleKind::Candidate).is_some() {
                 now.vote = None;
             }

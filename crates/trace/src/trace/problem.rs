@@ -15,7 +15,7 @@ pub enum Problem {
 
 /// The lines of one node about one problem.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Trouble {
+pub struct ProblemReport {
     pub problem: Problem,
     pub system: String,
     /// Kafka's node id, or else the line's prefix or file.
@@ -28,7 +28,7 @@ pub struct Trouble {
     pub(super) time: Option<Stamp>,
 }
 
-impl Trouble {
+impl ProblemReport {
     pub(super) fn is_same(&self, other: &Self) -> bool {
         (self.problem, &self.node, &self.subject) == (other.problem, &other.node, &other.subject)
             && (self.problem == Problem::UnreachablePeer || self.detail == other.detail)

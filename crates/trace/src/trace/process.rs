@@ -7,7 +7,7 @@
 use super::draft::Draft;
 use super::expression::Expression;
 use super::import::Format;
-use super::line::{Note, What};
+use super::line::{EventKind, Note};
 use super::readers::Reading;
 use super::timestamp::{self, Stamp};
 use crate::raft::RoleKind;
@@ -104,8 +104,8 @@ struct Process {
 /// Whether the election table can tell from this statement on if its node is the leader.
 fn shows_leadership(draft: &Draft) -> bool {
     match draft.what {
-        What::Start | What::Note(Note::NewServer | Note::Timeout { .. }) => true,
-        What::Note(Note::QuorumLost | Note::NewerTerm(_) | Note::Transfer | Note::Transferred) => true,
+        EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. }) => true,
+        EventKind::Note(Note::QuorumLost | Note::NewerTerm(_) | Note::Transfer | Note::Transferred) => true,
         // A hashicorp/raft leader becomes a follower before its application notices.
         _ => draft.role.is_some_and(|role| role != RoleKind::Follower || draft.leader.is_some()),
     }
@@ -191,8 +191,8 @@ impl Process {
         if !draft.is_event() {
             return out.push(entry);
         }
-        if draft.what == What::Note(Note::SteppedDown) && self.shows_leadership {
-            draft.what = What::State;
+        if draft.what == EventKind::Note(Note::SteppedDown) && self.shows_leadership {
+            draft.what = EventKind::State;
             if draft.role.is_none() {
                 return;
             }
@@ -200,26 +200,28 @@ impl Process {
         self.shows_leadership |= shows_leadership(draft);
         match &self.system {
             // An agent's last line does not say which product it is.
-            Some((Format::Hashicorp, product)) if group.is_empty() && draft.what == What::Stop => {
+            Some((Format::Hashicorp, product)) if group.is_empty() && draft.what == EventKind::Stop => {
                 group.clone_from(product);
             }
             _ if draft.role.is_some() => self.system = Some((*format, group.clone())),
             _ => {}
         }
-        if draft.role.is_some() || draft.what == What::Start {
+        if draft.role.is_some() || draft.what == EventKind::Start {
             self.phase = Phase::Running;
         }
         self.pause = None;
-        self.lacks_leader = *format == Format::Hashicorp && draft.what == What::Note(Note::NoLeader);
+        self.lacks_leader = *format == Format::Hashicorp && draft.what == EventKind::Note(Note::NoLeader);
         // Kafka repeats a failed connection many times per second, and etcd its health checks.
         match &draft.what {
-            What::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) if self.failing.contains(peer) => return,
-            What::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => self.failing.push(peer.clone()),
+            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) if self.failing.contains(peer) => {
+                return;
+            }
+            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => self.failing.push(peer.clone()),
             _ => self.failing.clear(),
         }
         self.date(draft.time, out);
         // A panic is the end of its process, so the next timestamp is not its own.
-        if draft.time.is_none() && self.last.is_some() && !matches!(draft.what, What::Note(Note::LogLost { .. })) {
+        if draft.time.is_none() && self.last.is_some() && !matches!(draft.what, EventKind::Note(Note::LogLost { .. })) {
             self.undated = Some(entry);
         } else {
             out.push(entry);
@@ -262,8 +264,10 @@ impl Processes {
         }
         let process = if is_known_system { self.get(&entry.origin, text) } else { None };
         let Some(process) = process else { return out.push(entry) };
-        let is_start =
-            matches!(entry.reading.draft.what, What::Start | What::Note(Note::NewServer | Note::ForcedNewCluster));
+        let is_start = matches!(
+            entry.reading.draft.what,
+            EventKind::Start | EventKind::Note(Note::NewServer | Note::ForcedNewCluster)
+        );
         process.advance(entry.line, text, &entry.origin, is_start, out);
         process.add(entry, out);
     }

@@ -2,13 +2,13 @@
 
 use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
-use super::import::{Excerpts, Format, Import, Trace, Unread};
+use super::import::{Excerpts, Format, Import, Trace, UnreadLine};
 use super::merge::merge;
 use super::process::{Entry, Processes};
 use super::readers::{Readers, Reading, recorded};
 use super::split::{Record, Splitter};
 use super::tester::{EmptyRun, Ending, shortened};
-use super::troubles::Troubles;
+use super::troubles::ProblemReports;
 use super::unwrap::{Unwrapped, Unwrapper, origin};
 use super::verdict::{Verdict, main_section};
 use std::io::Read;
@@ -36,7 +36,7 @@ pub struct Importer {
     /// The entries that `processes` has released to the splitter.
     ready: Vec<Entry>,
     splitter: Splitter,
-    troubles: Troubles,
+    troubles: ProblemReports,
     before_run: Counts,
     /// The lines of the current run that may be the recorder's and precede its first call.
     preamble: Vec<(u32, String)>,
@@ -61,7 +61,7 @@ impl Importer {
             processes: Processes::default(),
             ready: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
-            troubles: Troubles::default(),
+            troubles: ProblemReports::default(),
             before_run: Counts::default(),
             preamble: Vec::new(),
             has_patterns: !patterns.trim().is_empty(),
@@ -156,7 +156,7 @@ impl Importer {
                 self.preamble.push((number, text.to_owned()));
             }
             if readings.is_err() {
-                self.splitter.lose(number);
+                self.splitter.record_lost_line(number);
             }
             return readings;
         }
@@ -165,7 +165,7 @@ impl Importer {
         }
         // A program's own messages have no ids, and may have any fields.
         if first.is_none() && recorded::is_fragment(text) {
-            self.splitter.lose(number);
+            self.splitter.record_lost_line(number);
             return readings;
         }
         Ok(Vec::new())
@@ -186,7 +186,7 @@ impl Importer {
                     self.ready.extend(readings.into_iter().map(entry));
                     self.import.understood += 1;
                 }
-                _ => self.splitter.lose(line),
+                _ => self.splitter.record_lost_line(line),
             }
         }
     }
@@ -195,7 +195,7 @@ impl Importer {
         let count = if why.is_none() { &mut self.unrelated } else { &mut self.import.rejected };
         *count += 1;
         if *count <= UNREAD_MAX {
-            self.import.unread.push(Unread { line: number, why: why.unwrap_or_default() });
+            self.import.unread.push(UnreadLine { line: number, why: why.unwrap_or_default() });
         }
         if self.splitter.read_other(text) {
             self.start_run();
@@ -291,7 +291,7 @@ impl Importer {
             }
             (None, Some((name, _))) if is_test_output => {
                 let location = if name.is_empty() { "the text".to_owned() } else { name.clone() };
-                ReadError::Rejected { location, why: without_calls(&import) }
+                ReadError::Rejected { location, why: no_calls_reason(&import) }
             }
             _ => ReadError::Nothing,
         })
@@ -299,7 +299,7 @@ impl Importer {
 }
 
 /// Explains why test output contains nothing to check.
-fn without_calls(import: &Import) -> String {
+fn no_calls_reason(import: &Import) -> String {
     let advice = match import.recorder_notes.first() {
         Some(note) => format!("the recorder reports: {note}"),
         None => "either no node sent an RPC, or the recorder is not set up; your own lines need patterns".to_owned(),

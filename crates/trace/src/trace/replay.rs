@@ -4,40 +4,40 @@ use super::calls::Calls;
 use super::elections::{Election, listed_elections};
 use super::import::Trace;
 use super::judge::{FAULTS_MAX, Fault, judge};
-use super::line::{Event, Kind, Message, Note, What};
-use super::mind::Mind;
-use super::order::name;
+use super::line::{Event, EventKind, Kind, Message, Note};
+use super::mind::InferredNode;
+use super::order::message_key;
 use super::tracker::Tracker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of events between checkpoints, which make seeking fast.
-const KEPT_EVERY: usize = 2_000;
+const CHECKPOINT_INTERVAL: usize = 2_000;
 /// How long a message that never arrives is shown, in events.
-const LOST_AFTER: usize = 12;
+const LOST_MESSAGE_EVENTS: usize = 12;
 /// A later reaction is not attributed to a vote request.
 const REACTION_US: u64 = 5_000_000;
 
 /// A message in flight, with the indexes of the events that send and receive it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Flying {
+pub struct MessageInFlight {
     pub sent: usize,
     /// `None` if it never arrives.
     pub arrives: Option<usize>,
     pub message: Message,
 }
 
-impl Flying {
+impl MessageInFlight {
     /// The last position at which the message is shown. A lost message is shown for a fixed number of events.
     #[must_use]
     pub fn ends(&self) -> usize {
-        self.arrives.unwrap_or(self.sent + LOST_AFTER)
+        self.arrives.unwrap_or(self.sent + LOST_MESSAGE_EVENTS)
     }
 }
 
 /// A change of a node's role or term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Turn {
+pub struct RoleTransition {
     pub event: usize,
     pub node: ReplicaId,
     /// `None` if the node stopped, or if its role is unknown.
@@ -50,8 +50,8 @@ pub struct Turn {
 pub struct Replay {
     pub trace: Trace,
     pub faults: Vec<Fault>,
-    pub flying: Vec<Flying>,
-    pub turns: Vec<Turn>,
+    pub flying: Vec<MessageInFlight>,
+    pub turns: Vec<RoleTransition>,
     pub elections: Vec<Election>,
     /// For each node, the events that it logged, and those of them that state the end of its log.
     own_events: Vec<(Vec<usize>, Vec<usize>)>,
@@ -88,11 +88,12 @@ impl Replay {
         for (place, event) in trace.events.iter().enumerate() {
             own_events[event.node.index()].0.push(place);
             own_events[event.node.index()].1.extend(event.now.last.map(|_| place));
-            if place % KEPT_EVERY == 0 {
+            if place % CHECKPOINT_INTERVAL == 0 {
                 kept.push(tracker.checkpoint());
             }
-            let shown = |mind: &Mind| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
-            let voters = |mind: &Mind| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
+            let shown =
+                |mind: &InferredNode| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
+            let voters = |mind: &InferredNode| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
             let mind = &tracker.minds()[event.node.index()];
             let (before, voted) = (shown(mind), voters(mind));
             tracker.advance(&trace.events, &calls, place);
@@ -103,17 +104,21 @@ impl Replay {
                 changes.push(place);
             }
             if (before.0, before.1) != (after.0, after.1) {
-                turns.push(Turn { event: place, node: event.node, role: after.0, term: after.1 });
+                turns.push(RoleTransition { event: place, node: event.node, role: after.0, term: after.1 });
             }
-            let votes = matches!(&event.what, What::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
+            let votes = matches!(&event.what, EventKind::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
             moments.push(before != after || votes || has_changed);
         }
         faults.iter().for_each(|fault| moments[fault.event] = true);
         let elections = listed_elections(&trace, &calls);
         elections.iter().flat_map(|it| it.cause_event.into_iter().chain([it.event])).for_each(|it| moments[it] = true);
         let shows_replication = !trace.format.is_known_system()
-            || trace.events.iter().any(|it| matches!(&it.what, What::Send(message) if message.kind == Kind::Append));
-        let (flying, tracker) = (flights(&trace.events, &calls, shows_replication), Tracker::new(&trace, &calls));
+            || trace
+                .events
+                .iter()
+                .any(|it| matches!(&it.what, EventKind::Send(message) if message.kind == Kind::Append));
+        let (flying, tracker) =
+            (match_messages(&trace.events, &calls, shows_replication), Tracker::new(&trace, &calls));
         let joins = joins(&trace, &elections);
         Self {
             trace,
@@ -189,7 +194,7 @@ impl Replay {
 
     /// Whether a line shows that the message arrived. Otherwise its arrival is only the end of an animation.
     #[must_use]
-    pub fn shows_arrival(&self, flying: &Flying) -> bool {
+    pub fn shows_arrival(&self, flying: &MessageInFlight) -> bool {
         let arrival = flying.arrives.map(|event| &self.trace.events[event]);
         arrival.is_some_and(|it| it.node == flying.message.to && it.what.peer() == Some(&flying.message.from))
     }
@@ -208,7 +213,7 @@ impl Replay {
 
     /// The known state of each node.
     #[must_use]
-    pub fn minds(&self) -> &[Mind] {
+    pub fn minds(&self) -> &[InferredNode] {
         self.tracker.minds()
     }
 
@@ -240,9 +245,9 @@ impl Replay {
     /// Seeks to the state after `position` events, or to the end if the trace has fewer.
     pub fn go_to(&mut self, position: usize) {
         let position = position.min(self.trace.events.len());
-        if position < self.position || position - self.position > KEPT_EVERY {
-            let place = (position / KEPT_EVERY).min(self.kept.len().saturating_sub(1));
-            (self.tracker, self.position) = (self.kept[place].clone(), place * KEPT_EVERY);
+        if position < self.position || position - self.position > CHECKPOINT_INTERVAL {
+            let place = (position / CHECKPOINT_INTERVAL).min(self.kept.len().saturating_sub(1));
+            (self.tracker, self.position) = (self.kept[place].clone(), place * CHECKPOINT_INTERVAL);
         }
         (self.position..position).for_each(|event| self.tracker.advance(&self.trace.events, &self.calls, event));
         self.tracker.show_logs();
@@ -273,10 +278,10 @@ impl Replay {
     }
 
     /// The messages in flight at the current position.
-    pub fn in_flight(&self) -> impl Iterator<Item = &Flying> {
+    pub fn in_flight(&self) -> impl Iterator<Item = &MessageInFlight> {
         let here = self.position;
         // Few messages are in flight for more events than this.
-        let from = self.flying.partition_point(|it| it.sent + KEPT_EVERY < here);
+        let from = self.flying.partition_point(|it| it.sent + CHECKPOINT_INTERVAL < here);
         let until = self.flying.partition_point(|it| it.sent < here);
         self.flying[from..until].iter().filter(move |it| it.ends() >= here)
     }
@@ -300,47 +305,48 @@ fn joins(trace: &Trace, elections: &[Election]) -> Vec<usize> {
 }
 
 /// Each message that was sent, with its arrival. A message is lost only if its receiver logs all such arrivals.
-fn flights(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<Flying> {
-    let (mut flying, mut waiting): (Vec<Flying>, BTreeMap<_, VecDeque<usize>>) = (Vec::new(), BTreeMap::new());
+fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<MessageInFlight> {
+    let (mut flying, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) = (Vec::new(), BTreeMap::new());
     let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
     for (place, event) in events.iter().enumerate() {
         // A reaction to a vote request shows that it arrived.
         let reacts = matches!(
             event.what,
-            What::Send(Message { is_answer: true, .. }) | What::Note(Note::HigherTerm { .. } | Note::IgnoredVote(_))
+            EventKind::Send(Message { is_answer: true, .. })
+                | EventKind::Note(Note::HigherTerm { .. } | Note::IgnoredVote(_))
         );
         if reacts && let Some(sent) = event.what.peer().and_then(|&peer| requests.remove(&(peer, event.node))) {
-            let request: &mut Flying = &mut flying[sent];
+            let request: &mut MessageInFlight = &mut flying[sent];
             request.arrives = Some(place).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_US);
         }
         match &event.what {
-            What::Send(message) => {
+            EventKind::Send(message) => {
                 if calls.has_id(place) {
                     // The arrival is matched by the call's id.
                 } else if logs_all_arrivals {
-                    waiting.entry(name(message)).or_default().push_back(flying.len());
+                    waiting.entry(message_key(message)).or_default().push_back(flying.len());
                 } else if message.is_answer {
-                    waiting.insert(name(message), [flying.len()].into());
+                    waiting.insert(message_key(message), [flying.len()].into());
                 } else {
                     requests.insert((message.from, message.to), flying.len());
                 }
-                flying.push(Flying { sent: place, arrives: None, message: message.clone() });
+                flying.push(MessageInFlight { sent: place, arrives: None, message: message.clone() });
             }
-            What::Receive(message) => {
+            EventKind::Receive(message) => {
                 logged.insert((message.to, message.kind, message.is_answer));
                 let by_id = |sent: usize| flying.binary_search_by_key(&sent, |it| it.sent).ok();
                 let sent = match calls.previous(place) {
                     Some(sent) => by_id(sent).filter(|&it| flying[it].message.is_answer == message.is_answer),
-                    None => waiting.get_mut(&name(message)).and_then(VecDeque::pop_front),
+                    None => waiting.get_mut(&message_key(message)).and_then(VecDeque::pop_front),
                 };
                 if let Some(sent) = sent {
                     flying[sent].arrives = Some(place);
                 }
             }
-            What::State | What::Start | What::Stop | What::Apply(_) | What::Note(_) => {}
+            EventKind::State | EventKind::Start | EventKind::Stop | EventKind::Apply(_) | EventKind::Note(_) => {}
         }
     }
-    for Flying { sent, arrives, message } in &mut flying {
+    for MessageInFlight { sent, arrives, message } in &mut flying {
         let may_be_lost = calls.is_recording() || logged.contains(&(message.to, message.kind, message.is_answer));
         if !logs_all_arrivals || !may_be_lost {
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));

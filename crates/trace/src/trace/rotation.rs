@@ -5,7 +5,7 @@
 
 use super::clock::Clock;
 use super::import::Format;
-use super::line::{Event, Known, Note, What};
+use super::line::{Event, EventKind, Note, ReportedState};
 
 const SECOND_US: u64 = 1_000_000;
 /// A longer pause between two files may hide a file that was not imported.
@@ -54,14 +54,14 @@ pub(super) fn join(
     let mut is_reordered = false;
     if let Some(clock) = clock.filter(|_| ranks.len() > 1) {
         let jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
-        let restarts_clock = clock.is_elapsed() && jumps().any(|pair| events[pair[1].event].what == What::Start);
+        let restarts_clock = clock.is_elapsed() && jumps().any(|pair| events[pair[1].event].what == EventKind::Start);
         let mut sorted = entries.clone();
         sorted.sort_by_key(|entry| (time(entry.event), ranks[entry.block], entry.block));
         let sorted = without_duplicates(events, &sorted, tick_us);
         let is_rotation = jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
             && sorted.chunk_by(|one, next| one.block == next.block).count() <= ranks.len();
         let is_overlap = sorted.len() < entries.len() && ranks.len() == files.len();
-        let (before, after) = (falling_terms(events, &entries), falling_terms(events, &sorted));
+        let (before, after) = (count_term_decreases(events, &entries), count_term_decreases(events, &sorted));
         if !restarts_clock && (after < before || after == before && (is_rotation || is_overlap)) {
             (entries, is_reordered) = (sorted, true);
         }
@@ -78,7 +78,13 @@ pub(super) fn join(
                 && !(is_instant(previous.block) && is_instant(entry.block));
             if !is_continuous {
                 sequence.push(events.len());
-                events.push(Event { line, at_us, node, what: What::Note(Note::Gap), now: Known::default() });
+                events.push(Event {
+                    line,
+                    at_us,
+                    node,
+                    what: EventKind::Note(Note::Gap),
+                    now: ReportedState::default(),
+                });
             }
         }
         sequence.push(entry.event);
@@ -86,7 +92,7 @@ pub(super) fn join(
     sequence
 }
 
-fn falling_terms(events: &[Event], entries: &[Entry]) -> usize {
+fn count_term_decreases(events: &[Event], entries: &[Entry]) -> usize {
     let terms = || entries.iter().filter_map(|entry| events[entry.event].now.term);
     terms().zip(terms().skip(1)).filter(|(one, next)| next < one).count()
 }

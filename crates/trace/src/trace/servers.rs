@@ -5,7 +5,7 @@
 
 use super::draft::Identity;
 use super::import::Format;
-use super::line::What;
+use super::line::EventKind;
 use super::partition::Partition;
 use super::sources::Sources;
 use super::split::Part;
@@ -74,7 +74,7 @@ impl Servers {
                     Some(Identity::Name { name, address }) => drop(named.insert(name, address)),
                     _ => {}
                 }
-                if draft.what == What::Start {
+                if draft.what == EventKind::Start {
                     voters.extend(draft.voters.map(|all| (origin, all)));
                 } else if !draft.node.is_empty() {
                     claims.entry((sources.name(origin, &part.file), !origin.is_empty())).or_default().push(Claim {

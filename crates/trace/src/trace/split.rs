@@ -4,7 +4,7 @@ use super::draft::Draft;
 use super::error::{FileProblem, Limit};
 use super::expression::Expression;
 use super::import::Format;
-use super::line::What;
+use super::line::EventKind;
 use super::tester::{EmptyRun, Outcome, Tester};
 use crate::raft::REPLICAS_MAX;
 use serde::{Deserialize, Serialize};
@@ -233,13 +233,13 @@ impl Splitter {
     }
 
     /// Notes that a line of the current run is damaged.
-    pub(super) fn lose(&mut self, line: u32) {
+    pub(super) fn record_lost_line(&mut self, line: u32) {
         self.file.run.lost_line.get_or_insert(line);
     }
 
     /// Notes that the recorder leaves out the rest of the current run.
     pub(super) fn halt(&mut self, line: u32, reason: &str) {
-        self.lose(line);
+        self.record_lost_line(line);
         self.file.run.tester.halt(reason);
     }
 
@@ -250,13 +250,13 @@ impl Splitter {
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
         let key = (self.separates_systems.then_some(format), group);
         let at_us = record.draft.time.map(|time| time.local_us);
-        if self.is_recording() && record.draft.what == What::Start && !self.file.run.has_start {
+        if self.is_recording() && record.draft.what == EventKind::Start && !self.file.run.has_start {
             self.file.run.has_start = true;
             self.drop_late_lines(at_us);
         }
         let mut known = self.file.open.get(&key).copied();
         // The recorder's clock starts again with each network, whether or not a header says so.
-        let may_restart = record.draft.what == What::Start || self.file.phase != Phase::NoHeader;
+        let may_restart = record.draft.what == EventKind::Start || self.file.phase != Phase::NoHeader;
         if self.is_recording() && may_restart && known.zip(at_us).is_some_and(|(it, us)| us < self.parts[it].latest_us)
         {
             let is_announced = self.file.run.is_announced;

@@ -130,9 +130,12 @@ impl Tester {
                 self.stack = Stack::Searching;
             }
         } else if let Some(message) = text("fatal") {
-            self.remark(Ending::Fatal, message);
+            self.record_failure_message(Ending::Fatal, message);
         } else if let Some(message) = text("assertion") {
-            self.remark(if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion }, message);
+            self.record_failure_message(
+                if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion },
+                message,
+            );
         } else if !self.has_result() {
             self.fail(
                 if logged.is_some() { Ending::Fatal } else { Ending::Framework },
@@ -169,11 +172,11 @@ impl Tester {
             return false;
         }
         self.outcome.has_passed = Some(false);
-        self.remark(ending, message)
+        self.record_failure_message(ending, message)
     }
 
     /// Of several assertions the last one counts, since `t.Log` prints alike. Of several panics the first one does.
-    fn remark(&mut self, ending: Ending, message: &str) -> bool {
+    fn record_failure_message(&mut self, ending: Ending, message: &str) -> bool {
         let replaces =
             |known: &Failure| known.ending < ending || known.ending == ending && ending <= Ending::ApplyError;
         let is_new = self.outcome.failure.as_ref().is_none_or(replaces);

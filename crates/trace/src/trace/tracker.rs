@@ -2,37 +2,37 @@
 
 use super::calls::Calls;
 use super::import::Trace;
-use super::judge::Judge;
+use super::judge::StateChecker;
 use super::line::Event;
-use super::mind::Mind;
+use super::mind::InferredNode;
 use super::rpc::Observer;
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Debug)]
 pub(super) enum Tracker {
-    Printed(Judge),
-    Recorded(Observer, Vec<Mind>),
+    Printed(StateChecker),
+    Recorded(Observer, Vec<InferredNode>),
 }
 
 impl Tracker {
     pub(super) fn new(trace: &Trace, calls: &Calls) -> Self {
         let nodes = trace.names.len();
         if calls.is_recording() {
-            Self::Recorded(Observer::new(nodes, &trace.events, calls), vec![Mind::default(); nodes])
+            Self::Recorded(Observer::new(nodes, &trace.events, calls), vec![InferredNode::default(); nodes])
         } else {
-            Self::Printed(Judge::new(nodes))
+            Self::Printed(StateChecker::new(nodes))
         }
     }
 
     /// A copy without the history that only the checks need.
     pub(super) fn checkpoint(&self) -> Self {
         match self {
-            Self::Printed(judge) => Self::Printed(Judge::resume(judge.minds.clone())),
+            Self::Printed(judge) => Self::Printed(StateChecker::resume(judge.minds.clone())),
             Self::Recorded(..) => self.clone(),
         }
     }
 
-    pub(super) fn minds(&self) -> &[Mind] {
+    pub(super) fn minds(&self) -> &[InferredNode] {
         match self {
             Self::Printed(judge) => &judge.minds,
             Self::Recorded(_, minds) => minds,
@@ -42,7 +42,7 @@ impl Tracker {
     pub(super) fn advance(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let event = &events[position];
         match self {
-            Self::Printed(judge) => _ = judge.go_on(event),
+            Self::Printed(judge) => _ = judge.check_event(event),
             Self::Recorded(observer, minds) => {
                 observer.observe(events, calls, position);
                 observer.show(event.node, &mut minds[event.node.index()]);

@@ -6,7 +6,7 @@ use super::error::ReadError;
 use super::expression::Expression;
 use super::import::{Format, Import, Section};
 use super::merge::merge;
-use super::problem::{Problem, Trouble};
+use super::problem::{Problem, ProblemReport};
 use super::split::{Record, Splitter};
 use super::tester::shortened;
 use super::timestamp;
@@ -15,8 +15,8 @@ use crate::raft::REPLICAS_MAX;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
-pub(super) struct Troubles {
-    all: Vec<Trouble>,
+pub(super) struct ProblemReports {
+    all: Vec<ProblemReport>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
 }
@@ -26,7 +26,7 @@ const TROUBLES_MAX: usize = REPLICAS_MAX as usize;
 /// The number of lines from which a problem has outlasted an election.
 const LASTING_MIN: u32 = 50;
 
-const fn format(trouble: &Trouble) -> Format {
+const fn format(trouble: &ProblemReport) -> Format {
     if matches!(trouble.problem, Problem::WrongVoterKey) { Format::Kafka } else { Format::Hashicorp }
 }
 
@@ -41,7 +41,7 @@ fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
     [origin(line), name.unwrap_or_default()].into_iter().find(|name| !name.is_empty()).unwrap_or("?")
 }
 
-impl Troubles {
+impl ProblemReports {
     /// Returns whether the line states a problem.
     pub(super) fn read(&mut self, file: &str, number: u32, line: &str) -> bool {
         static STATEMENT: Expression = Expression::new(
@@ -62,7 +62,7 @@ impl Troubles {
         let Some((system, node)) = speaker else { return false };
         let [system, node, subject, detail] = [system, node, subject, detail].map(shortened);
         let time = timestamp::of_line(line, statement.start());
-        self.add(Trouble { problem, system, node, subject, detail, count: 1, lines: [number; 2], time });
+        self.add(ProblemReport { problem, system, node, subject, detail, count: 1, lines: [number; 2], time });
         true
     }
 
@@ -86,7 +86,7 @@ impl Troubles {
         Some((Problem::UnreachablePeer, peer, ERROR.group(rest).unwrap_or_default()))
     }
 
-    fn add(&mut self, new: Trouble) {
+    fn add(&mut self, new: ProblemReport) {
         if let Some(known) = self.all.iter_mut().find(|known| known.is_same(&new)) {
             known.count += new.count;
             known.lines = [known.lines[0].min(new.lines[0]), known.lines[1].max(new.lines[1])];
@@ -102,7 +102,7 @@ impl Troubles {
     pub(super) fn finish(mut self, import: &mut Import) -> Result<(), ReadError> {
         for trouble in std::mem::take(&mut self.all) {
             let subject = self.addresses.get(&trouble.subject).unwrap_or(&trouble.subject).clone();
-            self.add(Trouble { subject, ..trouble });
+            self.add(ProblemReport { subject, ..trouble });
         }
         let mut splitter = Splitter::new(true);
         for trouble in self.all.iter().filter(|trouble| section_of(import, trouble).is_none()) {
@@ -130,7 +130,7 @@ impl Troubles {
 }
 
 /// The section of the same system with the nearest line.
-fn section_of(import: &Import, trouble: &Trouble) -> Option<usize> {
+fn section_of(import: &Import, trouble: &ProblemReport) -> Option<usize> {
     let distance = |it: &Section| it.trace.events.iter().map(|event| event.line.abs_diff(trouble.lines[0])).min();
     let sections = import.sections.iter().enumerate().filter(|(_, it)| it.trace.format == format(trouble));
     sections.min_by_key(|(_, section)| distance(section)).map(|(place, _)| place)

@@ -5,9 +5,9 @@ use super::calls::{Calls, stage};
 use super::coverage::Coverage;
 use super::evidence::evidence;
 use super::import::{Format, Section, Trace};
-use super::judge::{FAULTS_MAX, Fault, Judge, Wrong};
+use super::judge::{FAULTS_MAX, Fault, FaultKind, StateChecker};
 use super::leaderless;
-use super::line::{Event, What};
+use super::line::{Event, EventKind};
 use super::printing::Misprint;
 use super::rpc;
 use super::violation::{Hint, Stall, Violation};
@@ -33,9 +33,11 @@ fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
     let mut own = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
     match fault.wrong {
         // A killed instance receives no messages, so it cannot cause these.
-        Wrong::TookWithoutMatch { .. } | Wrong::VotedForOlderLog { .. } | Wrong::CommittedOther { .. } => None,
-        _ if own.any(|it| it.what == What::Start) => Some(Misprint::KilledInstance),
-        Wrong::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
+        FaultKind::TookWithoutMatch { .. } | FaultKind::VotedForOlderLog { .. } | FaultKind::CommittedOther { .. } => {
+            None
+        }
+        _ if own.any(|it| it.what == EventKind::Start) => Some(Misprint::KilledInstance),
+        FaultKind::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
             Some(Misprint::MaybeRoleBeforeTerm)
         }
         _ => None,
@@ -66,10 +68,10 @@ impl Verdict {
         let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
 
         // The checks of printed state assume that a node prints each message at the moment at which it acts on it.
-        let mut judge = Judge::new(nodes);
+        let mut judge = StateChecker::new(nodes);
         let printed = events.iter().enumerate().filter(|(_, it)| !calls.is_recording() || stage(it).is_none());
         for (position, event) in printed {
-            for wrong in judge.go_on(event).to_vec() {
+            for wrong in judge.check_event(event).to_vec() {
                 let fault = Fault { line: event.line, event: position, node: event.node, wrong };
                 let term = stage(event).and_then(|(_, message)| message.term).or(judge.minds[event.node.index()].term);
                 let violation =

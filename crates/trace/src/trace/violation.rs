@@ -1,7 +1,7 @@
 //! The results of the checks: violations with the values that prove them, and hints.
 
 use super::detail::{Detail, Entry};
-use super::judge::{Fault, Wrong};
+use super::judge::{Fault, FaultKind};
 use super::line::Kind;
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
@@ -36,24 +36,24 @@ impl Violation {
     /// A stable name for programs.
     pub const fn code(&self) -> &'static str {
         match self.fault.wrong {
-            Wrong::VotedTwice { .. } => "two_votes",
-            Wrong::VotedForOlderLog { .. } => "vote_for_older_log",
-            Wrong::KeptVote { .. } => "vote_withheld",
-            Wrong::LedWithoutMajority { .. } => "no_majority",
-            Wrong::SecondLeader { .. } => "two_leaders",
-            Wrong::TermFell { .. } => "term_decreased",
-            Wrong::IgnoredTerm { .. } => "higher_term_ignored",
-            Wrong::ObeyedOldLeader { .. } => "stale_term_accepted",
-            Wrong::TookWithoutMatch { .. } => "accepted_without_match",
-            Wrong::CutLog { .. } | Wrong::ForgotLog { .. } => "lost_entries",
-            Wrong::CommittedTooFar { .. } => "commit_beyond_match",
-            Wrong::CommittedOldTerm { .. } => "commit_old_term",
-            Wrong::CommittedWithoutMajority { .. } => "commit_without_majority",
-            Wrong::CommittedOther { .. } => "committed_entry_replaced",
-            Wrong::ForgotTerm { .. } => "lost_term",
-            Wrong::ForgotVote { .. } => "lost_vote",
-            Wrong::AppliedOutOfOrder { .. } => "applied_out_of_order",
-            Wrong::AppliedTooEarly { .. } => "applied_uncommitted",
+            FaultKind::VotedTwice { .. } => "two_votes",
+            FaultKind::VotedForOlderLog { .. } => "vote_for_older_log",
+            FaultKind::KeptVote { .. } => "vote_withheld",
+            FaultKind::LedWithoutMajority { .. } => "no_majority",
+            FaultKind::SecondLeader { .. } => "two_leaders",
+            FaultKind::TermFell { .. } => "term_decreased",
+            FaultKind::IgnoredTerm { .. } => "higher_term_ignored",
+            FaultKind::ObeyedOldLeader { .. } => "stale_term_accepted",
+            FaultKind::TookWithoutMatch { .. } => "accepted_without_match",
+            FaultKind::CutLog { .. } | FaultKind::ForgotLog { .. } => "lost_entries",
+            FaultKind::CommittedTooFar { .. } => "commit_beyond_match",
+            FaultKind::CommittedOldTerm { .. } => "commit_old_term",
+            FaultKind::CommittedWithoutMajority { .. } => "commit_without_majority",
+            FaultKind::CommittedOther { .. } => "committed_entry_replaced",
+            FaultKind::ForgotTerm { .. } => "lost_term",
+            FaultKind::ForgotVote { .. } => "lost_vote",
+            FaultKind::AppliedOutOfOrder { .. } => "applied_out_of_order",
+            FaultKind::AppliedTooEarly { .. } => "applied_uncommitted",
         }
     }
 
@@ -63,15 +63,15 @@ impl Violation {
             (Detail::LastEntries { voter: entry, .. } | Detail::Rejected(entry), _) => Some(entry.index),
             (
                 _,
-                Wrong::TookWithoutMatch { index }
-                | Wrong::CutLog { from: index, .. }
-                | Wrong::ForgotLog { from: index, .. }
-                | Wrong::CommittedTooFar { index, .. }
-                | Wrong::CommittedOldTerm { index }
-                | Wrong::CommittedWithoutMajority { index, .. }
-                | Wrong::CommittedOther { index }
-                | Wrong::AppliedOutOfOrder { index, .. }
-                | Wrong::AppliedTooEarly { index, .. },
+                FaultKind::TookWithoutMatch { index }
+                | FaultKind::CutLog { from: index, .. }
+                | FaultKind::ForgotLog { from: index, .. }
+                | FaultKind::CommittedTooFar { index, .. }
+                | FaultKind::CommittedOldTerm { index }
+                | FaultKind::CommittedWithoutMajority { index, .. }
+                | FaultKind::CommittedOther { index }
+                | FaultKind::AppliedOutOfOrder { index, .. }
+                | FaultKind::AppliedTooEarly { index, .. },
             ) => Some(index),
             _ => None,
         }

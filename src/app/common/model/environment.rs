@@ -23,7 +23,7 @@ pub enum Slot {
 pub type Units = Rc<[Unit]>;
 
 /// The environment of the page.
-pub trait Outside {
+pub trait PageEnvironment {
     /// The stored text, if there is any.
     fn read(&self, slot: Slot) -> Option<String>;
 

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 /// Formats a number: 1500 with a unit of 1000 is `1.5`.
 #[must_use]
-pub fn shown(value: u32, unit: u32) -> String {
-    number::shown(value, unit)
+pub fn format_number(value: u32, unit: u32) -> String {
+    number::format_decimal(value, unit)
 }
 
 /// Parses a field and converts its value to the stored unit.
@@ -16,7 +16,7 @@ pub fn shown(value: u32, unit: u32) -> String {
 /// # Errors
 /// [`InputError`] for the field at `path`.
 pub fn read(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
-    number::read(path, text, unit)
+    number::parse_decimal(path, text, unit)
 }
 
 /// What the user has entered in the fields of one form but not yet applied, by field name.

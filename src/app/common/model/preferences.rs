@@ -1,12 +1,12 @@
 //! Display preferences. They are stored in the browser; an unreadable value falls back to its default.
 
-use crate::app::common::model::environment::{Outside, Slot};
-use crate::app::common::view::message_filter::Kinds;
-use crate::raft::TRAFFIC_PARTS;
+use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::common::view::message_filter::TrafficKinds;
+use crate::raft::TRAFFIC_CATEGORIES;
 
 /// A preference that can override the system setting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Wish {
+pub enum SystemOverride {
     #[default]
     System,
     Yes,
@@ -29,24 +29,24 @@ pub enum ChoicesMsg {
 /// A value that was selected in *Settings*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Preference {
-    Dark(Wish),
-    Still(Wish),
+    Dark(SystemOverride),
+    Still(SystemOverride),
     Presentation(bool),
 }
 
 /// The display preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
-    pub is_dark: Wish,
+    pub is_dark: SystemOverride,
     /// Whether animation is off.
-    pub is_still: Wish,
+    pub is_still: SystemOverride,
     /// Whether the protocol view is shown.
     pub is_close: bool,
     /// Presentation mode. It is not stored.
     pub is_projector: bool,
 }
 
-impl Wish {
+impl SystemOverride {
     const ALL: [Self; 3] = [Self::System, Self::Yes, Self::No];
 
     const fn next(self) -> Self {
@@ -57,7 +57,7 @@ impl Wish {
         }
     }
 
-    fn word(self) -> String {
+    fn stored_code(self) -> String {
         (self as u8).to_string()
     }
 
@@ -74,37 +74,38 @@ impl Wish {
 
 /// The preferences and hidden message kinds that the preview release stored, unless newer choices supersede them. Its
 /// fields are theme, motion, hidden panels, two panel sizes (which have no equivalent) and hidden kinds.
-pub(crate) fn preview(outside: &dyn Outside) -> Option<(Choices, Kinds)> {
+pub(crate) fn preview_release_preferences(outside: &dyn PageEnvironment) -> Option<(Choices, TrafficKinds)> {
     const LOGS_AND_TIME_PANELS: u8 = 0b110;
     let text = outside.item("page.0").filter(|_| outside.read(Slot::Choices).is_none())?;
     let field = |index| text.split(' ').nth(index).and_then(|field| field.parse::<u8>().ok());
     let wish = |index| match field(index) {
-        Some(1) => Wish::No,
-        Some(2) => Wish::Yes,
-        _ => Wish::System,
+        Some(1) => SystemOverride::No,
+        Some(2) => SystemOverride::Yes,
+        _ => SystemOverride::System,
     };
     let is_close = field(2).is_some_and(|hidden| hidden & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
-    let hidden = (0..TRAFFIC_PARTS).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
+    let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
     let choices = Choices { is_dark: wish(0), is_still: wish(1), is_close, ..Choices::default() };
-    Some((choices, hidden.fold(Kinds::default(), Kinds::toggled)))
+    Some((choices, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
 }
 
 impl Choices {
     /// The stored preferences, or the defaults.
     #[must_use]
-    pub fn kept(outside: &dyn Outside) -> Self {
-        if let Some((choices, _)) = preview(outside) {
+    pub fn kept(outside: &dyn PageEnvironment) -> Self {
+        if let Some((choices, _)) = preview_release_preferences(outside) {
             return choices;
         }
         let kept = outside.read(Slot::Choices).unwrap_or_default();
-        let mut words = kept.split(' ').map(|word| Wish::ALL.into_iter().find(|wish| wish.word() == word));
+        let mut words =
+            kept.split(' ').map(|word| SystemOverride::ALL.into_iter().find(|wish| wish.stored_code() == word));
         let mut next = || words.next().flatten().unwrap_or_default();
         let (is_dark, is_still) = (next(), next());
-        Self { is_dark, is_still, is_close: next() == Wish::Yes, is_projector: false }
+        Self { is_dark, is_still, is_close: next() == SystemOverride::Yes, is_projector: false }
     }
 
     /// Applies a change and stores the result.
-    pub fn update(&mut self, msg: ChoicesMsg, outside: &mut dyn Outside) {
+    pub fn update(&mut self, msg: ChoicesMsg, outside: &mut dyn PageEnvironment) {
         match msg {
             ChoicesMsg::NextTheme => self.is_dark = self.is_dark.next(),
             ChoicesMsg::NextMotion => self.is_still = self.is_still.next(),
@@ -114,7 +115,7 @@ impl Choices {
         self.store(outside);
     }
 
-    pub(crate) fn prefer(&mut self, preference: Preference, outside: &mut dyn Outside) {
+    pub(crate) fn prefer(&mut self, preference: Preference, outside: &mut dyn PageEnvironment) {
         match preference {
             Preference::Dark(wish) => self.is_dark = wish,
             Preference::Still(wish) => self.is_still = wish,
@@ -123,8 +124,9 @@ impl Choices {
         self.store(outside);
     }
 
-    fn store(self, outside: &mut dyn Outside) {
-        let is_close = if self.is_close { Wish::Yes } else { Wish::No };
-        outside.write(Slot::Choices, &[self.is_dark, self.is_still, is_close].map(Wish::word).join(" "));
+    fn store(self, outside: &mut dyn PageEnvironment) {
+        let is_close = if self.is_close { SystemOverride::Yes } else { SystemOverride::No };
+        outside
+            .write(Slot::Choices, &[self.is_dark, self.is_still, is_close].map(SystemOverride::stored_code).join(" "));
     }
 }

@@ -1,6 +1,6 @@
 //! The environment of the page in tests. Clones share their content, as the tabs of a browser do.
 
-use super::environment::{Outside, Slot};
+use super::environment::{PageEnvironment, Slot};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ pub struct Storage {
     pub is_full: bool,
 }
 
-impl Outside for Storage {
+impl PageEnvironment for Storage {
     fn read(&self, slot: Slot) -> Option<String> {
         self.item(&format!("{slot:?}.1").to_lowercase())
     }

@@ -1,7 +1,7 @@
 //! The page sends the worker one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the
 //! worker.
 
-use crate::app::common::view::counterexample::Need;
+use crate::app::common::view::counterexample::RequiredAction;
 use crate::app::common::view::wording::language;
 use crate::experiment::{Design, Trial};
 use crate::outcome::Shares;
@@ -73,10 +73,10 @@ pub(crate) enum Report {
     },
     /// The smallest run so far.
     #[serde(alias = "Has")]
-    Shrinking(Catch),
+    Shrinking(Counterexample),
     /// The run cannot be shrunk further.
     #[serde(alias = "Done")]
-    Shrunk(Catch),
+    Shrunk(Counterexample),
     #[serde(alias = "Nothing")]
     NothingToShrink,
     Playing {
@@ -103,7 +103,7 @@ impl Report {
 
 /// A run that a search has found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Catch {
+pub struct Counterexample {
     /// The fragment of its link.
     pub run: String,
     /// A description of the violation or the condition that the run reaches.
@@ -111,5 +111,5 @@ pub struct Catch {
     pub acts: usize,
     pub events: u64,
     /// Why each action is needed. Only `News::Done` has it; the page does not use it.
-    pub needs: Vec<Need>,
+    pub needs: Vec<RequiredAction>,
 }

@@ -3,7 +3,7 @@
 use super::browser;
 use crate::app::common::model::path::NextStep;
 use crate::app::common::model::route::{Route, Subject, query_mark};
-use crate::app::common::view::wording::tongue;
+use crate::app::common::view::wording::selected_language;
 use gloo_utils::window;
 
 pub fn current() -> Route {
@@ -30,7 +30,7 @@ pub fn of_page(path: &str) -> String {
 
 /// The reading page of a lesson, or their `index`. The single file has none.
 pub fn of_reading_page(name: &str) -> Option<String> {
-    browser::single_file_site().is_none().then(|| format!("read/{}/{name}.html", tongue().code))
+    browser::single_file_site().is_none().then(|| format!("read/{}/{name}.html", selected_language().code))
 }
 
 pub fn of(subject: impl Into<Subject>) -> String {

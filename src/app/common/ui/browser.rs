@@ -1,7 +1,7 @@
 //! Access to the browser: storage, URL parameters, focus, media queries and downloads of the page's files.
 
 use super::bridge::Bridge;
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::common::model::route::Route;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -31,7 +31,7 @@ fn storage(area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Stor
     if is_embedded() { None } else { area(&window()).ok()? }
 }
 
-impl Outside for Browser {
+impl PageEnvironment for Browser {
     fn answer_host(&mut self, answer: &str) {
         Bridge::Answer.send(answer);
     }
@@ -187,7 +187,7 @@ pub fn width_rem() -> f64 {
 }
 
 /// Sets the `data-theme` and `data-view` attributes of the root element, which the stylesheets read.
-pub fn set_root(theme: &str, view: &str) {
+pub fn set_root_attributes(theme: &str, view: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute("data-theme", theme);
         let _ = root.set_attribute("data-view", view);
@@ -228,7 +228,7 @@ pub fn has(selector: &str) -> bool {
 }
 
 /// Removes the focus and prevents a click from moving it, so that `Space` starts playback after a click on a node.
-pub fn leave_focus(event: &web_sys::MouseEvent) {
+pub fn clear_focus(event: &web_sys::MouseEvent) {
     event.prevent_default();
     if let Some(element) = document().active_element() {
         let _ = element.unchecked_ref::<web_sys::HtmlElement>().blur();
@@ -236,7 +236,7 @@ pub fn leave_focus(event: &web_sys::MouseEvent) {
 }
 
 /// Dispatches a bubbling `click` event on an element.
-pub fn press(element: &web_sys::Element) {
+pub fn dispatch_click(element: &web_sys::Element) {
     let init = web_sys::MouseEventInit::new();
     init.set_bubbles(true);
     if let Ok(click) = web_sys::MouseEvent::new_with_mouse_event_init_dict("click", &init) {

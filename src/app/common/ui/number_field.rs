@@ -1,21 +1,21 @@
 //! A numeric field with a button that applies it.
 
 use super::form::use_form;
-use crate::app::common::model::fields::{read, shown};
+use crate::app::common::model::fields::{format_number, read};
 use crate::app::common::view::wording::language;
 use crate::label;
 use yew::prelude::*;
 
 /// The current text of the input element that fired an event.
-pub fn typed(event: &InputEvent) -> String {
+pub fn input_value(event: &InputEvent) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
 }
 
 /// Parses and validates a numeric field. The error is a message for the user.
-pub fn checked(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
+pub fn parse_field(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
     let number = read(label, text, scale).map_err(|wrong| language().wrong_input(&wrong))?;
     match max.filter(|&max| number > max) {
-        Some(max) => Err(label!("field-too-large", max = shown(max, scale), unit = unit.to_owned())),
+        Some(max) => Err(label!("field-too-large", max = format_number(max, scale), unit = unit.to_owned())),
         None => Ok(number),
     }
 }
@@ -37,14 +37,14 @@ pub struct NumberProps {
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
     let NumberProps { label, unit, first, scale, max, on_set } = props;
-    let (text, on_text) = use_form().setting(label, shown(*first, *scale));
+    let (text, on_text) = use_form().setting(label, format_number(*first, *scale));
     let error = use_state_eq(|| None::<String>);
     let submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
         let (unit, max) = (*unit, *max);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match checked(&label, &text, scale, unit, max) {
+            match parse_field(&label, &text, scale, unit, max) {
                 Ok(number) => {
                     error.set(None);
                     on_set.emit(number);
@@ -53,7 +53,7 @@ pub fn Number(props: &NumberProps) -> Html {
             }
         })
     };
-    let input = on_text.reform(|event: InputEvent| typed(&event));
+    let input = on_text.reform(|event: InputEvent| input_value(&event));
     html! {
         <form class="number" onsubmit={submit}>
             <label>

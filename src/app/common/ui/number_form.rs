@@ -1,8 +1,8 @@
 //! Several numeric fields that are applied together.
 
 use super::form::use_form;
-use super::number_field::{checked, typed};
-use crate::app::common::model::fields::shown;
+use super::number_field::{input_value, parse_field};
+use crate::app::common::model::fields::format_number;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -33,14 +33,14 @@ pub fn Numbers(props: &NumbersProps) -> Html {
     let NumbersProps { fields, buttons, max, on_set } = props;
     let form = use_form();
     let (texts, setters): (Vec<_>, Vec<_>) =
-        fields.iter().map(|field| form.setting(&field.label, shown(field.first, field.scale))).unzip();
+        fields.iter().map(|field| form.setting(&field.label, format_number(field.first, field.scale))).unzip();
     let error = use_state_eq(|| None::<String>);
     let button = |(place, says): (usize, &String)| {
         let (texts, error, fields, on_set) = (texts.clone(), error.clone(), fields.clone(), on_set.clone());
         let max = *max;
         let press = Callback::from(move |_: MouseEvent| {
             let numbers = fields.iter().zip(texts.iter()).map(|(field, text)| {
-                checked(&field.label, text, field.scale, field.unit, max)
+                parse_field(&field.label, text, field.scale, field.unit, max)
                     .map_err(|wrong| format!("{}: {wrong}", field.label))
             });
             match numbers.collect::<Result<Rc<[u32]>, _>>() {
@@ -54,7 +54,7 @@ pub fn Numbers(props: &NumbersProps) -> Html {
         html! { <button type="button" onclick={press}>{ says.clone() }</button> }
     };
     let field = |(place, field): (usize, &Field)| {
-        let input = setters[place].reform(|event: InputEvent| typed(&event));
+        let input = setters[place].reform(|event: InputEvent| input_value(&event));
         let (label, unit) = (field.label.clone(), field.unit);
         html! {
             <label class="number">

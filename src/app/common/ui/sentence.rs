@@ -1,13 +1,13 @@
 //! Renders a sentence in which node names highlight their nodes and terms open their definitions.
 
 use crate::raft::ReplicaSet;
-use crate::text::{Art, Part, Sentence, Thing};
+use crate::text::{GlossaryTerm, Part, Referent, Sentence};
 use yew::prelude::*;
 
 #[derive(Clone, Copy, Debug)]
 pub enum SentenceMsg {
     /// A term was selected.
-    Define(Art),
+    Define(GlossaryTerm),
     /// The pointer is over the names of these nodes.
     Highlight(ReplicaSet),
 }
@@ -27,15 +27,15 @@ fn breakable(text: &str) -> Html {
 
 /// Renders a sentence. Lines never break between a name and its number, or before punctuation. Hovering over a node's
 /// name highlights it in the cluster view, and selecting a glossary term opens its definition.
-pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
-    let is_art = |part: &Part| matches!(part, Part::Thing(Thing::Art(_), _));
+pub fn render_sentence(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
+    let is_art = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
     let part = |(place, part): (usize, &Part)| {
         let says = part.shown(names).into_owned();
         match *part {
             // The leading punctuation was rendered with the preceding button.
             Part::Words(_) if place > 0 && is_art(&sentence.parts[place - 1]) => breakable(&says[punctuation(&says)..]),
             Part::Words(_) => breakable(&says),
-            Part::Thing(Thing::Art(art), _) => {
+            Part::Thing(Referent::Art(art), _) => {
                 let explain = on.reform(move |_: MouseEvent| SentenceMsg::Define(art));
                 let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
@@ -46,7 +46,7 @@ pub fn says(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -
                     </span>
                 }
             }
-            Part::Thing(Thing::Nodes(nodes), _) => {
+            Part::Thing(Referent::Nodes(nodes), _) => {
                 let enter = on.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
                 let leave = on.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
                 html! { <span class="thing" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }

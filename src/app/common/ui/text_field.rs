@@ -1,6 +1,6 @@
 //! A single-line text field that reports its value on blur or `Enter`.
 
-use super::number_field::typed;
+use super::number_field::input_value;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -28,7 +28,7 @@ pub fn Text(props: &TextProps) -> Html {
     });
     let input = {
         let draft = draft.setter();
-        Callback::from(move |event: InputEvent| draft.set(typed(&event)))
+        Callback::from(move |event: InputEvent| draft.set(input_value(&event)))
     };
     let change = on_change.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
     html! {

@@ -4,7 +4,7 @@ use super::commit_chance::Chance;
 use crate::explain::durability::has_guarantees;
 use crate::explain::slow_work::{Slowness, slowness};
 use crate::explain::{
-    Because, Prospect, Question, Reason, acknowledged, commit_status, commits_older_by_count, deposing_voters,
+    Prospect, Question, QuestionAnswer, Reason, acknowledged, commit_status, commits_older_by_count, deposing_voters,
     has_active_leader, holders, is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters,
     wiped_voters,
 };
@@ -45,20 +45,20 @@ impl<'a> Answerer<'a> {
             || sim.timers(id).is_some_and(|(it, _)| it.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown));
         let term = sim.status(id).map_or(0, |status| status.epoch);
         let (is_stale, unaware) = (sim.leader().is_some_and(|(_, latest)| latest > term), unaware_voters(sim));
-        let is_asleep = because == Because::Nothing && is_timer_cancelled(sim, id);
-        let deposing = deposing_voters(sim, id).filter(|_| because == Because::Leads);
+        let is_asleep = because == QuestionAnswer::Nothing && is_timer_cancelled(sim, id);
+        let deposing = deposing_voters(sim, id).filter(|_| because == QuestionAnswer::Leads);
         let answer = match because {
             _ if is_asleep => tr!(for self.say, "answer-timer-cancelled"),
-            Because::Nothing if !after.is_empty() => {
+            QuestionAnswer::Nothing if !after.is_empty() => {
                 let (after, votes) = (self.say.nodes(after), self.say.nodes(votes));
                 tr!(for self.say, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
             }
-            Because::Leads if is_stale => {
+            QuestionAnswer::Leads if is_stale => {
                 let (leader, term) = sim.leader().unwrap_or((id, 0));
                 let (leader, term) = (self.say.nodes(ReplicaSet::only(leader)), self.say.term(term));
                 tr!(for self.say, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
             }
-            Because::Leads if let Some(voters) = deposing => tr!(
+            QuestionAnswer::Leads if let Some(voters) = deposing => tr!(
                 for self.say,
                 "answer-deposed-leader",
                 nodes = self.say.nodes(voters),
@@ -67,41 +67,46 @@ impl<'a> Answerer<'a> {
                 term_word = words.epoch
             )
             .by("Raft §5.1"),
-            Because::IsObserver if unaware.contains(id) => tr!(for self.say, "answer-unaware"),
-            Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing }
+            QuestionAnswer::IsObserver if unaware.contains(id) => tr!(for self.say, "answer-unaware"),
+            QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing }
                 if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
             {
                 let message =
                     if refusing.without(unaware).is_empty() { "answer-unaware-voters" } else { "answer-loyal-voters" };
                 self.say.about(message, refusing).by("KIP-853 · KIP-996")
             }
-            Because::Nothing => self.say.about("answer-can-win", votes).by("Raft §5.2"),
-            Because::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => self.say.reason(Reason::NewDisk),
-            Because::Unknown if is_shutting_down() => tr!(for self.say, "answer-shutting-down"),
-            Because::Unknown if sim.settings().protocol.variants().next().is_some() => {
+            QuestionAnswer::Nothing => self.say.about("answer-can-win", votes).by("Raft §5.2"),
+            QuestionAnswer::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
+                self.say.reason(Reason::NewDisk)
+            }
+            QuestionAnswer::Unknown if is_shutting_down() => tr!(for self.say, "answer-shutting-down"),
+            QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
                 tr!(for self.say, "answer-changed-rule")
             }
-            Because::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
+            QuestionAnswer::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
                 self.say.about("answer-changed-comparison", ahead)
             }
-            Because::LogBehind { ahead, rest, need } => self.say.join([
+            QuestionAnswer::LogBehind { ahead, rest, need } => self.say.join([
                 self.say.reason(Reason::log_behind(sim, id, ahead)),
                 tr!(for self.say, "answer-only-votes", count = rest.len(), need = need),
             ]),
             _ => self.say.because(Question::WhyNotElected { replica: id }, &because),
         };
         let joint = match (because, sim.votes(id)) {
-            (Because::TooFewInReach { .. } | Because::LogBehind { .. } | Because::VotesAreGone { .. }, Some(tally)) => {
-                self.missing_majority(tally.voters, votes)
-            }
+            (
+                QuestionAnswer::TooFewInReach { .. }
+                | QuestionAnswer::LogBehind { .. }
+                | QuestionAnswer::VotesAreGone { .. },
+                Some(tally),
+            ) => self.missing_majority(tally.voters, votes),
             _ => Sentence::default(),
         };
-        let can_be_elected = because == Because::Nothing && !is_asleep;
+        let can_be_elected = because == QuestionAnswer::Nothing && !is_asleep;
         let suppressed = suppressing_leader(sim, id).filter(|_| can_be_elected).map(
             |leader| tr!(for self.say, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader))),
         );
         let involved = || votes.union(ReplicaSet::only(id)).iter();
-        let disks = if matches!(because, Because::TooSlow { .. }) {
+        let disks = if matches!(because, QuestionAnswer::TooSlow { .. }) {
             let syncing = involved().filter(|&it| sim.disk_settings(it).wait_us(WorkKind::Sync) > 0);
             ("answer-includes-syncs", syncing.collect::<ReplicaSet>())
         } else {
@@ -111,13 +116,13 @@ impl<'a> Answerer<'a> {
         let disks = (!disks.1.is_empty()).then(|| self.say.about(disks.0, disks.1));
         Candidacy {
             id,
-            can_win: can_be_elected || because == Because::Leads && !is_stale && deposing.is_none(),
+            can_win: can_be_elected || because == QuestionAnswer::Leads && !is_stale && deposing.is_none(),
             says: self.say.join([joint, answer].into_iter().chain(disks).chain(suppressed)),
         }
     }
 
     /// The prospects of all nodes. Nodes with the same obstacle share a sentence.
-    pub(crate) fn standings(&self) -> Sentence {
+    pub(crate) fn election_prospects(&self) -> Sentence {
         let mut winners = ReplicaSet::default();
         let mut groups: Vec<(ReplicaSet, Sentence)> = Vec::new();
         for Candidacy { id, can_win, says } in self.sim.ids().map(|id| self.candidacy(id)) {
@@ -145,23 +150,25 @@ impl<'a> Answerer<'a> {
         let (holders, because) = (holders(sim, offset, entry), commit_status(sim, offset, entry));
         let general = || say.because(Question::WhyNotCommitted { offset }, &because);
         let status = match (because, sim.leader()) {
-            (Because::NoSuchEntry, _) => return general(),
-            (Because::IsCommitted { .. }, _) => tr!(for self.say, "answer-entry-committed").by(say.1.source),
+            (QuestionAnswer::NoSuchEntry, _) => return general(),
+            (QuestionAnswer::IsCommitted { .. }, _) => tr!(for self.say, "answer-entry-committed").by(say.1.source),
             _ if is_superseded(sim, offset, entry) => {
                 let message = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
                 tr!(for self.say, message).by("Raft §5.4.3")
             }
             _ if matches!(chance, Some(Chance::Never(_))) => Sentence::default(),
-            (Because::NotInTheLeadersLog { leader }, _) => {
+            (QuestionAnswer::NotInTheLeadersLog { leader }, _) => {
                 say.about("answer-entry-differs", ReplicaSet::only(leader)).by("Raft §5.3")
             }
-            (Because::NoLeader { .. }, _) => {
+            (QuestionAnswer::NoLeader { .. }, _) => {
                 say.join([tr!(for self.say, "answer-entry-no-leader"), self.risk(holders)]).by("Raft §5.4")
             }
-            (Because::TooFewHaveIt { .. }, Some((_, term))) if entry.epoch < term && !commits_older_by_count(sim) => {
+            (QuestionAnswer::TooFewHaveIt { .. }, Some((_, term)))
+                if entry.epoch < term && !commits_older_by_count(sim) =>
+            {
                 tr!(for say, "answer-entry-older", term_word = say.1.epoch, term = say.term(term)).by("Raft §5.4.2")
             }
-            (Because::TooFewHaveIt { .. }, Some((leader, _))) => {
+            (QuestionAnswer::TooFewHaveIt { .. }, Some((leader, _))) => {
                 let wiped = sim.replica(leader).map(|it| wiped_voters(sim, it)).filter(|wiped| !wiped.is_empty());
                 let disks = wiped.map(|wiped| say.about("answer-new-disks", wiped)).unwrap_or_default();
                 say.join([self.missing_majority(sim.voters(), acknowledged(sim, leader, offset)), general(), disks])
@@ -180,7 +187,10 @@ impl<'a> Answerer<'a> {
     /// Whether the next leader could be a node other than `holders`.
     fn risk(&self, holders: ReplicaSet) -> Sentence {
         let can_win = |id: &ReplicaId| {
-            matches!(prospect(self.sim, self.now_us, *id).because, Because::Nothing | Because::VotesAreGone { .. })
+            matches!(
+                prospect(self.sim, self.now_us, *id).because,
+                QuestionAnswer::Nothing | QuestionAnswer::VotesAreGone { .. }
+            )
         };
         let winners = *self.winners.get_or_init(|| self.sim.ids().filter(can_win).collect());
         match winners.without(holders) {

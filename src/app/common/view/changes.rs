@@ -19,7 +19,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
 
 /// The last change up to now: the position after its step, the change, and the trace of the step.
 #[must_use]
-pub fn last_moment(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
+pub fn last_notable_change(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
     let here = session.begun();
     let past = session.recent().rev().skip_while(|&(step, _)| step > here);
     let mut near = past.take_while(|&(step, _)| step + STEPS_BACK > here);

@@ -1,6 +1,6 @@
 //! The consistency checks of the requests and responses in flight (§5.3).
 
-use super::rpc::checked;
+use super::rpc::checked_offset;
 use crate::explain::{entry_on, is_same};
 use crate::raft::{Replica, ReplicaId, Value};
 use crate::sim::{FlightName, NetworkMessage, Sim};
@@ -26,9 +26,9 @@ impl Check {
     /// The check that a request asks for or a response reports. `None` if the logs have changed since the response was
     /// sent.
     pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, mail: &NetworkMessage) -> Option<Self> {
-        let (asker, checker, offset, answer) = match checked(mail, from) {
+        let (asker, checker, offset, answer) = match checked_offset(mail, from) {
             Some(offset) => (from, to, offset, None),
-            None => answered(mail, from).map(|(offset, passed)| (to, from, offset, Some(passed)))?,
+            None => response_result(mail, from).map(|(offset, passed)| (to, from, offset, Some(passed)))?,
         };
         let (own, other) = (entry_on(sim, asker, offset)?, entry_on(sim, checker, offset));
         let is_current = sim.status(asker)?.epoch == mail.summary().epoch
@@ -52,7 +52,7 @@ impl Check {
 }
 
 /// The offset that the response to an AppendEntries is about, and whether the check passed.
-fn answered(mail: &NetworkMessage, from: ReplicaId) -> Option<(u64, bool)> {
+fn response_result(mail: &NetworkMessage, from: ReplicaId) -> Option<(u64, bool)> {
     let NetworkMessage::Peer(message) = mail else { return None };
     let mut found = None;
     message.fields(from, &mut |name, value| match (name, value) {

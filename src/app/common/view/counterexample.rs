@@ -29,7 +29,7 @@ pub fn stored(family: Family, change: &str) -> Option<FoundRun> {
 
 /// An action of a counterexample, and the outcome without it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Need {
+pub struct RequiredAction {
     /// The time of the action, in microseconds.
     pub at_us: u64,
     /// A description of the action.

@@ -4,9 +4,9 @@ use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic};
 
 /// A set of traffic categories, each identified by its index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Kinds(u8);
+pub struct TrafficKinds(u8);
 
-impl Kinds {
+impl TrafficKinds {
     /// Whether the set contains a category.
     #[must_use]
     pub const fn has(self, kind: usize) -> bool {
@@ -28,13 +28,13 @@ pub fn kind(summary: &MessageSummary<AnyKind>) -> usize {
 
 /// Whether a message is routine traffic of a healthy cluster, such as a heartbeat.
 #[must_use]
-pub fn is_quiet(summary: &MessageSummary<AnyKind>) -> bool {
+pub fn is_routine_traffic(summary: &MessageSummary<AnyKind>) -> bool {
     summary.traffic() == Traffic::Quiet
 }
 
 /// The filter of the event list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sieve {
+pub struct EventFilter {
     /// The kind of event to show, as an index into `Labels::event_kinds`.
     pub kind: usize,
     /// If set, only steps that involve this replica are shown.

@@ -49,7 +49,7 @@ impl Replay {
     }
 
     /// What a pending event would do now. `None` if it cannot run.
-    pub fn ahead(session: &Session, event: EventName) -> Option<Self> {
+    pub fn of_pending_event(session: &Session, event: EventName) -> Option<Self> {
         let before = session.sim().clone();
         let command = Command::RunNow { event };
         let placed =

@@ -45,7 +45,7 @@ pub(crate) struct Namer {
 }
 
 /// The entries that a message carries.
-pub(crate) fn carried(mail: &NetworkMessage, from: ReplicaId) -> Option<Records> {
+pub(crate) fn carried_entries(mail: &NetworkMessage, from: ReplicaId) -> Option<Records> {
     let NetworkMessage::Peer(message) = mail else { return None };
     let mut found = None;
     message.fields(from, &mut |_, value| {
@@ -57,7 +57,7 @@ pub(crate) fn carried(mail: &NetworkMessage, from: ReplicaId) -> Option<Records>
 }
 
 /// The offset of the entry that an AppendEntries or a Fetch asks its receiver to compare.
-pub(crate) fn checked(mail: &NetworkMessage, from: ReplicaId) -> Option<u64> {
+pub(crate) fn checked_offset(mail: &NetworkMessage, from: ReplicaId) -> Option<u64> {
     let NetworkMessage::Peer(message) = mail else { return None };
     let mut end = None;
     message.fields(from, &mut |name, value| match (name, value) {
@@ -170,7 +170,7 @@ impl Namer {
     }
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
-    pub(crate) fn mail(&self, id: MessageId, mail: &NetworkMessage) -> Rpc {
+    pub(crate) fn name_message(&self, id: MessageId, mail: &NetworkMessage) -> Rpc {
         let mut rpc = self.summary(id, &mail.summary());
         match mail {
             NetworkMessage::Peer(message) if mail.summary().verdict == Verdict::Refused => {
@@ -184,7 +184,7 @@ impl Namer {
                 });
             }
             NetworkMessage::Peer(_) => {
-                if let Some(records) = carried(mail, id.0) {
+                if let Some(records) = carried_entries(mail, id.0) {
                     let first = records.base() + self.first;
                     let last = first + records.entries().len() as u64 - 1;
                     let range = if first == last { format!("[{first}]") } else { format!("[{first}–{last}]") };

@@ -9,9 +9,9 @@ use crate::session::Session;
 pub(crate) fn value(session: &Session, value: Value) -> String {
     let list = |items: Vec<String>| format!("[{}]", items.join(", "));
     match value {
-        Value::Node(Some(id)) => wording::short(session, id),
+        Value::Node(Some(id)) => wording::short_node_name(session, id),
         Value::Node(None) => label!("value-none"),
-        Value::Nodes(ids) => list(ids.iter().map(|id| wording::short(session, id)).collect()),
+        Value::Nodes(ids) => list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
         Value::Yes(is_true) => is_true.to_string(),
         Value::Records(records) => {
             let words = wording::words(session);

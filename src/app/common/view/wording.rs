@@ -3,38 +3,38 @@
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use crate::explain::Trigger;
-use crate::explain::{Because, Explanation, Question, ask, entry_at, entry_on, explain_step, reason};
+use crate::explain::{Explanation, Question, QuestionAnswer, ask, entry_at, entry_on, explain_step, reason};
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::Violation;
 use crate::sim::{Action, EventName, MarkKind, StepTrace, TraceEventKind};
 use crate::sim::{Command, TraceEvent, Writes, client_id};
 use crate::text::Phrases;
-use crate::text::{Language, Sentence, Tongue, Words, current_language, select_language};
+use crate::text::{Language, LanguageInfo, Sentence, Terminology, current_language, select_language};
 use crate::{label, tr};
 
 pub const PRODUCT: &str = "Raftwerk";
 
 /// Selects the language of all text, unless the code is unknown or its wording has not been downloaded.
-pub fn speak(code: &str) {
+pub fn switch_language(code: &str) {
     select_language(code);
 }
 
 /// The selected language.
 #[must_use]
-pub fn tongue() -> &'static Tongue {
+pub fn selected_language() -> &'static LanguageInfo {
     current_language()
 }
 
 /// The message catalogue of the selected language.
 #[must_use]
 pub fn language() -> &'static dyn Language {
-    tongue().catalogue
+    selected_language().catalogue
 }
 
 /// The terminology of a run's protocol.
 #[must_use]
-pub fn words(session: &Session) -> &'static Words {
+pub fn words(session: &Session) -> &'static Terminology {
     language().words_of(session.sim())
 }
 
@@ -52,7 +52,7 @@ pub fn node(session: &Session, id: ReplicaId) -> String {
 
 /// The short name of a node: its number, or its custom name.
 #[must_use]
-pub fn short(session: &Session, id: ReplicaId) -> String {
+pub fn short_node_name(session: &Session, id: ReplicaId) -> String {
     plain(session, &language().mark(id))
 }
 
@@ -179,7 +179,7 @@ pub fn command(session: &Session, command: &Command) -> String {
 
 /// Explains why an action was rejected.
 #[must_use]
-pub fn cannot(why: &ActError) -> Sentence {
+pub fn action_error(why: &ActError) -> Sentence {
     match why {
         ActError::Command(why) => language().cannot(why),
         ActError::TooManyBranches => language().too_many_branches(BRANCHES_MAX),
@@ -189,7 +189,7 @@ pub fn cannot(why: &ActError) -> Sentence {
 
 /// The reason code that answers a question about the current state.
 #[must_use]
-pub fn because(session: &Session, question: Question) -> Because {
+pub fn answer_code(session: &Session, question: Question) -> QuestionAnswer {
     let steps = session.recent().rev().map(|(_, trace)| trace);
     ask(session.sim(), session.playhead_us(), steps, question)
 }
@@ -199,11 +199,11 @@ pub fn because(session: &Session, question: Question) -> Because {
 pub fn answer(session: &Session, question: Question) -> Sentence {
     match question {
         Question::WhyNotElected { replica } => answerer(session).candidacy(replica).says,
-        Question::WhyNobodyElected => answerer(session).standings(),
+        Question::WhyNobodyElected => answerer(session).election_prospects(),
         Question::WhyNotCommitted { offset } if let Some(entry) = entry_at(session.sim(), offset) => {
             entry_answer(session, offset, entry)
         }
-        _ => phrases(session).because(question, &because(session, question)),
+        _ => phrases(session).because(question, &answer_code(session, question)),
     }
 }
 
@@ -258,7 +258,7 @@ pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
 
 /// A short and a full notice that the run deviates from its protocol. Both are empty under the standard rules.
 #[must_use]
-pub fn altered(session: &Session) -> (String, String) {
+pub fn changed_rules_notice(session: &Session) -> (String, String) {
     let (settings, protocol) = (&session.base().protocol, words(session).protocol);
     let changes = settings.changes();
     if changes == settings.switched_off() {
@@ -269,7 +269,7 @@ pub fn altered(session: &Session) -> (String, String) {
 }
 
 /// The letter before the number of a term or an epoch.
-pub(crate) const fn term_prefix(words: &Words) -> char {
+pub(crate) const fn term_prefix(words: &Terminology) -> char {
     if words.pulls { 'e' } else { 't' }
 }
 

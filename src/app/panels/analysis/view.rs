@@ -1,8 +1,8 @@
 //! Counts the messages sent, each node's time as leader, and the time without a leader.
 
 use crate::app::common::view::wording;
-use crate::app::stage::timeline::view::reigns::{Reign, reigns};
-use crate::raft::{ReplicaId, TRAFFIC_PARTS};
+use crate::app::stage::timeline::view::reigns::{LeaderPeriod, leadership_timeline};
+use crate::raft::{ReplicaId, TRAFFIC_CATEGORIES};
 use crate::session::Session;
 
 /// The statistics of a run from a given time to the playhead.
@@ -12,7 +12,7 @@ pub struct Costs {
     pub span_us: (u64, u64),
     /// The name of each traffic category, and the number of messages sent in it. The name is empty if the protocol has
     /// no such category.
-    pub sent: [(&'static str, u32); TRAFFIC_PARTS],
+    pub sent: [(&'static str, u32); TRAFFIC_CATEGORIES],
     /// Each leader with its total time as leader in microseconds, in the order of their first leadership.
     pub led: Vec<(ReplicaId, u64)>,
     /// The time without a leader, in microseconds.
@@ -35,7 +35,7 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
     let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
     // Leadership periods are ordered by their start. All time before `known_us` has been accounted for.
     let mut known_us = from_us;
-    for Reign { node, span_us: (begins_us, ends_us), .. } in reigns(session).reigns {
+    for LeaderPeriod { node, span_us: (begins_us, ends_us), .. } in leadership_timeline(session).reigns {
         let (begins_us, ends_us) = (begins_us.max(from_us), ends_us.min(now_us));
         if begins_us >= ends_us {
             continue;

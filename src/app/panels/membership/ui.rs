@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::form::use_form;
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
@@ -74,7 +74,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
     let commit = |offset| {
         let (on, leader) = (on.clone(), members.leader);
         move |_| {
-            on.emit(Effect::Act(Act::WriteHere(leader)));
+            on.emit(Effect::Act(ClusterAction::WriteHere(leader)));
             on.emit(Effect::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
         }
     };

@@ -1,6 +1,6 @@
 //! *Show me*, which plays an outcome in a new branch, and the shares that the worker computes.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::worker::{Job, Task};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::effect::Effect;
@@ -63,7 +63,7 @@ impl Sampling {
     }
 
     /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
-    pub fn request(&mut self, session: Option<&Session>, outside: &mut dyn Outside) {
+    pub fn request(&mut self, session: Option<&Session>, outside: &mut dyn PageEnvironment) {
         match session.filter(|it| !self.is_blocked && it.position() <= POSITION_MAX).map(|it| (it, moment(it))) {
             Some((session, now)) if Some(now) != self.moment => {
                 outside.hunt(&Task::new(&session.run(), Job::Shares).to_json());

@@ -6,16 +6,16 @@ use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{End, Lifeline, Message, Phase, Sequence};
 use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Text};
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::svg::{look, px};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::ui::svg::{px, role_class};
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::cluster::view::shapes::{cross, moved};
+use crate::app::stage::cluster::view::shapes::{cross, translation};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::run::model::panes::ProtocolMsg;
 use crate::label;
 use crate::raft::ReplicaId;
@@ -47,7 +47,7 @@ fn active(sequence: &Sequence) -> Option<ReplicaId> {
 
 /// The part of a lifeline from `start` to the x `end`, in the style of a role and the colour of a term.
 pub fn phase((role, term): Phase, start: Point, end: f64) -> Html {
-    html! { <path class={classes!("phase", look(role), hue(term))} d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))} /> }
+    html! { <path class={classes!("phase", role_class(role), hue(term))} d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))} /> }
 }
 
 /// The line of a message, which ends in a head or, if it was lost, in a cross.
@@ -56,7 +56,7 @@ pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
         <>
             <path class="trail" d={route.path(1.0)} />
             if is_lost {
-                <path class="lost" transform={moved(route.to)} d={cross(0.2 * rem)} />
+                <path class="lost" transform={translation(route.to)} d={cross(0.2 * rem)} />
             } else {
                 <path class="arrowhead" d={route.head(1.0, 0.55 * rem)} />
             }
@@ -78,7 +78,7 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
-    let select = Effect::Look(LookMsg::Choose(Some(Chosen::Message((from, to, number, false)))));
+    let select = Effect::Look(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
     let msg = step.map_or(select, |step| Effect::Time(TimeMsg::GoToStep(step)));
     let class = classes!(
         "call",
@@ -183,7 +183,7 @@ pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callbac
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| toggle(name.to_owned(), !run.look.hidden.has(kind), Effect::Look(LookMsg::Kind(kind)), on))
+            .then(|| toggle(name.to_owned(), !run.look.hidden.has(kind), Effect::Look(ViewMsg::Kind(kind)), on))
     };
     html! {
         <div class="diagram-tools">

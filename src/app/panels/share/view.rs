@@ -25,7 +25,7 @@ pub struct Line {
 #[must_use]
 pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     let mut all = Vec::new();
-    let (_, altered) = wording::altered(session);
+    let (_, altered) = wording::changed_rules_notice(session);
     if !altered.is_empty() {
         all.push(Line { step: 0, at_us: 0, text: altered, reference: "" });
     }
@@ -95,7 +95,7 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
         callers.extend([from, to].into_iter().filter(|&id| client_number(id).is_some()));
         let _ = writeln!(body, "  {}{sign}{}: {}", participant(from), participant(to), mermaid_text(label));
     };
-    let (_, altered) = wording::altered(session);
+    let (_, altered) = wording::changed_rules_notice(session);
     if !altered.is_empty() {
         let _ = writeln!(body, "  Note over {all}: {}", mermaid_text(&altered));
     }
@@ -114,7 +114,7 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
                     arrow(&mut body, me, to, "-x", &language().message(&summary));
                 }
                 TraceEventKind::Command(command) => {
-                    let over = if is_of_all(&command) { all.clone() } else { participant(command.place()) };
+                    let over = if is_cluster_wide(&command) { all.clone() } else { participant(command.place()) };
                     let _ =
                         writeln!(body, "  Note over {over}: {}", mermaid_text(&wording::command(session, &command)));
                 }
@@ -143,7 +143,7 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
 }
 
 /// Whether a command is about the whole cluster.
-const fn is_of_all(command: &Command) -> bool {
+const fn is_cluster_wide(command: &Command) -> bool {
     matches!(
         command,
         Command::Heal

@@ -1,23 +1,23 @@
 //! The terms of the glossary.
 
 use crate::raft::Family;
-use crate::text::{Art, Language};
+use crate::text::{GlossaryTerm, Language};
 use std::collections::BTreeMap;
 
-const LINKED: [Art; 13] = [
-    Art::Node,
-    Art::Leader,
-    Art::Follower,
-    Art::Candidate,
-    Art::Term,
-    Art::Vote,
-    Art::Log,
-    Art::Entry,
-    Art::Committed,
-    Art::Majority,
-    Art::Patience,
-    Art::Offset,
-    Art::HighWatermark,
+const LINKED: [GlossaryTerm; 13] = [
+    GlossaryTerm::Node,
+    GlossaryTerm::Leader,
+    GlossaryTerm::Follower,
+    GlossaryTerm::Candidate,
+    GlossaryTerm::Term,
+    GlossaryTerm::Vote,
+    GlossaryTerm::Log,
+    GlossaryTerm::Entry,
+    GlossaryTerm::Committed,
+    GlossaryTerm::Majority,
+    GlossaryTerm::ELECTION_TIMEOUT,
+    GlossaryTerm::Offset,
+    GlossaryTerm::HighWatermark,
 ];
 
 pub(crate) struct Term {

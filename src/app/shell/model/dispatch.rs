@@ -4,24 +4,24 @@ use super::message::PageMsg;
 use super::page::Page;
 use super::worker::jobs;
 use super::{embed, lessons};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
-use crate::app::panels::new_cluster::model::settings::{switched, with_safeguard};
+use crate::app::panels::new_cluster::model::settings::{with_protocol, with_safeguard};
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::look::Overlay;
 use crate::text::Notice;
 
 impl Page {
     /// `words` is the length of the current narration.
-    pub(crate) fn handle(&mut self, msg: PageMsg, words: usize, outside: &mut dyn Outside) -> Draws {
+    pub(crate) fn handle(&mut self, msg: PageMsg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         if self.traced.is_some() && !msg.applies_to_log() {
-            return Draws::Nothing;
+            return Redraw::Nothing;
         }
         let session = self.runs.session();
         match msg {
@@ -34,12 +34,12 @@ impl Page {
             }
             PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
                 Some(all) if !all.is_empty() => self.apply(Effect::perform(all), outside),
-                _ => return Draws::Nothing,
+                _ => return Redraw::Nothing,
             },
             PageMsg::ShowMe(request) => self.apply_all(session.map(|it| request.play(it)), outside),
             PageMsg::Why(WhyMsg::Continue) => {
                 session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
-                return if self.is_testing_causes() { Draws::Nothing } else { Draws::All };
+                return if self.is_testing_causes() { Redraw::Nothing } else { Redraw::All };
             }
             PageMsg::Why(msg) => {
                 self.time.stop();
@@ -53,7 +53,7 @@ impl Page {
             PageMsg::SwitchProtocol(family) => {
                 let start = self.context().run_at_start();
                 if start.protocol.family() != family {
-                    self.begin_run(switched(&start, family), outside);
+                    self.begin_run(with_protocol(&start, family), outside);
                 }
             }
             PageMsg::ReplayWithSafeguard => {
@@ -88,7 +88,7 @@ impl Page {
             }
             PageMsg::StopRecording => {
                 self.stop_recording();
-                return Draws::Nothing;
+                return Redraw::Nothing;
             }
             PageMsg::Recorded => self.apply_all(self.share.finish(self.notice.as_ref()), outside),
             PageMsg::Exported => {
@@ -96,7 +96,7 @@ impl Page {
             }
             PageMsg::Worker(report, now_ms) => {
                 if !jobs::receive(self, &report, now_ms, outside) {
-                    return Draws::Nothing;
+                    return Redraw::Nothing;
                 }
             }
             PageMsg::Host(request) => {
@@ -106,29 +106,29 @@ impl Page {
                 if std::mem::replace(&mut self.navigation.is_hidden, is_hidden) && !is_hidden && self.time.is_going() {
                     self.notice = Some(Notice::WasHidden);
                 }
-                self.keep(outside);
+                self.save_run(outside);
                 self.retry_drafts(outside);
             }
             PageMsg::Leave => {
-                self.keep(outside);
+                self.save_run(outside);
                 self.retry_drafts(outside);
-                return Draws::Nothing;
+                return Redraw::Nothing;
             }
         }
         self.settle(outside);
-        Draws::All
+        Redraw::All
     }
 
-    fn tick(&mut self, elapsed_ms: f64, words: usize, outside: &mut dyn Outside) -> Draws {
+    fn tick(&mut self, elapsed_ms: f64, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         let draws = match (self.is_moving(), &mut self.traced) {
             (_, Some(log)) => {
                 if log.tick(elapsed_ms * self.time.pace().log_speed()) {
-                    Draws::All
+                    Redraw::All
                 } else {
-                    Draws::Nothing
+                    Redraw::Nothing
                 }
             }
-            (false, None) => Draws::Nothing,
+            (false, None) => Redraw::Nothing,
             (true, None) => {
                 let scene = self.scene.take();
                 let draws = self.control().tick(elapsed_ms, scene.as_ref(), words, outside);
@@ -136,7 +136,7 @@ impl Page {
                 draws
             }
         };
-        if draws == Draws::All {
+        if draws == Redraw::All {
             self.project();
             if !self.is_moving() {
                 self.settle(outside);
@@ -146,7 +146,7 @@ impl Page {
     }
 
     /// Updates the panels, the scene, the worker's job and the storage after a change.
-    pub(super) fn settle(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn settle(&mut self, outside: &mut dyn PageEnvironment) {
         if !self.context().offers_actions() {
             self.toolbar.cancel();
         }
@@ -162,7 +162,7 @@ impl Page {
     }
 
     /// Resets the forms of a panel that was closed. A panel that is only covered keeps them.
-    fn follow_panel(&mut self, outside: &mut dyn Outside) {
+    fn follow_panel(&mut self, outside: &mut dyn PageEnvironment) {
         let panel = self.look.run_panel();
         if std::mem::replace(&mut self.panels.owner, panel) != panel {
             self.panels.fields = Fields::default();
@@ -177,10 +177,10 @@ impl Page {
     }
 
     /// Saves the run on the page, whether it is the user's own or an attempt.
-    pub(super) fn keep(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn save_run(&mut self, outside: &mut dyn PageEnvironment) {
         // The user has not seen the run below the first screen, and saving it would make them a returning user.
         if self.screen() != Some(Screen::Welcome) {
-            self.control().keep(outside);
+            self.control().save_run(outside);
         }
         lessons::save(self, outside);
     }

@@ -2,7 +2,7 @@
 //! the document that it showed.
 
 use super::page::Page;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Draft, Target};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::{DocumentMsg, Kind, OpenDocument};
@@ -10,7 +10,7 @@ use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::panels::state_editor::model::sheet::Sheet;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::Author;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
@@ -26,7 +26,7 @@ use crate::setup::Table;
 const TAB_SCREEN: &str = "screen.1";
 
 /// Whether this tab has ever shown a document. Then a reload is not a first visit, although no run may be saved.
-pub fn has_shown_document(outside: &dyn Outside) -> bool {
+pub fn has_shown_document(outside: &dyn PageEnvironment) -> bool {
     outside.tab_item(TAB_SCREEN).is_some()
 }
 
@@ -36,7 +36,7 @@ impl Page {
         &mut self,
         text: &str,
         source: Source,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Result<bool, LinkError> {
         let Some(document) = input::document(text)? else { return Ok(false) };
         let first = match &document {
@@ -46,8 +46,8 @@ impl Page {
             Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;
-        self.keep(outside);
-        self.make_room_for_course();
+        self.save_run(outside);
+        self.set_sandbox_aside();
         self.clear_stage(outside);
         self.runs.visit(first);
         if source != Source::Address {
@@ -77,7 +77,7 @@ impl Page {
         }
     }
 
-    pub(super) fn update_document(&mut self, msg: DocumentMsg, outside: &mut dyn Outside) {
+    pub(super) fn update_document(&mut self, msg: DocumentMsg, outside: &mut dyn PageEnvironment) {
         match self.open_editor() {
             Some(Kind::Walkthrough) => {
                 self.edit_walkthrough(
@@ -92,20 +92,20 @@ impl Page {
 
     /// Handles the undo and redo keys. The run stays visible beside the walkthrough editor; unless the focus is in the
     /// editor, the keys apply to whichever was edited last.
-    pub(super) fn undo_or_redo(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn Outside) {
+    pub(super) fn undo_or_redo(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn PageEnvironment) {
         if self.open_editor().is_some_and(|kind| kind == Kind::Table || is_in_editor || !self.documents.run_has_keys) {
             return self.update_document(DocumentMsg::Travel(direction), outside);
         }
         self.apply(
-            Effect::Branches(if direction == Direction::Undo { FuturesMsg::Undo } else { FuturesMsg::Redo }),
+            Effect::Branches(if direction == Direction::Undo { BranchMsg::Undo } else { BranchMsg::Redo }),
             outside,
         );
     }
 
     pub(super) fn edit_walkthrough(
         &mut self,
-        edit: impl FnOnce(&mut Author, RunContext<'_>, &[Unit], &mut dyn Outside) -> Vec<Effect>,
-        outside: &mut dyn Outside,
+        edit: impl FnOnce(&mut Author, RunContext<'_>, &[Unit], &mut dyn PageEnvironment) -> Vec<Effect>,
+        outside: &mut dyn PageEnvironment,
     ) {
         let mut author = std::mem::take(&mut self.author);
         let effects = edit(&mut author, self.context(), &self.lessons.units, outside);
@@ -114,7 +114,7 @@ impl Page {
         self.leave_link(Kind::Walkthrough, outside);
     }
 
-    pub(super) fn edit_table(&mut self, msg: StateEditorMsg, outside: &mut dyn Outside) {
+    pub(super) fn edit_table(&mut self, msg: StateEditorMsg, outside: &mut dyn PageEnvironment) {
         let (Some(session), Some(editor)) = (self.runs.session(), &self.editor) else { return };
         let effects = self.state_editor.update(msg, editor, session, self.protocol.pane, outside);
         self.notice = None;
@@ -130,7 +130,7 @@ impl Page {
     }
 
     /// Prepares the state editor when it opens, and ends its work when it closes.
-    pub(super) fn sync_editor(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn sync_editor(&mut self, outside: &mut dyn PageEnvironment) {
         if self.open_editor() != Some(Kind::Table) {
             self.editor = None;
             self.state_editor.close(outside);
@@ -141,7 +141,7 @@ impl Page {
     }
 
     /// Tries again to store what the storage rejected.
-    pub(super) fn retry_drafts(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn retry_drafts(&mut self, outside: &mut dyn PageEnvironment) {
         if self.author.is_unsaved {
             self.author.save(outside);
         }
@@ -181,7 +181,7 @@ impl Page {
     }
 
     /// Stores which document is on screen, if that has changed.
-    pub(crate) fn remember_document(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn remember_document(&mut self, outside: &mut dyn PageEnvironment) {
         if self.look.run_panel() != Overlay::Share {
             self.documents.editor = self.open_editor();
         }
@@ -211,7 +211,7 @@ impl Page {
     }
 
     /// Reads the screen that this tab showed before it was reloaded.
-    pub(crate) fn recall_document(&mut self, outside: &dyn Outside) {
+    pub(crate) fn recall_document(&mut self, outside: &dyn PageEnvironment) {
         let Some(screen) =
             outside.tab_item(TAB_SCREEN).and_then(|text| serde_json::from_str::<OpenDocument>(&text).ok())
         else {
@@ -225,7 +225,7 @@ impl Page {
     }
 
     /// Returns to the recalled screen, once the link or the lesson in the URL is open.
-    pub(crate) fn return_to_document(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn return_to_document(&mut self, outside: &mut dyn PageEnvironment) {
         let lesson = self.school.lesson().map(|course| course.name().to_owned());
         if lesson.is_none() && outside.has_parameter("lesson") {
             return;
@@ -245,7 +245,7 @@ impl Page {
     }
 
     /// Takes a document's link out of the URL once the tab has its own version, which a reload must not replace.
-    pub(crate) fn leave_link(&self, kind: Kind, outside: &mut dyn Outside) {
+    pub(crate) fn leave_link(&self, kind: Kind, outside: &mut dyn PageEnvironment) {
         if self.has_edited(kind, &outside.fragment()) {
             outside.clear_address();
         }

@@ -3,15 +3,15 @@
 use super::lessons;
 use super::page::Page;
 use super::worker::jobs;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::stage::cluster::model::actions::commands;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 
@@ -25,15 +25,15 @@ const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
 }
 
 impl Page {
-    pub(super) fn apply_all(&mut self, effects: impl IntoIterator<Item = Effect>, outside: &mut dyn Outside) {
+    pub(super) fn apply_all(&mut self, effects: impl IntoIterator<Item = Effect>, outside: &mut dyn PageEnvironment) {
         effects.into_iter().for_each(|effect| self.apply(effect, outside));
     }
 
-    pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn Outside) {
+    pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn PageEnvironment) {
         self.documents.run_has_keys |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
         match effect {
             Effect::Time(msg) => match (step_size(msg, self.look.is_close), &mut self.traced) {
-                (msg, None) => self.control().move_time(msg, outside),
+                (msg, None) => self.control().update_playback(msg, outside),
                 (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
                 (msg, Some(log)) => log.move_time(msg),
             },
@@ -42,8 +42,8 @@ impl Page {
             Effect::Begin(run) => self.begin_run(*run, outside),
             Effect::ShowStep(step) => self.control().show_step(&step, outside),
             Effect::PlayWalkthrough(walkthrough) => {
-                self.keep(outside);
-                self.make_room_for_course();
+                self.save_run(outside);
+                self.set_sandbox_aside();
                 self.control().play_walkthrough(*walkthrough);
             }
             Effect::GoToStep(number) => {
@@ -65,7 +65,7 @@ impl Page {
             Effect::Schedule(at_us) => self.later_us = at_us,
             Effect::Unschedule(plan) => self.control().unschedule(plan, outside),
             // With no edit left, *Undo* returns to the previous run.
-            Effect::Branches(FuturesMsg::Undo)
+            Effect::Branches(BranchMsg::Undo)
                 if self.session().is_some_and(|it| it.to_undo().is_none())
                     && self.school.course().is_none()
                     && self.runs.has_back(outside) =>
@@ -74,21 +74,21 @@ impl Page {
             }
             Effect::Branches(msg) => self.control().update_branches(msg, outside),
             Effect::Rename(title) => self.control().rename(title, outside),
-            Effect::Lesson(SchoolMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, outside),
-            Effect::Lesson(SchoolMsg::Resume) => self.resume_lesson(outside),
+            Effect::Lesson(LessonMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, outside),
+            Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(outside),
             Effect::Lesson(msg) => {
                 self.look.explained = None;
-                self.control().learn(msg);
+                self.control().update_lesson(msg);
                 // An attempt at a goal has no lesson to return to, so it continues as the user's own run.
                 if self.runs.attempt().is_some() && self.school.latest().is_some_and(|it| it.goal().is_some()) {
-                    self.control().keep_edit(outside);
+                    self.control().save_edit(outside);
                 }
             }
             Effect::Challenge(msg) => self.control().update_challenge(msg),
-            Effect::Look(LookMsg::Choose(Some(chosen))) if self.control().answer_by_selecting(chosen) => {}
+            Effect::Look(ViewMsg::Choose(Some(chosen))) if self.control().answer_by_selecting(chosen) => {}
             Effect::Look(msg) => {
                 // Saving the choices also supersedes the message filter of the preview release.
-                let is_choice = matches!(msg, LookMsg::Closer | LookMsg::Kind(_)) && self.traced.is_none();
+                let is_choice = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
                 self.look.update(msg);
                 if is_choice {
                     self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
@@ -105,7 +105,7 @@ impl Page {
             Effect::Maximise(is_maximised) => self.protocol.maximise(is_maximised),
             Effect::Inspect(event) => self.look.select_event(event),
             Effect::InspectAt(position, event) => {
-                self.control().move_time(TimeMsg::GoToStep(position), outside);
+                self.control().update_playback(TimeMsg::GoToStep(position), outside);
                 self.look.select_event(event);
             }
             Effect::SeeAs(viewpoint) => self.control().see_as(viewpoint),

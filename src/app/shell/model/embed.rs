@@ -1,7 +1,7 @@
 //! Validates and answers the messages of a host page. `docs/reference/embed.md` describes them.
 
 use super::page::Page;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -41,7 +41,7 @@ impl Refusal {
 
 /// Handles a host's request and returns the response. The response repeats the request's number, so that the caller can
 /// match them.
-pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Option<String> {
+pub fn serve(page: &mut Page, request: &str, outside: &mut dyn PageEnvironment) -> Option<String> {
     let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
     let request: Value = serde_json::from_str(&request).unwrap_or_default();
     // A request is a string, or an object with one field.
@@ -52,7 +52,8 @@ pub fn serve(page: &mut Page, request: &str, outside: &mut dyn Outside) -> Optio
         }
         _ => ("", &Value::Null),
     };
-    let answer = do_for_host(page, word, what, outside).map_or_else(|refusal| refusal.answer(), |()| state(page));
+    let answer =
+        handle_host_request(page, word, what, outside).map_or_else(|refusal| refusal.answer(), |()| state(page));
     page.project();
     Some(json!([number, answer]).to_string())
 }
@@ -77,7 +78,12 @@ fn state(page: &Page) -> Value {
     })
 }
 
-fn do_for_host(page: &mut Page, word: &str, what: &Value, outside: &mut dyn Outside) -> Result<(), Refusal> {
+fn handle_host_request(
+    page: &mut Page,
+    word: &str,
+    what: &Value,
+    outside: &mut dyn PageEnvironment,
+) -> Result<(), Refusal> {
     let document = match (word, what) {
         ("open", Value::String(text)) => {
             page.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, outside)
@@ -109,11 +115,11 @@ fn do_for_host(page: &mut Page, word: &str, what: &Value, outside: &mut dyn Outs
             }
             Ok(())
         }
-        _ => move_for_host(page, word, what),
+        _ => step_or_apply(page, word, what),
     }
 }
 
-fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusal> {
+fn step_or_apply(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusal> {
     let cannot = |error: ActError| match error {
         ActError::Input(error) => Refusal::Wrong(error),
         other => Refusal::Cannot(Code::CannotBeDone.name(), other.to_string()),
@@ -145,7 +151,7 @@ fn move_for_host(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusa
 
 /// Opens a run synchronously. A run with a long replay is rejected: the host must put it in the frame's URL, where the
 /// page asks the user first.
-fn open_for_host(page: &mut Page, record: Run, outside: &mut dyn Outside) -> Result<(), Refusal> {
+fn open_for_host(page: &mut Page, record: Run, outside: &mut dyn PageEnvironment) -> Result<(), Refusal> {
     let mut opening = Opening::of(record)?;
     let (_, steps) = opening.progress();
     if steps > STEPS_MAX {

@@ -1,17 +1,17 @@
 //! Creates a [`Page`], and converts its view to and from the parameters of a URL.
 
 use super::page::Page;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{read_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::walkthrough::Walkthrough;
-use crate::lesson::{Course, Lesson, Words};
+use crate::lesson::{Course, Lesson, LessonWording};
 
 impl Page {
     /// Opens the run in the URL fragment, or else the last saved run, or else a new one.
     #[must_use]
-    pub fn new(fragment: &str, outside: &mut dyn Outside) -> Self {
+    pub fn new(fragment: &str, outside: &mut dyn PageEnvironment) -> Self {
         let mut page = Self::empty(outside);
         page.start(fragment, None, outside);
         page
@@ -19,7 +19,7 @@ impl Page {
 
     /// Opens a lesson, as on a first visit.
     #[must_use]
-    pub fn with_lesson(files: (Lesson, Words), outside: &mut dyn Outside) -> Self {
+    pub fn with_lesson(files: (Lesson, LessonWording), outside: &mut dyn PageEnvironment) -> Self {
         let mut page = Self::empty(outside);
         page.start("", Some(files.into()), outside);
         page

@@ -1,27 +1,27 @@
 //! Connects the lesson on the stage to its stored progress.
 
 use super::page::Page;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::lessons::model::bookmark::{Resumption, resumes};
 use crate::app::places::lessons::model::groups;
 use crate::app::places::lessons::model::progress::LessonProgress;
 use crate::app::places::lessons::model::record::{hand_in, update_record};
-use crate::app::stage::run::model::course::finished;
+use crate::app::stage::run::model::course::finished_lessons;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, LessonStart, story};
+use crate::lesson::{Course, LessonStart, StudentResponse, story};
 use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
 /// Starts a lesson with its stored answers and attempt.
-pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut dyn Outside) {
-    page.make_room_for_course();
+pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut dyn PageEnvironment) {
+    page.set_sandbox_aside();
     let stored = LessonProgress::load(&unit.lesson.name, start.variant, outside).unwrap_or_default();
     let resumed = Some(&stored).filter(|it| resumes(it, &unit, start, outside));
     start.chapter = resumed.map_or(start.chapter, |it| it.chapter);
     page.control().begin_unit(unit, start);
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored.restore_answers(course);
-        if finished(outside).iter().any(|name| name == story::NAME) {
+        if finished_lessons(outside).iter().any(|name| name == story::NAME) {
             course.skip_repeats();
         }
         let continues = resumed.is_some() || start.chapter > 0 && !start.has_class;
@@ -32,7 +32,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
         let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
         let has_other_case = page.lessons.assign_challenge(course, outside);
         match (attempt, answer) {
-            (_, Some(guess)) if guess != Guess::Did || group.is_some() => {
+            (_, Some(guess)) if guess != StudentResponse::Did || group.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
                     attempt.return_to_shown();
                 }
@@ -55,7 +55,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
     page.return_to_document(outside);
 }
 
-pub fn start_goal(page: &mut Page, name: String, outside: &dyn Outside) {
+pub fn start_goal(page: &mut Page, name: String, outside: &dyn PageEnvironment) {
     page.control().set_goal(&name);
     if page.school.course().is_some_and(Course::is_goal) {
         page.lessons.goal = name;
@@ -64,21 +64,21 @@ pub fn start_goal(page: &mut Page, name: String, outside: &dyn Outside) {
 }
 
 /// Continues the attempt at the goal of a walkthrough's step after a reload.
-pub fn resume_goal(page: &mut Page, outside: &mut dyn Outside) {
+pub fn resume_goal(page: &mut Page, outside: &mut dyn PageEnvironment) {
     if page.school.course().is_some_and(|course| course.goal().is_some()) {
         load_attempt(page, outside);
         page.settle(outside);
     }
 }
 
-fn load_attempt(page: &mut Page, outside: &dyn Outside) {
+fn load_attempt(page: &mut Page, outside: &dyn PageEnvironment) {
     if let Some(attempt) = page.school.course().and_then(|course| page.lessons.attempt_key(course).load(outside)) {
         page.control().continue_attempt(attempt);
     }
 }
 
 /// Gives an open challenge the attempt of the student to whom it is assigned now.
-pub fn follow_student(page: &mut Page, outside: &dyn Outside) {
+pub fn follow_student(page: &mut Page, outside: &dyn PageEnvironment) {
     let course = page.school.course_mut().filter(|it| it.is_lesson() && page.lessons.follow_student(it, outside));
     let Some(course) = course else { return };
     page.lessons.assign_challenge(course, outside);
@@ -88,7 +88,7 @@ pub fn follow_student(page: &mut Page, outside: &dyn Outside) {
     }
 }
 
-pub fn save(page: &mut Page, outside: &mut dyn Outside) {
+pub fn save(page: &mut Page, outside: &mut dyn PageEnvironment) {
     let Page { lessons, school, runs, notice, .. } = page;
     if let Some((course, session)) = school.lesson().zip(runs.session()) {
         update_record(course, outside);

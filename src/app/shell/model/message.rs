@@ -17,7 +17,7 @@ use crate::app::places::lessons::model::search::Target;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::lesson::LessonStart;
 use crate::lesson::unit::Unit;
 use crate::raft::{Family, ReplicaId};
@@ -90,7 +90,7 @@ impl PageMsg {
             Self::Effect(it) => {
                 matches!(
                     it,
-                    Time(_) | Protocol(_) | Maximise(_) | Look(LookMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
+                    Time(_) | Protocol(_) | Maximise(_) | Look(ViewMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
                 )
             }
             Self::Tick(_)

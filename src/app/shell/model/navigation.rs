@@ -6,15 +6,15 @@
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};
 use super::worker::jobs;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::search::Target;
 use crate::app::places::what_if::model::choice::Choice;
 use crate::app::places::what_if::model::state::WhatIfMsg;
-use crate::app::stage::playback::model::player::Time;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::playback::model::player::PlaybackState;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::ending::Ending;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
@@ -43,7 +43,7 @@ impl Page {
         }
     }
 
-    pub(super) fn navigate(&mut self, msg: NavigationMsg, outside: &mut dyn Outside) {
+    pub(super) fn navigate(&mut self, msg: NavigationMsg, outside: &mut dyn PageEnvironment) {
         let from = self.place();
         if from == Place::Lessons {
             self.navigation.shows_list = self.screen().is_some();
@@ -74,7 +74,7 @@ impl Page {
                 self.leave_bad_link(outside);
                 self.look.uncover();
             }
-            NavigationMsg::Go(Place::Practice) => self.keep(outside),
+            NavigationMsg::Go(Place::Practice) => self.save_run(outside),
             NavigationMsg::Go(Place::WhatIf) => self.show_screen(Screen::WhatIf, outside),
             NavigationMsg::Go(Place::Help) => self.show_screen(Screen::Help, outside),
             NavigationMsg::Go(Place::Logs) => {
@@ -84,7 +84,7 @@ impl Page {
         }
     }
 
-    fn show_screen(&mut self, screen: Screen, outside: &mut dyn Outside) {
+    fn show_screen(&mut self, screen: Screen, outside: &mut dyn PageEnvironment) {
         if screen == Screen::WhatIf {
             self.leave_bad_link(outside);
         }
@@ -100,14 +100,14 @@ impl Page {
         self.look.is_close = is_protocol_view;
     }
 
-    pub(super) fn show_log(&mut self, log: Box<Traced>, outside: &mut dyn Outside) {
+    pub(super) fn show_log(&mut self, log: Box<ImportedLogs>, outside: &mut dyn PageEnvironment) {
         self.pause_lesson(outside);
         self.look.cover();
         (self.traced, self.navigation.log) = (Some(log), None);
     }
 
     /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
-    pub(super) fn show_search_target(&mut self, target: Target, outside: &mut dyn Outside) {
+    pub(super) fn show_search_target(&mut self, target: Target, outside: &mut dyn PageEnvironment) {
         if self.session().is_none() && !matches!(target, Target::Term(_)) {
             self.begin_run(Run::newcomer().into_new_run(), outside);
         }
@@ -140,7 +140,7 @@ impl Page {
         }
     }
 
-    fn leave_bad_link(&mut self, outside: &mut dyn Outside) {
+    fn leave_bad_link(&mut self, outside: &mut dyn PageEnvironment) {
         if matches!(self.runs.run(), current::Run::Bad(_)) {
             self.notice = self.runs.update(RunsMsg::Back, outside);
         }
@@ -167,10 +167,10 @@ impl Page {
         }
     }
 
-    fn bring_back(
+    fn restore_set_aside(
         &mut self,
         SetAside { fragment, panels, beside, later_us, viewpoint, ending, .. }: SetAside,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) {
         outside.set_fragment(&fragment);
         self.look.show(panels.owner);
@@ -180,7 +180,7 @@ impl Page {
     }
 
     /// Sets the sandbox aside, before a lesson or a walkthrough takes the stage.
-    pub(super) fn make_room_for_course(&mut self) {
+    pub(super) fn set_sandbox_aside(&mut self) {
         (self.navigation.shows_list, *self.navigation.lesson) = (false, SetAside::default());
         self.protocol.reset();
         if self.school.course().is_some() {
@@ -197,33 +197,33 @@ impl Page {
     }
 
     /// Pauses the current lesson, if there is one, and returns to the sandbox.
-    fn pause_lesson(&mut self, outside: &mut dyn Outside) {
+    fn pause_lesson(&mut self, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_none() {
             return;
         }
-        self.keep(outside);
+        self.save_run(outside);
         *self.navigation.lesson = self.set_aside(self.runs.attempt().cloned());
         self.control().reset_view();
         self.look.is_close = self.choices.is_close;
         outside.clear_address();
         let mut sandbox = std::mem::take(&mut *self.navigation.sandbox);
         self.notice = self.runs.return_to_sandbox(sandbox.run.take(), outside);
-        self.bring_back(sandbox, outside);
+        self.restore_set_aside(sandbox, outside);
     }
 
-    pub(super) fn resume_lesson(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn resume_lesson(&mut self, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_some() || !self.school.has_left() {
             return;
         }
-        self.keep(outside);
+        self.save_run(outside);
         let mut lesson = std::mem::take(&mut *self.navigation.lesson);
-        self.make_room_for_course();
-        self.time = Time::default();
-        self.control().learn(SchoolMsg::Resume);
+        self.set_sandbox_aside();
+        self.time = PlaybackState::default();
+        self.control().update_lesson(LessonMsg::Resume);
         self.look.is_close &= self.school.course().is_some_and(|course| !course.is_lesson());
         if let Some(attempt) = lesson.run.take() {
             self.control().continue_attempt(attempt);
         }
-        self.bring_back(lesson, outside);
+        self.restore_set_aside(lesson, outside);
     }
 }

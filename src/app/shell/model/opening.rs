@@ -2,13 +2,13 @@
 
 use super::page::Page;
 use super::places::SetAside;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::{self, Imported, LogRequest};
 use crate::app::panels::state_editor::model::draft::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
-use crate::app::places::check_logs::model::state::{TraceMsg, Traced};
-use crate::app::stage::playback::model::player::Time;
+use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
+use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
 use crate::app::stage::saved_runs::model::store::migrate_tab;
 use crate::label;
@@ -22,7 +22,7 @@ use crate::text::{Failure, Notice};
 const TAB_LOG: &str = "log";
 
 impl Page {
-    pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn Outside) {
+    pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn PageEnvironment) {
         if let RunsMsg::Given(text) = &mut msg
             && self.editor.is_some()
             && self.session().is_some()
@@ -57,7 +57,7 @@ impl Page {
         }
     }
 
-    pub(crate) fn begin_run(&mut self, run: Run, outside: &mut dyn Outside) {
+    pub(crate) fn begin_run(&mut self, run: Run, outside: &mut dyn PageEnvironment) {
         let (generation, attempt) = (self.runs.generation(), self.runs.attempt().cloned());
         self.notice = Some(self.runs.start(run, outside));
         if self.runs.generation() != generation {
@@ -66,7 +66,7 @@ impl Page {
     }
 
     /// Another run has become the sandbox's. A lesson is paused, with the `attempt` that was on the page.
-    fn leave_previous_run(&mut self, attempt: Option<Session>, outside: &mut dyn Outside) {
+    fn leave_previous_run(&mut self, attempt: Option<Session>, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
             *self.navigation.lesson =
                 SetAside { run: attempt, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
@@ -75,41 +75,41 @@ impl Page {
         self.clear_stage(outside);
     }
 
-    pub(super) fn clear_stage(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn clear_stage(&mut self, outside: &mut dyn PageEnvironment) {
         self.control().reset_view();
         self.cancel_import(outside);
         self.set_log_aside();
     }
 
-    fn import_text(&mut self, text: &str, outside: &mut dyn Outside) {
+    fn import_text(&mut self, text: &str, outside: &mut dyn PageEnvironment) {
         if let Some(imported) = outside.import_logs(LogRequest::Read { text, patterns: "" }) {
             self.open_logs(imported, Some(text.to_owned()), outside);
         }
     }
 
-    fn cancel_import(&mut self, outside: &mut dyn Outside) {
+    fn cancel_import(&mut self, outside: &mut dyn PageEnvironment) {
         if self.import_percent.take().is_some() {
             outside.import_logs(LogRequest::Cancel);
         }
     }
 
     /// A refused import leaves the page as it is.
-    fn open_logs(&mut self, imported: Imported, text: Option<String>, outside: &mut dyn Outside) {
+    fn open_logs(&mut self, imported: Imported, text: Option<String>, outside: &mut dyn PageEnvironment) {
         self.notice = imported
             .import
             .as_ref()
             .err()
-            .and_then(crate::app::places::check_logs::model::update::refusal)
+            .and_then(crate::app::places::check_logs::model::update::fatal_error_message)
             .map(|why| Notice::Failed(Failure::Import(why)));
         if self.notice.is_none() {
             outside.import_logs(LogRequest::Retain);
-            self.show_log(Box::new(Traced::from_import(imported, text)), outside);
-            self.time = Time::default();
+            self.show_log(Box::new(ImportedLogs::from_import(imported, text)), outside);
+            self.time = PlaybackState::default();
             self.protocol.reset();
         }
     }
 
-    pub(super) fn update_logs(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
+    pub(super) fn update_logs(&mut self, msg: TraceMsg, outside: &mut dyn PageEnvironment) {
         if matches!(msg, TraceMsg::Imported(_) | TraceMsg::Reread(_) | TraceMsg::Failed) {
             self.import_percent = None;
         }
@@ -140,7 +140,7 @@ impl Page {
         }
     }
 
-    pub(super) fn remember_log(&mut self, outside: &mut dyn Outside) {
+    pub(super) fn remember_log(&mut self, outside: &mut dyn PageEnvironment) {
         let is_open = self.traced.is_some();
         if std::mem::replace(&mut self.navigation.has_noted_log, is_open) != is_open {
             outside.set_tab_item(TAB_LOG, if is_open { "open" } else { "" });
@@ -148,7 +148,7 @@ impl Page {
     }
 
     /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
-    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, outside: &mut dyn Outside) {
+    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, outside: &mut dyn PageEnvironment) {
         migrate_tab(outside);
         match lesson {
             Some(unit) => super::lessons::start(self, unit, LessonStart::default(), outside),

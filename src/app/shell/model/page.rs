@@ -2,7 +2,7 @@
 
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::preferences::{self, Choices};
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
@@ -11,18 +11,18 @@ use crate::app::panels::share::model::video::Recording;
 use crate::app::panels::state_editor::model::draft::Editor;
 use crate::app::panels::state_editor::model::state::StateEditor;
 use crate::app::panels::walkthrough::model::editor::Author;
-use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::bookmark::Bookmark;
-use crate::app::places::what_if::model::find_violation::Hunting;
+use crate::app::places::what_if::model::find_violation::ViolationSearch;
 use crate::app::places::what_if::model::state::WhatIf;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::playback::model::player::Time;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::playback::model::player::PlaybackState;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::control::RunControl;
-use crate::app::stage::run::model::course::School;
-use crate::app::stage::run::model::look::Look;
+use crate::app::stage::run::model::course::LessonPlayer;
+use crate::app::stage::run::model::look::ViewState;
 use crate::app::stage::run::model::panes::ProtocolView;
 use crate::app::stage::run::model::tools::Toolbar;
 use crate::app::stage::saved_runs::model::current::Runs;
@@ -36,9 +36,9 @@ pub struct Page {
     /// The current run and the previous ones.
     pub runs: Runs,
     /// The playback state.
-    pub time: Time,
+    pub time: PlaybackState,
     /// The open panel, the selection and the view.
-    pub look: Look,
+    pub look: ViewState,
     #[doc(hidden)]
     pub protocol: ProtocolView,
     #[doc(hidden)]
@@ -52,15 +52,15 @@ pub struct Page {
     /// The content of the cluster view.
     pub scene: Option<Scene>,
     /// The current lesson or walkthrough.
-    pub school: School,
+    pub school: LessonPlayer,
     /// The state of *Find a violation*.
-    pub hunting: Hunting,
+    pub hunting: ViolationSearch,
     /// The imported log, which hides the run while it is open.
-    pub traced: Option<Box<Traced>>,
+    pub traced: Option<Box<ImportedLogs>>,
     /// The progress of a log import.
     pub import_percent: Option<u8>,
     /// The run that is shown side by side.
-    pub beside: Option<Beside>,
+    pub beside: Option<ComparedRun>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
     pub(crate) callout: Option<Callout>,
@@ -80,19 +80,19 @@ pub struct Page {
 
 impl Page {
     /// A page with its stored state, but no run yet.
-    pub(super) fn empty(outside: &dyn Outside) -> Self {
+    pub(super) fn empty(outside: &dyn PageEnvironment) -> Self {
         let mut page = Self {
             runs: Runs::default(),
-            time: Time::default(),
-            look: Look::default(),
+            time: PlaybackState::default(),
+            look: ViewState::default(),
             protocol: ProtocolView::default(),
             editor: None,
             author: Author::restore(outside),
             choices: Choices::kept(outside),
             notice: None,
             scene: None,
-            school: School::default(),
-            hunting: Hunting::default(),
+            school: LessonPlayer::default(),
+            hunting: ViolationSearch::default(),
             traced: None,
             import_percent: None,
             beside: None,
@@ -112,7 +112,7 @@ impl Page {
             what_if: WhatIf::restore(outside),
         };
         page.look.is_close = page.choices.is_close;
-        page.look.hidden = preferences::preview(outside).unwrap_or_default().1;
+        page.look.hidden = preferences::preview_release_preferences(outside).unwrap_or_default().1;
         page.recall_document(outside);
         page
     }
@@ -163,7 +163,7 @@ impl Page {
             return traced.is_going() && !is_hidden;
         }
         let is_held = is_hidden || self.look.holds_time() || self.toolbar.tool().is_some();
-        let is_catching_up = self.beside.as_ref().is_some_and(Beside::is_behind);
+        let is_catching_up = self.beside.as_ref().is_some_and(ComparedRun::is_behind);
         self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_held
     }
 }

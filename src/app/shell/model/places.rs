@@ -4,8 +4,8 @@ use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::new_cluster::model::form::NewCluster;
 use crate::app::panels::why::model::Why;
-use crate::app::places::check_logs::model::state::Traced;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::places::check_logs::model::state::ImportedLogs;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::look::{Overlay, Viewpoint};
 use crate::session::Session;
 
@@ -46,7 +46,7 @@ pub struct SetAside {
     pub run: Option<Session>,
     pub fragment: String,
     pub panels: PanelState,
-    pub beside: Option<Beside>,
+    pub beside: Option<ComparedRun>,
     pub later_us: Option<u64>,
     pub viewpoint: Option<Viewpoint>,
     /// The value of the parameter `until`.
@@ -58,7 +58,7 @@ pub struct Navigation {
     pub sandbox: Box<SetAside>,
     pub lesson: Box<SetAside>,
     /// The imported log, and whether it was in the protocol view.
-    pub log: Option<(Box<Traced>, bool)>,
+    pub log: Option<(Box<ImportedLogs>, bool)>,
     /// The fragment after the previous message.
     pub fragment: String,
     /// Whether *Lessons* last showed its list.

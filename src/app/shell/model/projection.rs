@@ -6,7 +6,7 @@ use super::source::interface::{Side, Source};
 use super::table_plan::TablePlan;
 use crate::app::panels::protocol_view::model::url::read_selection;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
@@ -48,7 +48,7 @@ impl Page {
 
     /// The scene of the run that is being compared.
     pub(crate) fn scene_beside(&self) -> Option<&Scene> {
-        self.beside.as_ref().map(Beside::scene)
+        self.beside.as_ref().map(ComparedRun::scene)
     }
 
     /// Applies a link's selection and question once its run is open, and lets the features follow the run.

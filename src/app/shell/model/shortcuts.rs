@@ -9,11 +9,11 @@ use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::lesson::{Course, Guess, LessonStart, Stage};
+use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
@@ -83,14 +83,14 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
             return None;
         }
         Shortcut::Page(is_next) if page.school.course().is_some() => {
-            Effect::Lesson(if is_next { SchoolMsg::Next } else { SchoolMsg::Back }).into()
+            Effect::Lesson(if is_next { LessonMsg::Next } else { LessonMsg::Back }).into()
         }
         // A lecturer who has acted on the run returns to the lecture with the clicker.
         Shortcut::Page(_)
             if page.choices.is_projector
                 && page.school.latest().is_some_and(|it| it.walkthrough().is_some() && !it.is_at_end()) =>
         {
-            Effect::Lesson(SchoolMsg::Resume).into()
+            Effect::Lesson(LessonMsg::Resume).into()
         }
         Shortcut::Page(true) => Effect::Time(TimeMsg::Step { is_event: false }).into(),
         Shortcut::Page(false) => Effect::Time(TimeMsg::Back { is_event: false }).into(),
@@ -100,7 +100,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
             PageMsg::CheckLogs(TraceMsg::Report)
         }
         Shortcut::Escape if page.traced.is_some() => PageMsg::CheckLogs(TraceMsg::Close),
-        Shortcut::Escape if page.look.has_selection() => Effect::Look(LookMsg::Choose(None)).into(),
+        Shortcut::Escape if page.look.has_selection() => Effect::Look(ViewMsg::Choose(None)).into(),
         Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
             PageMsg::Choices(ChoicesMsg::Projector(false))
         }
@@ -142,12 +142,14 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
     Some(Subject::chapter(&name, LessonStart { chapter, variant: 0, ..course.start() }))
 }
 
-fn numbered_answer(page: &Page, index: usize) -> Option<SchoolMsg> {
+fn numbered_answer(page: &Page, index: usize) -> Option<LessonMsg> {
     match page.school.course().filter(|course| course.has_question() && page.school.unfinished_passage().is_none()) {
         Some(course) if course.is_about_nodes() => {
-            Some(SchoolMsg::Guess(Guess::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
+            Some(LessonMsg::Guess(StudentResponse::Node(page.scene.as_ref()?.nodes.get(index)?.id)))
         }
-        Some(course) => (index < course.words().choices.len()).then_some(SchoolMsg::Guess(Guess::Choice(index))),
-        None => (index < page.context().question()?.choices.len()).then_some(SchoolMsg::Answer(Some(index))),
+        Some(course) => {
+            (index < course.words().choices.len()).then_some(LessonMsg::Guess(StudentResponse::Choice(index)))
+        }
+        None => (index < page.context().question()?.choices.len()).then_some(LessonMsg::Answer(Some(index))),
     }
 }

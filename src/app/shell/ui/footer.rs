@@ -6,7 +6,7 @@ use crate::app::shell::model::page::Page;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::ui::destinations::destinations;
 use crate::app::stage::playback::ui::speed::Speed;
-use crate::app::stage::playback::ui::transport::{Transport, sign};
+use crate::app::stage::playback::ui::transport::{Transport, button_icon};
 use crate::app::stage::run::model::controls::Playback;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
@@ -23,7 +23,7 @@ fn branches(page: &Page, on: &Callback<Effect>) -> Html {
     html! {
         <button class="button quiet branches" type="button" aria-expanded={(page.look.overlay() == Overlay::Branches).to_string()}
             onclick={send(Effect::Toggle(Overlay::Branches), on)}>
-            { sign(FORK) }
+            { button_icon(FORK) }
             <span class="caption">{ label!("panel-branches") }</span>
             if count > 1 { <span>{ count }</span> }
         </button>

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 /// Whether the focused element handles the key itself.
-fn is_taken(event: &KeyboardEvent) -> bool {
+fn is_handled_by_target(event: &KeyboardEvent) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) else {
         return false;
     };
@@ -21,7 +21,7 @@ fn is_taken(event: &KeyboardEvent) -> bool {
 }
 
 /// The SVG button that has the focus, such as a node in the cluster view.
-fn thing(event: &KeyboardEvent) -> Option<web_sys::Element> {
+fn focused_svg_button(event: &KeyboardEvent) -> Option<web_sys::Element> {
     let element = event.target()?.dyn_into::<web_sys::SvgElement>().ok()?;
     element.closest("[role=button]").ok()?
 }
@@ -43,7 +43,7 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
     if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
     }
-    if let (" " | "Enter", Some(thing)) = (event.key().as_str(), thing(event)) {
+    if let (" " | "Enter", Some(thing)) = (event.key().as_str(), focused_svg_button(event)) {
         return Some(RootMsg::Activate(thing));
     }
     // A screen scrolls, and *Practice* has no keys.
@@ -59,10 +59,10 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
     // The browser's own history covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
     let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .author"), Ok(Some(_))));
-    if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_taken(event)) {
+    if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_handled_by_target(event)) {
         return Some(Key::History(direction, is_in_editor));
     }
-    if is_taken(event) || event.ctrl_key() || event.meta_key() {
+    if is_handled_by_target(event) || event.ctrl_key() || event.meta_key() {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());

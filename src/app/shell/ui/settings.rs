@@ -1,12 +1,12 @@
 //! The switches of *Settings*.
 
-use crate::app::common::model::preferences::{Choices, Preference, Wish};
+use crate::app::common::model::preferences::{Choices, Preference, SystemOverride};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::languages::load_language;
-use crate::app::common::view::wording::{speak, tongue};
+use crate::app::common::view::wording::{selected_language, switch_language};
 use crate::label;
-use crate::text::{TONGUES, Tongue};
+use crate::text::{LanguageInfo, TONGUES};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -19,12 +19,12 @@ pub fn apply(choices: Choices) {
     } else {
         ""
     };
-    browser::set_root(["", "dark", "light"][choices.is_dark as usize], view);
+    browser::set_root_attributes(["", "dark", "light"][choices.is_dark as usize], view);
 }
 
 /// Selects the language of the text and the document.
 pub fn set_language(code: &str) {
-    speak(code);
+    switch_language(code);
     browser::set_language(code);
 }
 
@@ -38,7 +38,7 @@ struct LanguagesProps {
 #[component]
 fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
     let has_failed = use_state_eq(|| false);
-    let button = |&Tongue { code, name, .. }: &Tongue| {
+    let button = |&LanguageInfo { code, name, .. }: &LanguageInfo| {
         let (on_select, has_failed, is_on) = (on_select.clone(), has_failed.setter(), code == *current);
         let onclick = (!is_on).then_some(move |_: MouseEvent| {
             let (on_select, has_failed) = (on_select.clone(), has_failed.clone());
@@ -68,15 +68,20 @@ pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language:
         let options = options.iter().map(|&(text, is_on, preference)| (label!(text), is_on, preference));
         html! { <div class="field"><p>{ label!(name) }</p>{ switch(label!(name), options, on_prefer) }</div> }
     };
-    let theme = [("page-system", Wish::System), ("page-light", Wish::No), ("page-dark", Wish::Yes)];
-    let motion = [("page-system", Wish::System), ("page-on", Wish::No), ("page-off", Wish::Yes)];
+    let theme = [
+        ("page-system", SystemOverride::System),
+        ("page-light", SystemOverride::No),
+        ("page-dark", SystemOverride::Yes),
+    ];
+    let motion =
+        [("page-system", SystemOverride::System), ("page-on", SystemOverride::No), ("page-off", SystemOverride::Yes)];
     let presentation = [("page-off", false), ("page-on", true)];
     html! {
         <>
             { field("page-theme", &theme.map(|(text, it)| (text, it == choices.is_dark, Preference::Dark(it)))) }
             { field("page-motion", &motion.map(|(text, it)| (text, it == choices.is_still, Preference::Still(it)))) }
             { field("navigation-presentation", &presentation.map(|(text, it)| (text, it == choices.is_projector, Preference::Presentation(it)))) }
-            <Languages current={tongue().code} on_select={on_language.clone()} />
+            <Languages current={selected_language().code} on_select={on_language.clone()} />
         </>
     }
 }

@@ -36,7 +36,7 @@ use yew::prelude::*;
 
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules(session: &Session) -> Html {
-    let (_, warning) = wording::altered(session);
+    let (_, warning) = wording::changed_rules_notice(session);
     html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
 }
 

@@ -3,7 +3,7 @@
 use crate::app::common::ui::browser;
 use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::node_table::view::columns::LogSpace;
 use gloo_utils::document;
 
 /// The lowest row whose entries have two lines.
@@ -46,7 +46,7 @@ impl Sizes {
     pub fn widths(self) -> Widths {
         let table = if self.table > 0.0 { self.table } else { self.screen.0 };
         Widths {
-            table: Room { width_rem: table / self.rem, is_large: self.row >= LARGE_ROW_REM * self.rem },
+            table: LogSpace { width_rem: table / self.rem, is_large: self.row >= LARGE_ROW_REM * self.rem },
             diagram: self.diagram.0 / self.rem,
         }
     }

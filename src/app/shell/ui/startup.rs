@@ -8,7 +8,7 @@ use crate::lesson::unit;
 /// Creates the model. `linked_lesson` is the file of the lesson that the URL names, if it has been downloaded.
 pub fn begin(linked_lesson: Option<&str>) {
     browser::report_panics();
-    crate::app::common::view::wording::speak(&browser::language());
+    crate::app::common::view::wording::switch_language(&browser::language());
     root::begin(linked_lesson.and_then(unit::single));
 }
 

@@ -1,7 +1,7 @@
 //! The entry point of the worker, which `www/hunter.js` calls.
 
 use crate::app::common::model::worker::Task;
-use crate::app::common::view::wording::speak;
+use crate::app::common::view::wording::switch_language;
 use crate::app::shell::model::worker::work::work;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::*;
 pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
     let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
     let task: Task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
-    speak(&task.language);
+    switch_language(&task.language);
     work(&task, &mut |it| {
         let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
     })

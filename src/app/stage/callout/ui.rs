@@ -4,10 +4,10 @@ use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
 use crate::app::stage::cluster::ui::drawing::Annotation;
 use crate::app::stage::cluster::ui::svg::px;
-use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::placement::{distance, float};
 use crate::app::stage::cluster::view::scene::{Node, Scene};
-use crate::app::stage::cluster::view::shapes::{moved, point};
+use crate::app::stage::cluster::view::shapes::{point, translation};
 use crate::label;
 use crate::raft::ReplicaSet;
 use std::rc::Rc;
@@ -16,7 +16,11 @@ use yew::prelude::*;
 /// The radius of a halo, as a multiple of that of the election timer.
 const HALO: f64 = 1.08;
 
-fn counted_spots<'a>(callout: &Callout, scene: &'a Scene, floor: &'a Floor) -> impl Iterator<Item = &'a Spot> {
+fn counted_spots<'a>(
+    callout: &Callout,
+    scene: &'a Scene,
+    floor: &'a SceneLayout,
+) -> impl Iterator<Item = &'a NodePosition> {
     // A ballot already shows the votes that were counted.
     let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
     let is_shown = scene.nodes.iter().zip(&floor.ballots).any(has_ballot);
@@ -31,11 +35,11 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 }
 
 /// The ring of the speaker, the tail and the halos of the counted nodes, which lie below the arrows and the nodes.
-fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
-    let halo = |spot: &Spot| html! { <circle class="counted-halo" transform={moved(spot.at)} r={px(HALO * spot.measures.outer)} /> };
+fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Html {
+    let halo = |spot: &NodePosition| html! { <circle class="counted-halo" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> };
     let speaker = scene.nodes.iter().zip(&floor.spots).find(|(node, _)| node.id == callout.node);
     let ring = speaker.map(
-        |(_, spot)| html! { <circle class="speaker" transform={moved(spot.at)} r={px(HALO * spot.measures.outer)} /> },
+        |(_, spot)| html! { <circle class="speaker" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> },
     );
     html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }
@@ -48,7 +52,7 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
         html! { <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>{ text.clone() }</text> }
     };
     html! {
-        <g class="callout" transform={moved(rect.centre)}>
+        <g class="callout" transform={translation(rect.centre)}>
             <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(0.55 * font_size)} />
             { for heading.iter().chain(reason).enumerate().map(line) }
         </g>
@@ -56,9 +60,10 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
 }
 
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
-fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Html {
-    let mark = |&Spot { at: (x, y), radius, .. }: &Spot| {
-        let transform = format!("{} scale({:.2})", moved((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
+fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Html {
+    let mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
+        let transform =
+            format!("{} scale({:.2})", translation((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
         html! { <g class="counted" {transform}><circle r="10" /><path d="M-5 0l3.5 4L5 -4" /></g> }
     };
     html! { <g aria-hidden="true">{ for counted_spots(callout, scene, floor).map(mark) }{ bubble.map(body) }</g> }
@@ -74,7 +79,7 @@ pub fn block(callout: &Callout) -> Html {
 }
 
 /// `bubble` is `None` if the cluster view has no free place for the text.
-pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &Floor) -> Annotation {
+pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Annotation {
     Annotation {
         background: background(callout, bubble, scene, floor),
         foreground: foreground(callout, bubble, scene, floor),

@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::controls::{send, switch};
-use crate::app::common::ui::sentence::says;
+use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{BeatText, Button, Card, Choice, Style, Verdict};
 use crate::app::stage::chapter::model::outline::{Line, LineState};
 use crate::app::stage::run::model::effect::Effect;
@@ -46,7 +46,7 @@ fn parts(all: &[(String, Effect)], current: usize, on: &Callback<Effect>) -> Htm
 
 /// A screen reader announces only the current beat.
 fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &PanelContext<'_>) -> Html {
-    let sentence = |text| says(text, context.session.names(), context.on_sentence);
+    let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     html! {
         <div class="beats">
             <ol aria-live="off">{ for earlier.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
@@ -67,7 +67,7 @@ pub fn show_card(
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
     let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
-    let sentence = |text| says(text, context.session.names(), context.on_sentence);
+    let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
     let keyed_button = |(index, it): (usize, &&Button)| html! { <key={index}>{ button(it, context.send) }</> };
     let feedback = card.verdict.map(|verdict| match verdict {

@@ -5,8 +5,8 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::placement::place;
 use crate::app::stage::cluster::ui::animation::Motion;
 use crate::app::stage::cluster::ui::drawing::Stage;
-use crate::app::stage::cluster::view::layout::Floor;
-use crate::app::stage::cluster::view::placement::{Ground, Point};
+use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::placement::{Point, StageArea};
 use crate::app::stage::cluster::view::scene::scene;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
@@ -30,9 +30,9 @@ impl PartialEq for StillProps {
 
 #[component]
 pub fn Still(StillProps { session, size, callout }: &StillProps) -> Html {
-    let ground = Ground { width: size.0, height: size.1, rem: 16.0, has_nav: false, has_client: true };
+    let ground = StageArea { width: size.0, height: size.1, rem: 16.0, has_nav: false, has_client: true };
     let (scene, at_us) = (Rc::new(scene(session)), session.playhead_us());
-    let floor = Rc::new(Floor::new(&scene, &ground));
+    let floor = Rc::new(SceneLayout::new(&scene, &ground));
     let motion = (*use_state(Motion::default)).clone();
     motion.prepare(&scene, &floor, at_us, &[]);
     let bubble = callout.as_ref().and_then(|callout| place(callout, &scene, &floor, &[], &motion.arrows()));

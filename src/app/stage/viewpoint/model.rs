@@ -1,7 +1,7 @@
 //! Keeps one node's observations up to date, for the run on screen and for the one beside it.
 
 use crate::app::stage::cluster::view::picture::Picture;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::session::Session;
@@ -29,6 +29,6 @@ impl NodeViews {
             seen.follow(session, node);
             Some(NodeView { picture: Picture::observed(session, &seen), seen })
         };
-        Self { main: follow(self.main, run.session), beside: follow(self.beside, run.beside.map(Beside::session)) }
+        Self { main: follow(self.main, run.session), beside: follow(self.beside, run.beside.map(ComparedRun::session)) }
     }
 }

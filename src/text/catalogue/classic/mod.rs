@@ -7,10 +7,10 @@ use super::locale::{Locale, Localized};
 use super::shared;
 use crate::raft::classic::MessageKind;
 use crate::raft::{MessageSummary, Verdict};
-use crate::text::Words;
+use crate::text::Terminology;
 
-pub fn words(locale: Locale) -> Words {
-    Words {
+pub fn words(locale: Locale) -> Terminology {
+    Terminology {
         protocol: "Raft",
         epoch: locale.label("raft-term"),
         entry: locale.label("raft-entry"),
@@ -50,7 +50,7 @@ pub fn words(locale: Locale) -> Words {
 }
 
 /// The name of a message in lists.
-pub fn message(locale: Locale, words: &Words, summary: &MessageSummary<MessageKind>) -> String {
+pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     let term = summary.epoch;
     match (summary.kind, summary.verdict) {
         (MessageKind::PreVote, _) => format!("PreVote t{term}"),

@@ -1,17 +1,17 @@
 //! Describes the decisions of a Raft node. `Raft §` cites the extended paper, `D §` the dissertation.
 
 use crate::raft::classic::{Cause, ChangeEnd, Configuration, Note, Refusal};
-use crate::raft::{Answer, LogEnd, ReplicaId, RoleKind};
+use crate::raft::{ClientResponse, LogEnd, ReplicaId, RoleKind};
 use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
-use crate::text::{Sentence, Words};
+use crate::text::{Sentence, Terminology};
 
 /// Index 0 is the end of an empty log, and has no entry to select.
-fn log_index(locale: Locale, words: &Words, index: u64) -> Sentence {
+fn log_index(locale: Locale, words: &Terminology, index: u64) -> Sentence {
     index.checked_sub(1).map_or_else(|| locale.numbered(words.place, 0).into(), |offset| locale.index(words, offset))
 }
 
-fn log_end(locale: Locale, words: &Words, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
+fn log_end(locale: Locale, words: &Terminology, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
     if index == 0 {
         say!(locale, "raft-log-empty")
     } else {
@@ -72,15 +72,19 @@ fn members(locale: Locale, Configuration { voters, old, learners }: Configuratio
     if learners.is_empty() { voters } else { locale.paragraph([voters, say!(locale, "raft-learners", learners)]) }
 }
 
-fn responded(locale: Locale, node: ReplicaId, response: Answer) -> Sentence {
+fn responded(locale: Locale, node: ReplicaId, response: ClientResponse) -> Sentence {
     match response {
-        Answer::Done { value: Some(value), .. } => say!(locale, "raft-response-value", node, value).by("D §6.3 · §6.4"),
-        Answer::Done { value: None, .. } => say!(locale, "raft-response-no-value", node).by("D §6.4"),
-        Answer::NotLeader { leader: Some(leader) } => say!(locale, "raft-response-redirect", node, leader).by("D §6.2"),
-        Answer::NotLeader { leader: None } => say!(locale, "raft-response-no-leader", node).by("D §6.2"),
-        Answer::Transferring { to } => say!(locale, "raft-response-transferring", node, to).by("D §3.10"),
-        Answer::Unknown => say!(locale, "raft-response-unknown", node).by("D §6.3"),
-        Answer::Expired => say!(locale, "raft-response-expired", node).by("D §6.3"),
+        ClientResponse::Done { value: Some(value), .. } => {
+            say!(locale, "raft-response-value", node, value).by("D §6.3 · §6.4")
+        }
+        ClientResponse::Done { value: None, .. } => say!(locale, "raft-response-no-value", node).by("D §6.4"),
+        ClientResponse::NotLeader { leader: Some(leader) } => {
+            say!(locale, "raft-response-redirect", node, leader).by("D §6.2")
+        }
+        ClientResponse::NotLeader { leader: None } => say!(locale, "raft-response-no-leader", node).by("D §6.2"),
+        ClientResponse::Transferring { to } => say!(locale, "raft-response-transferring", node, to).by("D §3.10"),
+        ClientResponse::Unknown => say!(locale, "raft-response-unknown", node).by("D §6.3"),
+        ClientResponse::Expired => say!(locale, "raft-response-expired", node).by("D §6.3"),
     }
 }
 
@@ -93,7 +97,7 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
     }
 }
 
-pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> Sentence {
+pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let log = |end| log_end(locale, words, end);
     let sentence = match *note {
         Note::Became { from, to, term, cause, leader } => {

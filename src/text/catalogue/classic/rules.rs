@@ -1,6 +1,6 @@
 //! Explains the Raft rule behind each decision.
 
-use crate::raft::Answer;
+use crate::raft::ClientResponse;
 use crate::raft::classic::{Cause, Note, Refusal};
 use crate::text::catalogue::locale::{Locale, Localized};
 
@@ -42,12 +42,14 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
         | Note::ToldToStand { .. }
         | Note::KeepsLeading { .. }
         | Note::PassedOn { .. }
-        | Note::Answered { answer: Answer::Transferring { .. } } => locale.label("raft-why-transfer"),
+        | Note::Answered { answer: ClientResponse::Transferring { .. } } => locale.label("raft-why-transfer"),
         Note::AsksForReadIndex { .. } | Note::ReadWaits => locale.label("raft-why-read-index"),
         // The note does not say which kind of request it answers, so the text covers each of them.
-        Note::Answered { answer: Answer::Done { .. } } => locale.label("raft-why-result"),
-        Note::Answered { answer: Answer::NotLeader { .. } } => locale.label("raft-why-redirect"),
-        Note::Answered { answer: Answer::Unknown | Answer::Expired } => locale.label("raft-why-sessions"),
+        Note::Answered { answer: ClientResponse::Done { .. } } => locale.label("raft-why-result"),
+        Note::Answered { answer: ClientResponse::NotLeader { .. } } => locale.label("raft-why-redirect"),
+        Note::Answered { answer: ClientResponse::Unknown | ClientResponse::Expired } => {
+            locale.label("raft-why-sessions")
+        }
     }
 }
 

@@ -7,10 +7,10 @@ use super::locale::{Locale, Localized};
 use super::shared;
 use crate::raft::kraft::{ChangeKind, MessageKind};
 use crate::raft::{MessageSummary, Verdict};
-use crate::text::Words;
+use crate::text::Terminology;
 
-pub fn words(locale: Locale) -> Words {
-    Words {
+pub fn words(locale: Locale) -> Terminology {
+    Terminology {
         protocol: "KRaft",
         epoch: locale.label("kraft-epoch"),
         entry: locale.label("kraft-record"),
@@ -50,7 +50,7 @@ pub fn words(locale: Locale) -> Words {
 }
 
 /// The name of a message in lists.
-pub fn message(locale: Locale, words: &Words, summary: &MessageSummary<MessageKind>) -> String {
+pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     match (summary.kind, summary.verdict) {
         (
             MessageKind::PreVote

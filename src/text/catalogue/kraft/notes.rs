@@ -4,7 +4,7 @@ use crate::raft::kraft::{Cause, Note, Refusal};
 use crate::raft::{LogEnd, ReplicaId, RoleKind, ShutdownOutcome};
 use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
-use crate::text::{Sentence, Words};
+use crate::text::{Sentence, Terminology};
 
 fn became(
     locale: Locale,
@@ -59,7 +59,7 @@ fn became(
     }
 }
 
-pub fn describe(locale: Locale, words: &Words, node: ReplicaId, note: &Note) -> Sentence {
+pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(words, epoch), end);
     let sentence = match *note {
         Note::Became { from, to, epoch, cause, leader } => {

@@ -4,7 +4,7 @@ use super::notation;
 use super::recording::{Action, NodeState, Recording};
 use raftwerk::executor::MICROS_PER_MILLI;
 use raftwerk::raft::kraft::{Behaviour, KRaftSettings, VoterSource};
-use raftwerk::raft::{ClientSettings, Either, Form, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
+use raftwerk::raft::{ClientSettings, Either, ExecutorMode, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
 use raftwerk::sim::{Command, FlightName, LinkConditions, NetworkMessage, Placed, Sim, SimSettings, TraceEventKind};
 use std::collections::BTreeMap;
 
@@ -34,7 +34,7 @@ const fn id(node: u8) -> ReplicaId {
 }
 
 impl Cluster {
-    pub fn new(recording: &Recording, behaviour: Behaviour, form: Form) -> Self {
+    pub fn new(recording: &Recording, behaviour: Behaviour, form: ExecutorMode) -> Self {
         let recorded = &recording.settings;
         let voters_from = match recorded.voters_from.as_str() {
             "configured" => VoterSource::Configured,

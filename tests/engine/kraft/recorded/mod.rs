@@ -7,7 +7,7 @@ mod replay;
 
 use crate::seeds::{is_quick, sample};
 use raftwerk::raft::kraft::Behaviour;
-use raftwerk::raft::{Family, Form, checks};
+use raftwerk::raft::{ExecutorMode, Family, checks};
 use recording::Recording;
 use replay::{Mismatch, replay};
 use std::collections::BTreeSet;
@@ -45,7 +45,7 @@ const DOCUMENTED: [(&str, &[&str]); 5] = [
     ),
 ];
 
-fn assert_as_documented(recording: &Recording, form: Form) {
+fn assert_as_documented(recording: &Recording, form: ExecutorMode) {
     let expected = DOCUMENTED.iter().find(|(name, _)| *name == recording.name).map(|(_, differences)| Mismatch {
         step: recording.steps.len() - 1,
         differences: differences.iter().map(|&it| it.to_owned()).collect(),
@@ -59,7 +59,7 @@ fn every_step_agrees_with_kafka_except_where_documented() {
     assert_eq!((RANDOM.len(), SCRIPTED.len()), (312, 12));
     let mut outcomes = BTreeSet::new();
     for recording in sample(&*RANDOM).chain(&*SCRIPTED) {
-        let ((), checks) = checks::record(|| assert_as_documented(recording, Form::SeparateEvents));
+        let ((), checks) = checks::record(|| assert_as_documented(recording, ExecutorMode::SeparateEvents));
         outcomes.extend(checks.iter().map(|check| (check.rule.id, check.passed)));
     }
     if is_quick() {
@@ -82,7 +82,7 @@ fn every_step_agrees_with_kafka_except_where_documented() {
 #[test]
 fn the_one_poll_mode_agrees_too() {
     for recording in sample(&*RANDOM).chain(&*SCRIPTED) {
-        assert_as_documented(recording, Form::OnePoll);
+        assert_as_documented(recording, ExecutorMode::OnePoll);
     }
 }
 
@@ -91,7 +91,7 @@ fn behaviour_2_still_differs_at_the_last_step_of_each_finding() {
     let findings: Vec<_> = RANDOM.iter().chain(&*SCRIPTED).filter(|it| it.finding.is_some()).collect();
     assert_eq!(findings.len(), 73);
     for recording in findings {
-        let step = replay(recording, Behaviour::V2, Form::SeparateEvents).map(|mismatch| mismatch.step);
+        let step = replay(recording, Behaviour::V2, ExecutorMode::SeparateEvents).map(|mismatch| mismatch.step);
         assert_eq!(step, Some(recording.steps.len() - 1), "{}", recording.name);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::recording::NodeState;
 use raftwerk::executor::{MICROS_PER_MILLI, NEVER};
-use raftwerk::raft::kraft::{Answer, Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftReplica};
+use raftwerk::raft::kraft::{Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftReplica, ResponseHeader};
 use raftwerk::raft::{EpochEnd, Log, Replica, ReplicaId, RoleKind, Timer, TimerKind};
 use serde_json::{Value, json};
 
@@ -103,7 +103,7 @@ pub fn message(body: &Body) -> String {
     }
 }
 
-fn header(response: &Answer) -> String {
+fn header(response: &ResponseHeader) -> String {
     format!("{} leader={} epoch={}", error_name(response.error), number(response.leader), response.epoch)
 }
 

@@ -2,7 +2,7 @@
 
 use super::cluster::{Cluster, Reaction};
 use super::recording::{NodeState, Recording, Step};
-use raftwerk::raft::Form;
+use raftwerk::raft::ExecutorMode;
 use raftwerk::raft::kraft::Behaviour;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub struct Mismatch {
     pub differences: Vec<String>,
 }
 
-pub fn replay(recording: &Recording, behaviour: Behaviour, form: Form) -> Option<Mismatch> {
+pub fn replay(recording: &Recording, behaviour: Behaviour, form: ExecutorMode) -> Option<Mismatch> {
     let mut cluster = Cluster::new(recording, behaviour, form);
     let mut kafka: BTreeMap<u8, NodeState> = BTreeMap::new();
     for (index, step) in recording.steps.iter().enumerate() {

@@ -3,7 +3,7 @@
 use crate::trace::files::{fault_lines, import, path, table, text};
 use raftwerk::trace::{Import, Replay};
 use raftwerk::view::log_report::{ElectionRow, report};
-use raftwerk::view::traced::reigns;
+use raftwerk::view::traced::leadership_timeline;
 use serde_json::{Map, Value, json};
 
 fn log(name: &str) -> String {
@@ -81,7 +81,7 @@ fn a_shutdown_without_a_timestamp_keeps_the_leadership_before_it() {
     let at_end_of_file = log.replace(sealed, "");
     assert_eq!(last_row(&at_end_of_file).leaderless_ms, Some(20.0));
     for log in [log, unrelated, at_end_of_file] {
-        let timeline = reigns(&Replay::new(text(log).sections.remove(0).trace));
+        let timeline = leadership_timeline(&Replay::new(text(log).sections.remove(0).trace));
         assert!(timeline.reigns[0].term == 4 && timeline.reigns[0].span_us.1 >= 72 * 3_600_000_000);
     }
 }

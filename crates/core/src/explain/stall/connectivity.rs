@@ -6,7 +6,7 @@ use crate::raft::{AnyReplica, Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{PPM, Sim};
 
 /// Voters with the quorum that is needed next: the one that commits if there is a leader, or else the one that elects.
-fn deciding(sim: &Sim, voters: Voters) -> Voters {
+fn deciding_voters(sim: &Sim, voters: Voters) -> Voters {
     if sim.leader().is_some() { sim.settings().protocol.committers(voters) } else { voters }
 }
 
@@ -23,7 +23,7 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
             })
     };
     let has_majority = |replica: &AnyReplica| {
-        let (voters, wiped) = (deciding(sim, replica.votes().voters), wiped_voters(sim, replica));
+        let (voters, wiped) = (deciding_voters(sim, replica.votes().voters), wiped_voters(sim, replica));
         running().any(|id| voters.is_majority(reach(sim, id, voters).without(wiped)))
     };
     !replicas().any(has_majority) && !may_reconfigure()
@@ -31,10 +31,10 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
 
 /// Whether a node is running and connected to a majority of the current voters, and of those that it knows itself.
 pub(super) fn is_connected(sim: &Sim, id: ReplicaId) -> bool {
-    let current = deciding(sim, sim.voters());
+    let current = deciding_voters(sim, sim.voters());
     let reached = reach(sim, id, current).iter().filter(|&it| sim.is_voter(it)).collect();
     let reaches_own_voters =
-        sim.votes(id).is_some_and(|it| deciding(sim, it.voters).is_majority(reach(sim, id, it.voters)));
+        sim.votes(id).is_some_and(|it| deciding_voters(sim, it.voters).is_majority(reach(sim, id, it.voters)));
     is_running(sim, id) && current.is_majority(reached) && reaches_own_voters
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn abandoned_leader(sim: &Sim) -> Option<ReplicaId> {
     sim.ids().any(can_win).then_some(leader)
 }
 
-fn start(sim: &Sim, nodes: ReplicaSet) -> Repair {
+fn start_repair(sim: &Sim, nodes: ReplicaSet) -> Repair {
     let down = nodes.iter().filter(|&id| sim.replica(id).is_none()).collect();
     Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }
 }
@@ -74,12 +74,12 @@ pub(super) fn repair(sim: &Sim) -> Repair {
         known.chain(sim.leader().map(|(id, _)| ReplicaSet::only(id))).fold(sim.voters().all(), ReplicaSet::union);
     let running = || members.iter().filter(|&id| is_running(sim, id));
     let links = running().flat_map(|from| running().filter(move |&to| to != from).map(move |to| (from, to)));
-    links.into_iter().find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| start(sim, members))
+    links.into_iter().find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| start_repair(sim, members))
 }
 
 /// The cause, if no voter and no leader is connected to a majority of the current voters.
 pub(super) fn cause(sim: &Sim) -> Option<Cause> {
-    let voters = deciding(sim, sim.voters());
+    let voters = deciding_voters(sim, sim.voters());
     // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.
     let is_known = sim.ids().any(|id| sim.votes(id).is_some_and(|it| !it.voters.all().is_empty()));
     let has_new_disk = |id| sim.replica(id).is_some_and(|it| it.directory() > 1);
@@ -92,7 +92,8 @@ pub(super) fn cause(sim: &Sim) -> Option<Cause> {
     if let Some(lacking) = voters.lacking(running) {
         let set = voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });
         let (count, stopped) = (running.intersection(lacking.all()).len(), intact.intersection(lacking.all()));
-        let (need, repair) = (lacking.majority(), start(sim, if is_known { stopped } else { stopped.union(down) }));
+        let (need, repair) =
+            (lacking.majority(), start_repair(sim, if is_known { stopped } else { stopped.union(down) }));
         return Some(Cause::TooFewRunning { running: count, need, set, repair });
     }
     if running.iter().chain(sim.leader().map(|(id, _)| id)).any(|id| is_connected(sim, id)) {

@@ -3,8 +3,8 @@
 use super::connectivity::{abandoned_leader, is_connected, link_repair, repair};
 use super::diagnosis::{Cause, Past, Symptom};
 use super::symptom::is_election;
-use super::timing::{self, has_cancelled_timer, links, nodes};
-use crate::explain::because::Because;
+use super::timing::{self, has_cancelled_timer, links, running_nodes_where};
+use crate::explain::because::QuestionAnswer;
 use crate::explain::durability::committed_end;
 use crate::explain::election::{is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -26,7 +26,7 @@ fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId
 }
 
 /// A cause that leaves a leader in place, but keeps it from committing.
-fn of_leader(sim: &Sim) -> Option<Cause> {
+fn leader_cause(sim: &Sim) -> Option<Cause> {
     let (leader, term) = sim.leader()?;
     let replica = sim.replica(leader)?;
     let is_waiting = replica.log().end_offset() > committed_end(sim);
@@ -53,25 +53,25 @@ fn of_leader(sim: &Sim) -> Option<Cause> {
     } else if is_waiting && replica.log().last_epoch() < term {
         Some(Cause::OlderEntries)
     } else {
-        nodes(sim, has_lost_entries)
+        running_nodes_where(sim, has_lost_entries)
             .filter(|_| sim.settings().protocol.family() == Family::PAPER)
             .map(|nodes| Cause::Unrepaired { nodes, leader })
     }
 }
 
 /// Why none of the nodes that are connected to a majority can win an election.
-fn of_candidates(sim: &Sim, now_us: u64) -> Option<Cause> {
+fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
     let mut cause = None;
-    for node in nodes(sim, |id| is_connected(sim, id))?.iter() {
+    for node in running_nodes_where(sim, |id| is_connected(sim, id))?.iter() {
         match prospect(sim, now_us, node).because {
-            Because::LogBehind { ahead, .. } => {
+            QuestionAnswer::LogBehind { ahead, .. } => {
                 cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: repair(sim) }));
             }
-            Because::OthersFollow { refusing, .. } | Because::LeaseActive { refusing } => {
+            QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => {
                 let unaware = unaware_voters(sim).intersection(refusing);
                 return (!unaware.is_empty()).then_some(Cause::UnawareVoters(unaware));
             }
-            Because::IsObserver => {}
+            QuestionAnswer::IsObserver => {}
             _ => return None,
         }
     }
@@ -79,13 +79,13 @@ fn of_candidates(sim: &Sim, now_us: u64) -> Option<Cause> {
 }
 
 /// A node that keeps starting elections because no leader's messages reach it.
-fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
+fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     let window = past.window(sim);
     let elections = |node| {
         let is_candidacy = |what| matches!(what, MarkKind::Became { role: RoleKind::Candidate, .. });
         window.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
     };
-    let candidates = nodes(sim, |id| elections(id) > 0)?;
+    let candidates = running_nodes_where(sim, |id| elections(id) > 0)?;
     let is_removed = |id| sim.replica(id).is_some_and(Replica::may_campaign) && !sim.voters().contains(id);
     if let Some(node) = candidates.iter().find(|&id| is_removed(id) && elections(id) > 1)
         && window.iter().any(is_election)
@@ -106,13 +106,13 @@ fn of_disruption(sim: &Sim, past: Past<'_>) -> Option<Cause> {
 pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
     // Such a leader does not block an election, so the question is why the others do not elect a successor.
     if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
-        let obstacle = of_candidates(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
+        let obstacle = candidate_cause(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
         return obstacle.or(Some(Cause::NoSuccessor { leader, repair: repair(sim) }));
     }
     let certain = match symptom {
-        Symptom::NoCommits => of_leader(sim),
-        Symptom::NoLeader => of_candidates(sim, past.now_us),
+        Symptom::NoCommits => leader_cause(sim),
+        Symptom::NoLeader => candidate_cause(sim, past.now_us),
         Symptom::UnstableLeader | Symptom::CannotCommit => None,
     };
-    certain.or_else(|| of_disruption(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
+    certain.or_else(|| disruption_cause(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
 }

@@ -15,16 +15,16 @@ const LOSS_MIN_PPM: u32 = PPM / 10;
 /// The lowest severity at which a cause stalls a cluster by itself.
 const CRITICAL: u64 = 100;
 
-type Rated = Option<(u64, Cause)>;
+type RatedCause = Option<(u64, Cause)>;
 
-pub(super) fn nodes(sim: &Sim, test: impl Fn(ReplicaId) -> bool) -> Option<ReplicaSet> {
+pub(super) fn running_nodes_where(sim: &Sim, test: impl Fn(ReplicaId) -> bool) -> Option<ReplicaSet> {
     Some(sim.ids().filter(|&id| is_running(sim, id) && test(id)).collect::<ReplicaSet>()).filter(|set| !set.is_empty())
 }
 
 /// The directed links between the running voters and leaders.
 pub(super) fn links(sim: &Sim) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
     let leads = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
-    let members = nodes(sim, |id| sim.is_voter(id) || leads(id)).unwrap_or_default();
+    let members = running_nodes_where(sim, |id| sim.is_voter(id) || leads(id)).unwrap_or_default();
     members.iter().flat_map(move |from| members.iter().filter(move |&to| to != from).map(move |to| (from, to)))
 }
 
@@ -37,26 +37,29 @@ fn severity(duration_us: u64, timeout_ms: u32) -> u64 {
 }
 
 /// The cost at which the leader, or else the best placed voter, reaches a majority. A minority delays nothing.
-fn for_majority(sim: &Sim, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
+fn majority_cost(sim: &Sim, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
     let (voters, leader) = (sim.committers(), sim.leader().map(|(id, _)| id));
     let of = |id| {
         let costs: Vec<_> = reach(sim, id, voters).iter().map(|peer| (peer, cost(id, peer))).collect();
         let within = |limit| costs.iter().filter(|it| it.1 <= limit).map(|it| it.0).collect();
         costs.iter().map(|it| it.1).filter(|&limit| voters.is_majority(within(limit))).min()
     };
-    leader.and_then(of).or_else(|| nodes(sim, |id| sim.is_voter(id))?.iter().filter_map(of).min()).unwrap_or(0)
+    leader
+        .and_then(of)
+        .or_else(|| running_nodes_where(sim, |id| sim.is_voter(id))?.iter().filter_map(of).min())
+        .unwrap_or(0)
 }
 
 /// The cost of the links that matter. Without PreVote, one follower that misses heartbeats can depose each leader.
-fn for_links(sim: &Sim, symptom: Symptom, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
+fn link_cost(sim: &Sim, symptom: Symptom, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
     let both_ways = |from, to| if from == to { 0 } else { cost(from, to) + cost(to, from) };
     let can_disrupt = symptom == Symptom::UnstableLeader && !sim.settings().protocol.has_pre_vote();
     let worst = links(sim).filter(|_| can_disrupt).map(|(from, to)| cost(from, to)).max().unwrap_or(0);
-    for_majority(sim, &both_ways).max(worst)
+    majority_cost(sim, &both_ways).max(worst)
 }
 
 /// A slow leader, or slow voters without which no node is connected to a majority.
-fn of_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> Rated {
+fn rate_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> RatedCause {
     let leader = sim.leader().map(|(leader, _)| leader);
     // Without a leader, nothing new is committed, so nothing new is applied.
     let of =
@@ -64,7 +67,7 @@ fn of_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> Rated {
     let delays: Vec<Option<(u64, Slowness)>> = sim.ids().map(of).collect();
     let of = |id: ReplicaId| delays.get(id.index()).copied().flatten();
     let delay = |id| of(id).map_or(0, |it| it.0);
-    let needed_us = Some(for_majority(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
+    let needed_us = Some(majority_cost(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
     let (_, slowness) = delays.iter().flatten().copied().find(|it| it.0 == needed_us)?;
     let slow = SlowNodes::find(sim, |id| of(id).map(|it| it.1).filter(|&it| it == slowness))?;
     // A request waits for its sender's sync, and the response for the receiver's.
@@ -78,18 +81,18 @@ fn round_trip(sim: &Sim) -> u64 {
     links(sim).map(|(from, to)| latency(from, to) + latency(to, from)).max().unwrap_or(0) / 1_000
 }
 
-fn of_latency(sim: &Sim, symptom: Symptom) -> Rated {
+fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
     let (round_trip, timeout) = (round_trip(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
     let only_waits = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
     let cause =
         if only_waits { Cause::SlowAcknowledgements { round_trip } } else { Cause::Latency { round_trip, timeout } };
-    let needed_us = || for_links(sim, symptom, &|from, to| sim.link(from, to).latency_max_us.into());
+    let needed_us = || link_cost(sim, symptom, &|from, to| sim.link(from, to).latency_max_us.into());
     (round_trip >= timeout.into()).then(|| (severity(needed_us(), timeout), cause))
 }
 
 /// A timeout that is too short for the interval between the leader's messages. It does not hinder an election.
-fn of_idle_interval(sim: &Sim, symptom: Symptom) -> Rated {
+fn rate_idle_interval(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms: interval, idle_timeout_ms: timeout, .. } = sim.settings().protocol.timing();
     let rating = if symptom == Symptom::NoLeader { 0 } else { severity(u64::from(interval) * 1_000, timeout) };
     let (round_trip, shortest) = (round_trip(sim), sim.settings().protocol.timing().shortest_timeout_ms);
@@ -99,19 +102,19 @@ fn of_idle_interval(sim: &Sim, symptom: Symptom) -> Rated {
 }
 
 /// Losing half of the messages in both directions is critical.
-fn of_loss(sim: &Sim, symptom: Symptom) -> Rated {
+fn rate_loss(sim: &Sim, symptom: Symptom) -> RatedCause {
     let clients = || (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
     let loss = |(from, to)| sim.link(from, to).loss_ppm;
     let highest = links(sim).chain(clients()).map(loss).max().filter(|&it| it >= LOSS_MIN_PPM)?;
     let of_clients = clients().filter(|_| symptom == Symptom::NoCommits).map(loss).max().unwrap_or(0);
-    let needed = for_links(sim, symptom, &|from, to| loss((from, to)).into()).max(of_clients.into());
+    let needed = link_cost(sim, symptom, &|from, to| loss((from, to)).into()).max(of_clients.into());
     Some((needed * CRITICAL / u64::from(PPM), Cause::Loss { percent: highest.div_ceil(PPM / 100) }))
 }
 
 /// A fast clock shortens a timeout, and a slow one lengthens the interval between heartbeats.
-fn of_clocks(sim: &Sim, symptom: Symptom) -> Rated {
+fn rate_clock_drift(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms, idle_timeout_ms, .. } = sim.settings().protocol.timing();
-    let wrong = nodes(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5)?;
+    let wrong = running_nodes_where(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5)?;
     let stretched_us = |id| {
         let rate = sim.clock(id).rate_ppm.max(1);
         u64::from(idle_interval_ms) * 1_000 * u64::from(rate.max(PPM)) / u64::from(rate.min(PPM))
@@ -122,7 +125,7 @@ fn of_clocks(sim: &Sim, symptom: Symptom) -> Rated {
 }
 
 /// Candidates that time out within one message delay of each other split the vote.
-fn of_split_votes(sim: &Sim, symptom: Symptom) -> Rated {
+fn rate_split_votes(sim: &Sim, symptom: Symptom) -> RatedCause {
     let spread = sim.settings().protocol.timing().timeout_spread_ms.filter(|_| symptom == Symptom::NoLeader)?;
     let latency_ms = links(sim).map(|(from, to)| sim.link(from, to).latency_max_us).max()? / 1_000;
     let is_tiny = spread < sim.settings().protocol.timing().shortest_timeout_ms / 10;
@@ -132,13 +135,14 @@ fn of_split_votes(sim: &Sim, symptom: Symptom) -> Rated {
 /// The most severe cause, or the first of equally severe ones.
 pub(super) fn cause(sim: &Sim, now_us: u64, symptom: Symptom) -> Option<Cause> {
     let all = [
-        of_slow_work(sim, now_us, symptom),
-        of_latency(sim, symptom),
-        of_idle_interval(sim, symptom),
-        nodes(sim, |id| has_cancelled_timer(sim, id)).map(|nodes| (CRITICAL - 1, Cause::CancelledTimers(nodes))),
-        of_loss(sim, symptom),
-        of_clocks(sim, symptom),
-        of_split_votes(sim, symptom),
+        rate_slow_work(sim, now_us, symptom),
+        rate_latency(sim, symptom),
+        rate_idle_interval(sim, symptom),
+        running_nodes_where(sim, |id| has_cancelled_timer(sim, id))
+            .map(|nodes| (CRITICAL - 1, Cause::CancelledTimers(nodes))),
+        rate_loss(sim, symptom),
+        rate_clock_drift(sim, symptom),
+        rate_split_votes(sim, symptom),
     ];
     all.into_iter().flatten().rev().max_by_key(|it| it.0).map(|it| it.1)
 }

@@ -117,7 +117,7 @@ impl Attempt {
     }
 
     /// Starts again with the given setting and the same seed.
-    pub const fn choose(&mut self, setting: usize) {
+    pub const fn choose_setting(&mut self, setting: usize) {
         (self.setting, self.failure) = (setting, None);
     }
 
@@ -125,7 +125,7 @@ impl Attempt {
     pub fn retry(&mut self) {
         self.select(self.round + 1, self.is_fixed);
         self.hint = 0;
-        self.choose(0);
+        self.choose_setting(0);
     }
 
     /// Takes the seed and the setting from a stored attempt.
@@ -167,7 +167,7 @@ impl Attempt {
                 && self.challenge.actions_left(session) == Some(0)
                 && self.challenge.wait(&mut session.clone()) != Outcome::Solved
         };
-        let outcome = self.challenge.judge(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
+        let outcome = self.challenge.evaluate(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
         let is_unreached = matches!(outcome, Outcome::OutOfActions | Outcome::OutOfTime);
         let obstacle = is_unreached.then(|| self.challenge.obstacle(session)).flatten();
         self.failure = (outcome != Outcome::Solved).then_some(Failure {
@@ -178,7 +178,7 @@ impl Attempt {
             unmet: self.challenge.unmet(session),
         });
         if outcome != Outcome::Solved {
-            self.help.fail(checksum(session));
+            self.help.record_failure(checksum(session));
         }
         Some(outcome)
     }

@@ -17,12 +17,12 @@ pub struct Help {
 }
 
 impl Help {
-    pub fn show(&mut self, seed: u64) {
+    pub fn record_shown(&mut self, seed: u64) {
         self.shown.retain(|&other| other != seed);
         self.shown.push(seed);
     }
 
-    pub(super) fn fail(&mut self, checksum: u32) {
+    pub(super) fn record_failure(&mut self, checksum: u32) {
         if self.failed.len() < FAILURES_MAX && !self.failed.contains(&checksum) {
             self.failed.push(checksum);
         }
@@ -35,8 +35,8 @@ impl Help {
 
     pub fn merge(&mut self, later: &Self) {
         self.hints = self.hints.max(later.hints);
-        later.shown.iter().for_each(|&seed| self.show(seed));
-        later.failed.iter().for_each(|&checksum| self.fail(checksum));
+        later.shown.iter().for_each(|&seed| self.record_shown(seed));
+        later.failed.iter().for_each(|&checksum| self.record_failure(checksum));
     }
 
     /// The numbers of hints and of shown solutions.

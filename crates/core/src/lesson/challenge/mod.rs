@@ -1,7 +1,7 @@
 //! The challenge that ends a lesson: a goal to reach on a live cluster, with a limited set of actions.
 //!
 //! A challenge is a run of scheduled actions, so it works with any seed. The actions before `start_ms` set up the
-//! cluster. The later ones are either faults that the student has to handle, or the solution. [`Challenge::judge`]
+//! cluster. The later ones are either faults that the student has to handle, or the solution. [`Challenge::evaluate`]
 //! examines only the run, so any valid solution counts.
 //!
 //! The page, the generator and the grading of assignments therefore agree. A run's seed identifies the challenge's
@@ -129,7 +129,7 @@ impl Challenge {
                 }
                 other => other,
             };
-            session.act_without_undo(action).ok()?;
+            session.perform_without_undo(action).ok()?;
         }
         let outcome = self.wait(&mut session);
         Some((session, outcome))
@@ -146,7 +146,7 @@ impl Challenge {
         let mut session = self.start(self.setting_of(run)?, run.seed).filter(|_| self.seeds.contains(&run.seed))?;
         for placed in run.commands.iter().filter(|placed| is_manual(placed)) {
             while session.position() < placed.step {
-                let outcome = self.judge(&session);
+                let outcome = self.evaluate(&session);
                 if outcome.is_some() || !session.step_unseen() {
                     return outcome;
                 }
@@ -155,7 +155,7 @@ impl Challenge {
             {
             }
             session.set_playhead(placed.at_us);
-            session.act_without_undo(placed.command).ok()?;
+            session.perform_without_undo(placed.command).ok()?;
         }
         Some(self.wait(&mut session))
     }
@@ -163,7 +163,7 @@ impl Challenge {
     /// Runs until the attempt ends, or at most until `until_us`.
     pub fn play(&self, session: &mut Session, until_us: u64) -> Option<Outcome> {
         loop {
-            let outcome = self.judge(session);
+            let outcome = self.evaluate(session);
             if outcome.is_some() {
                 return outcome;
             }
@@ -181,7 +181,7 @@ impl Challenge {
 
     /// The outcome at the current position; `None` while the attempt is open.
     #[must_use]
-    pub fn judge(&self, session: &Session) -> Option<Outcome> {
+    pub fn evaluate(&self, session: &Session) -> Option<Outcome> {
         let holds = |check: &Check| check.holds(session, self.start_us());
         if session.playhead_us() < self.start_us() && session.next_due_us() <= self.start_us() {
             None
@@ -202,7 +202,7 @@ impl Challenge {
 
     #[must_use]
     pub fn allows(&self, action: Action) -> bool {
-        is_free(action) || Tool::of(action).is_some_and(|tool| self.tools.contains(&tool))
+        is_uncounted(action) || Tool::of(action).is_some_and(|tool| self.tools.contains(&tool))
     }
 
     /// Whether the student has acted, even in an earlier visit.
@@ -218,7 +218,7 @@ impl Challenge {
 }
 
 /// Adding a client does not count as an action, because the first write or read does it automatically.
-const fn is_free(action: Action) -> bool {
+const fn is_uncounted(action: Action) -> bool {
     matches!(action, Action::Command(Command::AddClient { .. }))
 }
 
@@ -234,5 +234,5 @@ fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Action)> {
 }
 
 fn actions_used(session: &Session) -> usize {
-    manual_actions(session).filter(|&(_, action)| !is_free(action)).count()
+    manual_actions(session).filter(|&(_, action)| !is_uncounted(action)).count()
 }

@@ -7,13 +7,13 @@ use crate::session::{Condition, Session};
 
 /// The decision without which a goal stays unmet.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Need {
+enum RequiredDecision {
     Leader(ReplicaId),
     AnyElection,
     Commit,
 }
 
-impl Need {
+impl RequiredDecision {
     /// `None` for a goal that depends on something else, such as a crash or a setting.
     fn of(goal: &Check, session: &Session) -> Option<Self> {
         Some(match *goal {
@@ -59,14 +59,15 @@ impl Challenge {
         let last_action_us = session.actions().iter().rfind(|placed| is_manual(placed))?.at_us;
         let session = &mut session.clone();
         self.play(session, last_action_us + self.turn_ms * 1_000);
-        let need = Need::of(&self.goal[self.unmet(session)?], session)?;
+        let need = RequiredDecision::of(&self.goal[self.unmet(session)?], session)?;
         let decisions = Decision::since(session, session.actions().iter().find(|placed| is_manual(placed))?.step);
         let ranked = decisions.iter().enumerate().filter_map(|(index, (position, decision))| {
             let subject = if decision.outcome == Outcome::RejectVote { decision.peer? } else { decision.node };
             let is_about_commit = matches!(decision.outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas);
-            let is_wanted = !matches!(need, Need::Leader(wanted) if wanted != subject);
+            let is_wanted = !matches!(need, RequiredDecision::Leader(wanted) if wanted != subject);
             let is_obstacle = if is_wanted {
-                is_about_commit == (need == Need::Commit) && is_unresolved(decision, &decisions[index + 1..], session)
+                is_about_commit == (need == RequiredDecision::Commit)
+                    && is_unresolved(decision, &decisions[index + 1..], session)
             } else {
                 decision.outcome == Outcome::Win
             };

@@ -1,6 +1,6 @@
 //! The kinds of action that a challenge can allow.
 
-use crate::raft::Ask;
+use crate::raft::StateMachineRequest;
 use crate::sim::{Action, Command, EventName};
 use serde::{Deserialize, Serialize};
 
@@ -49,7 +49,7 @@ impl Tool {
             | Command::SetTimeout { .. } => Self::Timeout,
             Command::Partition { .. } | Command::Heal => Self::Partition,
             Command::Append { .. } | Command::ClientRequest { .. } | Command::SetRate { .. } => Self::Write,
-            Command::ClientRead { .. } | Command::Ask { ask: Ask::Read { .. }, .. } => Self::Read,
+            Command::ClientRead { .. } | Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => Self::Read,
             Command::RunNow { event: EventName::Delivery { .. } }
             | Command::Drop { .. }
             | Command::SetHeld { .. }

@@ -1,7 +1,7 @@
 //! The steps of a course that are challenges.
 
 use super::step::Prompt;
-use super::{Course, Guess, Stage};
+use super::{Course, Stage, StudentResponse};
 use crate::lesson::challenge::{Attempt, Help, Outcome};
 use crate::session::Session;
 
@@ -30,7 +30,7 @@ impl Course {
             && let Prompt::Challenge(attempt) = &mut step.prompt
         {
             attempt.assign(self.variant, is_fixed, help);
-            step.cast_text();
+            step.fill_role_placeholders();
         }
     }
 
@@ -40,10 +40,10 @@ impl Course {
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {
             (Stage::Told, Some(attempt)) => attempt.skip_shown(),
-            (Stage::Guessed(Guess::ShowMe), Some(attempt)) => attempt.help.show(attempt.seed()),
+            (Stage::Guessed(StudentResponse::ShowMe), Some(attempt)) => attempt.help.record_shown(attempt.seed()),
             _ => {}
         }
-        self.steps[self.index].cast_text();
+        self.steps[self.index].fill_role_placeholders();
     }
 
     /// Continues with the case and the setting of a stored attempt.
@@ -52,7 +52,7 @@ impl Course {
         if let Some(attempt) = self.attempt_mut() {
             attempt.adopt(session);
         }
-        self.steps[self.index].cast_text();
+        self.steps[self.index].fill_role_placeholders();
     }
 
     /// The help that the student has had with the lesson's challenge.
@@ -68,7 +68,7 @@ impl Course {
 
     /// Whether the current step is finished, and only challenges follow it.
     #[doc(hidden)]
-    pub fn is_read(&self) -> bool {
+    pub fn has_only_challenges_left(&self) -> bool {
         self.is_step_finished() && self.steps_ahead().all(|index| self.steps[index].is_challenge())
     }
 

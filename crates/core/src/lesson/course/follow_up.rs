@@ -2,8 +2,8 @@
 //! stored progress count chapters.
 
 use super::step::{Prompt, Step};
-use super::{Course, Guess, Ordering, Stage};
-use crate::lesson::ChapterWords;
+use super::{Course, Ordering, Stage, StudentResponse};
+use crate::lesson::ChapterWording;
 use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
@@ -19,7 +19,7 @@ impl Step {
     pub(super) fn add_exercise(&mut self, Exercise { challenge, words }: Exercise, variant: usize) {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
-            words: ChapterWords { button: std::mem::take(&mut self.words.button), ..words.as_chapter() },
+            words: ChapterWording { button: std::mem::take(&mut self.words.button), ..words.as_chapter() },
             notes: Notes { challenge: words, outline: self.notes.outline.clone(), ..Notes::default() },
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant))),
             ..Self::default()
@@ -57,7 +57,7 @@ impl Course {
 
     /// Like [`questions`](Self::questions), for the follow-up questions.
     #[doc(hidden)]
-    pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+    pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         self.steps
             .iter()
             .enumerate()
@@ -66,7 +66,7 @@ impl Course {
 
     /// The questions of both kinds, in order.
     #[doc(hidden)]
-    pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+    pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         (0..self.steps.len())
             .flat_map(|index| self.questions().chain(self.follow_ups()).filter(move |it| it.0 == index))
     }
@@ -78,7 +78,7 @@ impl Course {
     }
 
     #[doc(hidden)]
-    pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<Guess>) {
+    pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
             if let Some(step) = &mut step.follow_up {
                 step.given = stored(index).filter(|&guess| step.accepts(guess));

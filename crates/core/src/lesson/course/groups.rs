@@ -1,7 +1,7 @@
 //! The steps in which the student chooses a majority by selecting nodes.
 
 use super::step::Prompt;
-use super::{Course, Guess};
+use super::{Course, StudentResponse};
 use crate::lesson::majorities::{Demonstration, Group, Majorities};
 use crate::raft::ReplicaId;
 
@@ -38,7 +38,7 @@ impl Course {
         self.majorities = majorities;
         // The voters can be changed until the student gives up.
         if group == Group::Holders && majorities.is_complete(group) {
-            self.guess(Guess::Did);
+            self.guess(StudentResponse::Did);
         }
         true
     }

@@ -13,15 +13,15 @@ mod step;
 mod story;
 
 pub use ordering::Ordering;
-pub use step::Guess;
 pub use step::Origin;
+pub use step::StudentResponse;
 pub use story::StoryPlace;
 
 use super::beat::{BeatWords, Beats};
 use super::majorities::{Demonstration, Majorities};
 use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
-use super::{ChapterWords, LessonStart, replay};
+use super::{ChapterWording, LessonStart, replay};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 use step::{Prompt, Step};
@@ -33,9 +33,9 @@ pub enum Stage {
     #[default]
     Told,
     /// The student has answered, and the run has yet to show the correct answer.
-    Guessed(Guess),
+    Guessed(StudentResponse),
     /// The correct answer is on display.
-    Shown(Guess),
+    Shown(StudentResponse),
 }
 
 /// The origin of the steps.
@@ -57,7 +57,7 @@ pub struct Course {
     index: usize,
     is_at_follow_up: bool,
     stage: Stage,
-    outcome: (Option<Guess>, bool),
+    outcome: (Option<StudentResponse>, bool),
     /// Whether more nodes are correct than the one in `outcome`.
     has_other_answers: bool,
     /// Whether a class votes first, so that an answer is shown only on request.
@@ -137,8 +137,8 @@ impl Course {
             return self.current().corrections.get(ordering.mistake?).map(String::as_str);
         }
         let index = match self.stage {
-            Stage::Shown(Guess::Choice(index)) => index,
-            Stage::Shown(Guess::Node(_)) => 0,
+            Stage::Shown(StudentResponse::Choice(index)) => index,
+            Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
         self.current().corrections.get(index).filter(|_| !self.outcome.1).map(String::as_str)
@@ -245,7 +245,7 @@ impl Course {
 
     /// The text of the current chapter.
     #[must_use]
-    pub fn words(&self) -> &ChapterWords {
+    pub fn words(&self) -> &ChapterWording {
         &self.current().words
     }
 
@@ -282,7 +282,7 @@ impl Course {
     /// Whether a class has voted, and the answer is still hidden.
     #[must_use]
     pub const fn waits_for_class(&self) -> bool {
-        self.has_class && matches!(self.stage, Stage::Guessed(Guess::Node(_) | Guess::Choice(_)))
+        self.has_class && matches!(self.stage, Stage::Guessed(StudentResponse::Node(_) | StudentResponse::Choice(_)))
     }
 
     /// The index of the variant.
@@ -292,14 +292,14 @@ impl Course {
     }
 
     /// The index, the text and the given answer of each chapter that has a question or a task.
-    pub fn questions(&self) -> impl Iterator<Item = (usize, &ChapterWords, Option<Guess>)> {
+    pub fn questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         let all = self.steps.iter().enumerate().filter(|(_, step)| !step.words.asks.is_empty());
         all.map(|(index, step)| (index, &step.words, step.given))
     }
 
     /// The correct answer to the question of a chapter; `None` for a task.
     #[must_use]
-    pub fn answer(&self, chapter: usize) -> Option<Guess> {
+    pub fn answer(&self, chapter: usize) -> Option<StudentResponse> {
         let step = self.steps.get(chapter)?;
         step.answer(step.answered_run().as_ref())
     }
@@ -320,8 +320,8 @@ impl Course {
 
     #[doc(hidden)]
     pub fn solve(&mut self) {
-        self.stage = Stage::Shown(Guess::Did);
-        self.current_mut().given = Some(Guess::Did);
+        self.stage = Stage::Shown(StudentResponse::Did);
+        self.current_mut().given = Some(StudentResponse::Did);
     }
 
     /// The options that reopen the lesson at the current chapter.
@@ -332,13 +332,13 @@ impl Course {
 
     /// The latest answer in the current chapter.
     #[doc(hidden)]
-    pub fn given(&self) -> Option<Guess> {
+    pub fn given_answer(&self) -> Option<StudentResponse> {
         self.current().given
     }
 
     /// Adopts the stored answer of each chapter, unless it does not fit the question.
     #[doc(hidden)]
-    pub fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<Guess>) {
+    pub fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
             step.given = stored(index).filter(|&guess| step.accepts(guess));
         }
@@ -387,8 +387,8 @@ impl Course {
     }
 
     /// Records the student's answer. The run can then play to the correct one.
-    pub fn guess(&mut self, guess: Guess) {
-        let is_placed = matches!(guess, Guess::Choice(choice) if self.place_next(choice));
+    pub fn guess(&mut self, guess: StudentResponse) {
+        let is_placed = matches!(guess, StudentResponse::Choice(choice) if self.place_next(choice));
         if !is_placed && self.is_open() || self.waits_for_class() {
             self.stage = Stage::Guessed(guess);
             self.current_mut().given = Some(guess);
@@ -401,7 +401,8 @@ impl Course {
             && session.position() >= self.target(session)
         {
             self.outcome = (self.current().answer(Some(session)), self.current().is_correct(guess, session));
-            let correct = session.sim().ids().filter(|&id| self.current().is_correct(Guess::Node(id), session));
+            let correct =
+                session.sim().ids().filter(|&id| self.current().is_correct(StudentResponse::Node(id), session));
             self.has_other_answers = self.is_about_nodes() && correct.count() > 1;
             self.stage = Stage::Shown(guess);
         }
@@ -449,14 +450,14 @@ impl Course {
     #[must_use]
     pub const fn flag(&self) -> Option<ReplicaId> {
         match self.stage {
-            Stage::Guessed(Guess::Node(id)) | Stage::Shown(Guess::Node(id)) => Some(id),
+            Stage::Guessed(StudentResponse::Node(id)) | Stage::Shown(StudentResponse::Node(id)) => Some(id),
             _ => None,
         }
     }
 
     /// The correct answer, and whether the guess was correct. Valid only in [`Stage::Shown`].
     #[must_use]
-    pub const fn outcome(&self) -> (Option<Guess>, bool) {
+    pub const fn outcome(&self) -> (Option<StudentResponse>, bool) {
         self.outcome
     }
 }

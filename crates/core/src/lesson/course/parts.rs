@@ -4,7 +4,7 @@ use super::step::{Origin, Prompt, Step};
 use super::{Course, Source};
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{self, LINE_MAX, NOTE_MAX, Walkthrough};
-use crate::lesson::{ChapterWords, LessonStart};
+use crate::lesson::{ChapterWording, LessonStart};
 use crate::scenario::{Run, plain};
 use std::ops::Range;
 
@@ -100,7 +100,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
     let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
-    let mut words = ChapterWords { choices, then: text(&step.explanation), ..ChapterWords::default() };
+    let mut words = ChapterWording { choices, then: text(&step.explanation), ..ChapterWording::default() };
     let run = step.run().ok()?;
     let prompt = if let Some(goal) = step.goal_in(&run) {
         words.says = text(&step.note);

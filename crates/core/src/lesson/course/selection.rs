@@ -1,7 +1,7 @@
 //! Answers that the student gives by selecting something in the picture.
 
 use super::step::Prompt;
-use super::{Course, Guess};
+use super::{Course, StudentResponse};
 use crate::raft::ReplicaId;
 use crate::session::Condition;
 use crate::sim::Sim;
@@ -26,21 +26,21 @@ impl Course {
 
     /// The answer that selecting a node gives to the open question.
     #[doc(hidden)]
-    pub fn guess_for_node(&self, id: ReplicaId) -> Option<Guess> {
+    pub fn guess_for_node(&self, id: ReplicaId) -> Option<StudentResponse> {
         if self.is_open() && self.is_about_nodes() {
-            return Some(Guess::Node(id));
+            return Some(StudentResponse::Node(id));
         }
-        self.selectable_choices()?.iter().position(|condition| node(condition) == Some(id)).map(Guess::Choice)
+        self.selectable_choices()?.iter().position(|condition| node(condition) == Some(id)).map(StudentResponse::Choice)
     }
 
     /// The answer that selecting an entry gives, in any log or in a message.
     #[doc(hidden)]
-    pub fn guess_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<Guess> {
+    pub fn guess_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<StudentResponse> {
         let is_about_entry = |condition: &Condition| {
             let own = node(condition).and_then(|id| sim.log(id)?.get(offset));
             matches!(*condition, Condition::Committed { offset: asked, .. } if asked == offset)
                 && own.is_some_and(|entry| entry.epoch == term)
         };
-        self.selectable_choices()?.iter().position(is_about_entry).map(Guess::Choice)
+        self.selectable_choices()?.iter().position(is_about_entry).map(StudentResponse::Choice)
     }
 }

@@ -5,13 +5,13 @@ use super::{Course, Ordering, Source, Stage};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Majorities;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Lesson, LessonStart, Question, Words};
+use crate::lesson::{Lesson, LessonStart, LessonWording, Question};
 use crate::session::{Condition, Session};
 
 impl Course {
     /// Starts a lesson. `None` if its files do not match, or it has no such chapter or variant.
     #[must_use]
-    pub fn new(lesson: Lesson, words: Words, start: LessonStart) -> Option<Self> {
+    pub fn new(lesson: Lesson, words: LessonWording, start: LessonStart) -> Option<Self> {
         Self::of_unit((lesson, words).into(), start)
     }
 
@@ -111,7 +111,7 @@ impl Course {
             }
             (step.beats, step.beat_words) = (beats, words);
         }
-        steps.iter_mut().for_each(Step::cast_text);
+        steps.iter_mut().for_each(Step::fill_role_placeholders);
         Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)
     }
 
@@ -124,7 +124,7 @@ impl Course {
     }
 
     /// Replaces the text, unless the translation has a different number of chapters.
-    pub fn translate(&mut self, words: &Words) {
+    pub fn translate(&mut self, words: &LessonWording) {
         if words.chapters.len() == self.steps.len() {
             self.title.clone_from(&words.title);
             self.steps.iter_mut().zip(&words.chapters).for_each(|(step, words)| step.words.clone_from(words));
@@ -158,15 +158,15 @@ impl Step {
             own.adopt_text(*translated);
         }
         *self = Self { prompt: std::mem::take(&mut self.prompt), given: self.given, follow_up, ..translated };
-        self.cast_text();
+        self.fill_role_placeholders();
     }
 
     /// Makes the text of a challenge name the nodes of its current case.
-    pub(super) fn cast_text(&mut self) {
+    pub(super) fn fill_role_placeholders(&mut self) {
         if let Prompt::Challenge(attempt) = &self.prompt
             && attempt.has_cases()
         {
-            self.notes.challenge = self.notes.template.cast(&attempt.challenge.roles);
+            self.notes.challenge = self.notes.template.with_roles(&attempt.challenge.roles);
             self.words = self.notes.challenge.as_chapter();
         }
     }
@@ -175,7 +175,7 @@ impl Step {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::{Guess, unit};
+    use crate::lesson::{StudentResponse, unit};
 
     #[test]
     fn a_translation_replaces_all_text_and_keeps_the_answers_and_the_attempt() {
@@ -186,7 +186,7 @@ mod tests {
         let [english, chinese] = files.map(|text| unit::first(text).unwrap());
         let play = |unit: &Unit| {
             let mut course = Course::of_unit(unit.clone(), LessonStart::default()).unwrap();
-            course.guess(Guess::ShowMe);
+            course.guess(StudentResponse::ShowMe);
             while course.go_on() {}
             course.attempt_mut().unwrap().retry();
             course.prepare_challenge();

@@ -5,14 +5,14 @@ use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Group;
 use crate::lesson::story::Story;
 use crate::lesson::unit::Notes;
-use crate::lesson::{ChapterWords, replay, walkthrough};
+use crate::lesson::{ChapterWording, replay, walkthrough};
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 use std::sync::Arc;
 
 /// The student's response to a question or a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Guess {
+pub enum StudentResponse {
     Node(ReplicaId),
     /// The index of a choice.
     Choice(usize),
@@ -85,7 +85,7 @@ pub(super) struct Step {
     pub answer_position: Option<u64>,
     /// The numbers of the nodes to highlight.
     pub nodes: Vec<u8>,
-    pub words: ChapterWords,
+    pub words: ChapterWording,
     pub beats: Beats,
     pub beat_words: BeatWords,
     /// In the story, the beats and their text for each choice. They replace `beats` and `beat_words` once it is chosen.
@@ -94,7 +94,7 @@ pub(super) struct Step {
     pub corrections: Vec<String>,
     pub prompt: Prompt,
     /// The student's latest response.
-    pub given: Option<Guess>,
+    pub given: Option<StudentResponse>,
     /// A further question about the same moment, or an exercise. It shares the number of this step.
     pub follow_up: Option<Box<Self>>,
 }
@@ -110,35 +110,39 @@ impl Step {
     }
 
     /// The correct answer, given the run that shows it.
-    pub fn answer(&self, session: Option<&Session>) -> Option<Guess> {
+    pub fn answer(&self, session: Option<&Session>) -> Option<StudentResponse> {
         match (&self.prompt, session) {
             (Prompt::Node(condition), Some(session)) => {
-                session.sim().ids().find(|&id| session.holds(condition.of(id), 0)).map(Guess::Node)
+                session.sim().ids().find(|&id| session.holds(condition.of(id), 0)).map(StudentResponse::Node)
             }
             (Prompt::Choices(all), Some(session)) => {
-                Some(Guess::Choice(all.iter().position(|&it| session.holds(it, 0)).unwrap_or(all.len())))
+                Some(StudentResponse::Choice(all.iter().position(|&it| session.holds(it, 0)).unwrap_or(all.len())))
             }
-            (Prompt::Authored { correct }, _) => correct.map(Guess::Choice),
+            (Prompt::Authored { correct }, _) => correct.map(StudentResponse::Choice),
             _ => None,
         }
     }
 
-    pub fn is_correct(&self, guess: Guess, session: &Session) -> bool {
+    pub fn is_correct(&self, guess: StudentResponse, session: &Session) -> bool {
         match (guess, &self.prompt) {
             // Several nodes can be correct.
-            (Guess::Node(id), Prompt::Node(condition)) => session.holds(condition.of(id), 0),
+            (StudentResponse::Node(id), Prompt::Node(condition)) => session.holds(condition.of(id), 0),
             _ => self.answer(Some(session)) == Some(guess),
         }
     }
 
     /// Whether the student could have given this response.
-    pub fn accepts(&self, guess: Guess) -> bool {
+    pub fn accepts(&self, guess: StudentResponse) -> bool {
         match (guess, &self.prompt) {
             (_, Prompt::Read) => false,
-            (Guess::Node(id), Prompt::Node(_)) => replay(&self.run, 0).is_some_and(|it| id.0 < it.sim().replicas()),
-            (Guess::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => index < self.words.choices.len(),
-            (Guess::Did, Prompt::Task(_) | Prompt::Challenge(_) | Prompt::Group(_) | Prompt::Order(_))
-            | (Guess::ShowMe, _) => true,
+            (StudentResponse::Node(id), Prompt::Node(_)) => {
+                replay(&self.run, 0).is_some_and(|it| id.0 < it.sim().replicas())
+            }
+            (StudentResponse::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => {
+                index < self.words.choices.len()
+            }
+            (StudentResponse::Did, Prompt::Task(_) | Prompt::Challenge(_) | Prompt::Group(_) | Prompt::Order(_))
+            | (StudentResponse::ShowMe, _) => true,
             _ => false,
         }
     }

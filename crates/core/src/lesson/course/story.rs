@@ -3,8 +3,8 @@
 //! The story is one lesson, in which a choice can lead to a run of its own.
 
 use super::step::{Origin, Prompt, Step};
-use super::{Course, Guess, Stage};
-use crate::lesson::ChapterWords;
+use super::{Course, Stage, StudentResponse};
+use crate::lesson::ChapterWording;
 use crate::lesson::beat::{Beat, BeatWords, Beats};
 use crate::lesson::challenge::{Attempt, Challenge};
 use crate::lesson::story::{Activity, Chapter, ChapterText, Clip, Story, prose};
@@ -41,7 +41,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
             let still = Beat { position: opening.end, ..Beat::default() };
             (Prompt::Authored { correct: text.choices.len().checked_sub(1) }, vec![still])
         }
-        Activity::Repair { .. } => (Prompt::Authored { correct: chapter.sound_trial() }, Vec::new()),
+        Activity::Repair { .. } => (Prompt::Authored { correct: chapter.correct_trial() }, Vec::new()),
         Activity::Rematch(_) => (Prompt::Authored { correct: None }, Vec::new()),
     };
     let beats = |answer| Beats { opening: opening.beats.clone(), answer, follow_up: None };
@@ -53,7 +53,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         run: opening.run.clone(),
         next_run: if let Activity::Compare(other) = &chapter.activity { other.run.clone() } else { String::new() },
         position: opening.end,
-        words: text.words(chapter.sound_trial()),
+        words: text.words(chapter.correct_trial()),
         beats: beats(answer),
         beat_words: words(&text.shows),
         trials: trials.map(|(clip, text)| (beats(clip.beats.clone()), words(&text.shows))).collect(),
@@ -63,7 +63,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
     step.notes.challenge.hints.clone_from(&text.hints);
     if let Activity::Repair { retest, .. } = &chapter.activity {
         let words =
-            ChapterWords { asks: text.retest.asks.clone(), then: text.retest.then.clone(), ..Default::default() };
+            ChapterWording { asks: text.retest.asks.clone(), then: text.retest.then.clone(), ..Default::default() };
         let (origin, story) = (step.origin.clone(), step.story.clone());
         step.follow_up = Some(Box::new(Step { origin, story, words, prompt: attack(retest), ..Step::default() }));
     }
@@ -78,7 +78,7 @@ impl Course {
     /// Whether the next chapter follows without a click.
     #[doc(hidden)]
     #[must_use]
-    pub fn continues_by_itself(&self) -> bool {
+    pub fn auto_advances(&self) -> bool {
         let is_tour = |step: &Step| step.story.as_ref().is_some_and(|story| story.is_tour());
         is_tour(self.current()) && self.steps.get(self.index + 1).is_some_and(is_tour)
     }
@@ -111,12 +111,12 @@ impl Course {
         let trial = match self.stage {
             _ if is_retest => None,
             Stage::Told => None,
-            Stage::Guessed(Guess::Choice(index)) | Stage::Shown(Guess::Choice(index)) => {
+            Stage::Guessed(StudentResponse::Choice(index)) | Stage::Shown(StudentResponse::Choice(index)) => {
                 Some(index).filter(|&it| it < chapter.trials().len())
             }
-            Stage::Guessed(_) | Stage::Shown(_) => chapter.sound_trial(),
+            Stage::Guessed(_) | Stage::Shown(_) => chapter.correct_trial(),
         };
-        let design = if is_retest { chapter.sound_trial() } else { trial };
+        let design = if is_retest { chapter.correct_trial() } else { trial };
         let clip = design.map_or(&chapter.clip, |index| &chapter.trials()[index]);
         let is_complete = is_retest || self.is_step_finished() && (trial.is_none() || clip.flaw.is_none());
         Some(StoryPlace { story, index, chapter, text: story.text_of(chapter), trial, clip, is_retest, is_complete })

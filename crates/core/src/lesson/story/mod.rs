@@ -14,7 +14,7 @@ mod text;
 pub use bidder::Bidder;
 pub use flaw::Flaw;
 pub use receipt::{
-    Bid, Receipt, Status, TRIP_US, arriving_bid, bids, committed_values, is_saved, leaders, next_bid, offset_of,
+    BID_LATENCY_US, Bid, Receipt, Status, arriving_bid, bids, committed_values, is_saved, leaders, next_bid, offset_of,
     receipts, values,
 };
 pub(super) use text::prose;
@@ -22,7 +22,7 @@ pub use text::{ChapterText, FigureBox, FigureRule, RetestText, Text, TrialText};
 
 use super::beat::Beat;
 use super::challenge::Challenge;
-use super::{Lesson, Words};
+use super::{Lesson, LessonWording};
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -120,7 +120,7 @@ impl Chapter {
 
     /// The index of the first trial without a flaw.
     #[must_use]
-    pub fn sound_trial(&self) -> Option<usize> {
+    pub fn correct_trial(&self) -> Option<usize> {
         self.trials().iter().position(|trial| trial.flaw.is_none())
     }
 }
@@ -164,7 +164,7 @@ impl Story {
     }
 
     /// The story as a lesson that belongs to no section of the list.
-    pub(super) fn as_lesson(&self) -> (Lesson, Words) {
+    pub(super) fn as_lesson(&self) -> (Lesson, LessonWording) {
         let (minutes, next) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
         let lesson = Lesson {
             name: self.name.to_owned(),
@@ -175,8 +175,9 @@ impl Story {
             chapters: vec![super::Chapter::default(); self.chapters.len()],
             variants: Vec::new(),
         };
-        let chapters = self.chapters.iter().map(|chapter| self.text_of(chapter).words(chapter.sound_trial())).collect();
-        let words = Words { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
+        let chapters =
+            self.chapters.iter().map(|chapter| self.text_of(chapter).words(chapter.correct_trial())).collect();
+        let words = LessonWording { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
         (lesson, words)
     }
 }

@@ -9,7 +9,7 @@ use crate::session::Session;
 use crate::sim::{Command, Groups, Sim};
 
 /// The latency of a bid or its response. The messages between the story's nodes have the same latency.
-pub const TRIP_US: u64 = 50_000;
+pub const BID_LATENCY_US: u64 = 50_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
@@ -139,5 +139,7 @@ pub fn next_bid(session: &Session, bidder: Bidder) -> u64 {
 /// The bid that is in flight from its bidder to its node.
 #[must_use]
 pub fn arriving_bid(session: &Session) -> Option<Bid> {
-    bids(session).into_iter().find(|bid| bid.step >= session.begun() && bid.at_us <= session.playhead_us() + TRIP_US)
+    bids(session)
+        .into_iter()
+        .find(|bid| bid.step >= session.begun() && bid.at_us <= session.playhead_us() + BID_LATENCY_US)
 }

@@ -2,7 +2,7 @@
 //!
 //! Each beat has one sentence. Asterisks enclose the phrase that names what the picture marks.
 
-use crate::lesson::ChapterWords;
+use crate::lesson::ChapterWording;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -81,8 +81,8 @@ pub(crate) fn prose(beats: &[String]) -> String {
 
 impl ChapterText {
     /// The text for the search and the handout, with this trial as the answer.
-    pub(crate) fn words(&self, trial: Option<usize>) -> ChapterWords {
-        ChapterWords {
+    pub(crate) fn words(&self, trial: Option<usize>) -> ChapterWording {
+        ChapterWording {
             says: prose(&self.says),
             asks: self.asks.clone(),
             choices: self.choices.iter().chain(self.trials.iter().map(|it| &it.choice)).cloned().collect(),

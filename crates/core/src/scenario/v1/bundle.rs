@@ -2,7 +2,7 @@
 //! so runs with a common beginning take little space.
 
 use super::bounds::at_most;
-use super::layout::{UNPACKED_MAX, Unreadable, compress, decompress};
+use super::layout::{PayloadError, UNPACKED_MAX, compress, decompress};
 use serde::{Deserialize, Serialize};
 
 /// The first byte of the payload.
@@ -21,27 +21,27 @@ pub struct Bundle {
 }
 
 impl Bundle {
-    pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, Unreadable> {
+    pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, PayloadError> {
         let runs = self.runs.iter().map(|run| decompress(run)).collect::<Result<_, _>>()?;
-        let plain = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| Unreadable::Senseless)?;
+        let plain = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| PayloadError::Senseless)?;
         if plain.len() > UNPACKED_MAX {
-            return Err(Unreadable::TooMuch);
+            return Err(PayloadError::TooMuch);
         }
         Ok([vec![kind as u8], compress(plain)].concat())
     }
 
     /// `None` if the payload is of another kind.
-    pub fn unpack(kind: DocumentKind, payload: &[u8]) -> Result<Option<Self>, Unreadable> {
+    pub fn unpack(kind: DocumentKind, payload: &[u8]) -> Result<Option<Self>, PayloadError> {
         let Some(body) = payload.strip_prefix(&[kind as u8]) else { return Ok(None) };
         match postcard::take_from_bytes::<Self>(&decompress(body)?) {
             Ok((Self { json, runs }, [])) => Ok(Some(Self { json, runs: runs.into_iter().map(compress).collect() })),
-            _ => Err(Unreadable::Senseless),
+            _ => Err(PayloadError::Senseless),
         }
     }
 }
 
 /// The payload of a walkthrough's first run, if it has one. Any other payload is returned unchanged.
-pub fn first_run(payload: Vec<u8>) -> Result<Option<Vec<u8>>, Unreadable> {
+pub fn first_run(payload: Vec<u8>) -> Result<Option<Vec<u8>>, PayloadError> {
     match Bundle::unpack(DocumentKind::Walkthrough, &payload)? {
         Some(bundle) => Ok(bundle.runs.into_iter().next()),
         None => Ok(Some(payload)),

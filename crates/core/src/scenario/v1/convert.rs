@@ -7,8 +7,8 @@ use crate::raft::classic::{
 };
 use crate::raft::kraft::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
-    Ask, ClientSettings, Family, Form, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit,
-    Timer, TimerKind,
+    ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet,
+    StateEdit, StateMachineRequest, Timer, TimerKind,
 };
 use crate::scenario::run::{Chapter, Run, Start};
 use crate::scenario::validate::{Code, InputError, START_RECORDS_MAX};
@@ -76,11 +76,11 @@ fn id_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
 }
 
 /// The number of the first client. Nodes and clients share one range of numbers.
-const CLIENTS_FROM: u8 = 101;
+const FIRST_CLIENT_NUMBER: u8 = 101;
 
 /// Reads an endpoint of a link, which is a replica or a client.
-fn end_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
-    match shown.checked_sub(CLIENTS_FROM) {
+fn endpoint_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
+    match shown.checked_sub(FIRST_CLIENT_NUMBER) {
         None => {
             let id = id_in(path, shown)?;
             if id.0 < REPLICAS_MAX {
@@ -93,15 +93,15 @@ fn end_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
         Some(_) => Err(InputError::new(
             Code::NoSuch,
             path,
-            format!("clients are numbered from {CLIENTS_FROM}, and there are at most {CLIENTS_MAX}"),
+            format!("clients are numbered from {FIRST_CLIENT_NUMBER}, and there are at most {CLIENTS_MAX}"),
         )),
     }
 }
 
 fn client_in(path: &str, shown: u8) -> Result<u8, InputError> {
-    let says = || format!("clients are numbered from {CLIENTS_FROM}");
+    let says = || format!("clients are numbered from {FIRST_CLIENT_NUMBER}");
     // The preview release numbered clients from 1.
-    let first = if shown <= CLIENTS_MAX { 1 } else { CLIENTS_FROM };
+    let first = if shown <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
     shown.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, says()))
 }
 
@@ -153,7 +153,7 @@ fn timer_in(path: &str, kind: &wire::TimerKind, peer: Option<u8>) -> Result<Time
     Ok(Timer { kind, peer })
 }
 
-const fn alarm_out(alarm: ClientTimer) -> wire::Alarm {
+const fn client_timer_out(alarm: ClientTimer) -> wire::Alarm {
     match alarm {
         ClientTimer::Timeout => wire::Alarm::Timeout,
         ClientTimer::Retry => wire::Alarm::Retry,
@@ -161,7 +161,7 @@ const fn alarm_out(alarm: ClientTimer) -> wire::Alarm {
     }
 }
 
-const fn alarm_in(alarm: &wire::Alarm) -> ClientTimer {
+const fn client_timer_in(alarm: &wire::Alarm) -> ClientTimer {
     match alarm {
         wire::Alarm::Timeout => ClientTimer::Timeout,
         wire::Alarm::Retry => ClientTimer::Retry,
@@ -170,8 +170,8 @@ const fn alarm_in(alarm: &wire::Alarm) -> ClientTimer {
 }
 
 fn flight_in(path: &str, flight: &wire::Flight) -> Result<FlightName, InputError> {
-    let from = end_in(&format!("{path}.from"), flight.from)?;
-    Ok((from, end_in(&format!("{path}.to"), flight.to)?, flight.number, flight.is_copy))
+    let from = endpoint_in(&format!("{path}.from"), flight.from)?;
+    Ok((from, endpoint_in(&format!("{path}.to"), flight.to)?, flight.number, flight.is_copy))
 }
 
 fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
@@ -180,7 +180,7 @@ fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
         let number =
             u8::try_from(index + 1).map_err(|_| InputError::new(Code::TooMuch, path, "there are too many groups"))?;
         for &member in group {
-            let id = end_in(path, member)?;
+            let id = endpoint_in(path, member)?;
             if all.of(id) != 0 {
                 return Err(InputError::new(Code::Contradiction, path, "a node or client is in two groups"));
             }
@@ -194,7 +194,7 @@ fn groups_out(groups: &Groups) -> Vec<Vec<u8>> {
     let mut all = vec![Vec::new(); usize::from(groups.last())];
     for (id, group) in groups.apart() {
         if let Some(members) = all.get_mut(usize::from(group) - 1) {
-            members.push(shown(id));
+            members.push(display_number(id));
         }
     }
     all
@@ -202,8 +202,8 @@ fn groups_out(groups: &Groups) -> Vec<Vec<u8>> {
 
 /// The user-facing number of a node (from 1) or a client (from 101).
 #[must_use]
-pub fn shown(id: ReplicaId) -> u8 {
-    client_number(id).map_or(id.0 + 1, |client| client + CLIENTS_FROM)
+pub fn display_number(id: ReplicaId) -> u8 {
+    client_number(id).map_or(id.0 + 1, |client| client + FIRST_CLIENT_NUMBER)
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -211,19 +211,21 @@ pub(in crate::scenario) fn action_out(action: Action) -> wire::Command {
     match action {
         Action::Command(command) => command_out(command),
         Action::SetSyncInterval { replica, interval_us } => {
-            wire::Command::SetSyncInterval { replica: shown(replica), interval_us }
+            wire::Command::SetSyncInterval { replica: display_number(replica), interval_us }
         }
         Action::SetDurations { replica, durations: Durations { sync_us, apply_us, snapshot_us, sync_mode, .. } } => {
-            let (replica, sync_mode) = (shown(replica), sync_mode_out(sync_mode));
+            let (replica, sync_mode) = (display_number(replica), sync_mode_out(sync_mode));
             wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode }
         }
-        Action::StallDisk { replica, duration_us } => wire::Command::StallDisk { replica: shown(replica), duration_us },
-        Action::TakeBackup { replica } => wire::Command::TakeBackup { replica: shown(replica) },
-        Action::RestartFromBackup { replica } => wire::Command::RestartFromBackup { replica: shown(replica) },
-        Action::RestartTruncated { replica, offset } => {
-            wire::Command::RestartTruncated { replica: shown(replica), offset }
+        Action::StallDisk { replica, duration_us } => {
+            wire::Command::StallDisk { replica: display_number(replica), duration_us }
         }
-        Action::FailTask { replica, number } => wire::Command::FailTask { replica: shown(replica), number },
+        Action::TakeBackup { replica } => wire::Command::TakeBackup { replica: display_number(replica) },
+        Action::RestartFromBackup { replica } => wire::Command::RestartFromBackup { replica: display_number(replica) },
+        Action::RestartTruncated { replica, offset } => {
+            wire::Command::RestartTruncated { replica: display_number(replica), offset }
+        }
+        Action::FailTask { replica, number } => wire::Command::FailTask { replica: display_number(replica), number },
         Action::Reseed { seed } => wire::Command::Reseed { seed },
         _ => unreachable!("{action:?} has no wire form"),
     }
@@ -253,87 +255,117 @@ pub fn disk_out(disk: DiskSettings) -> wire::Disk {
 }
 
 fn command_out(command: Command) -> wire::Command {
-    let flight =
-        |(from, to, number, is_copy): FlightName| wire::Flight { from: shown(from), to: shown(to), number, is_copy };
+    let flight = |(from, to, number, is_copy): FlightName| wire::Flight {
+        from: display_number(from),
+        to: display_number(to),
+        number,
+        is_copy,
+    };
     match command {
-        Command::Crash { replica, keep_unflushed } => wire::Command::Crash { replica: shown(replica), keep_unflushed },
-        Command::Restart { replica, is_wiped } => wire::Command::Restart { replica: shown(replica), is_wiped },
+        Command::Crash { replica, keep_unflushed } => {
+            wire::Command::Crash { replica: display_number(replica), keep_unflushed }
+        }
+        Command::Restart { replica, is_wiped } => wire::Command::Restart { replica: display_number(replica), is_wiped },
         Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-            wire::Command::RunDelivery { from: shown(from), to: shown(to), number, is_copy }
+            wire::Command::RunDelivery { from: display_number(from), to: display_number(to), number, is_copy }
         }
         Command::RunNow { event: EventName::Timer { replica, timer, number } } => wire::Command::RunTimer {
-            replica: shown(replica),
+            replica: display_number(replica),
             kind: timer_out(timer.kind),
-            peer: timer.peer.map(shown),
+            peer: timer.peer.map(display_number),
             number,
         },
         Command::RunNow { event: EventName::Task { replica, number } } => {
-            wire::Command::RunTask { replica: shown(replica), number }
+            wire::Command::RunTask { replica: display_number(replica), number }
         }
         Command::Append { replica, key, value, count } => {
-            wire::Command::Append { replica: shown(replica), key, value: Big(value), count }
+            wire::Command::Append { replica: display_number(replica), key, value: Big(value), count }
         }
-        Command::Resign { replica } => wire::Command::Resign { replica: shown(replica) },
+        Command::Resign { replica } => wire::Command::Resign { replica: display_number(replica) },
         Command::ChangeMembers { replica, how, who } => wire::Command::ChangeMembers {
-            replica: shown(replica),
+            replica: display_number(replica),
             how: match how {
                 MemberChange::Add => wire::MemberChange::Add,
                 MemberChange::Remove => wire::MemberChange::Remove,
                 MemberChange::Learn => wire::MemberChange::Learn,
                 MemberChange::Replace => wire::MemberChange::Replace,
             },
-            who: who.iter().map(shown).collect(),
+            who: who.iter().map(display_number).collect(),
         },
-        Command::Transfer { replica, to } => wire::Command::Transfer { replica: shown(replica), to: to.map(shown) },
-        Command::Ask { replica, ask: Ask::Read { key } } => wire::Command::Read { replica: shown(replica), key },
-        Command::Ask { replica, ask: Ask::Register } => wire::Command::Register { replica: shown(replica) },
-        Command::Ask { replica, ask: Ask::Add { session, number, key, by } } => {
-            wire::Command::Add { replica: shown(replica), session, number, key, by }
+        Command::Transfer { replica, to } => {
+            wire::Command::Transfer { replica: display_number(replica), to: to.map(display_number) }
         }
-        Command::TakeSnapshot { replica } => wire::Command::TakeSnapshot { replica: shown(replica) },
-        Command::Upgrade { replica } => wire::Command::Upgrade { replica: shown(replica) },
-        Command::Shutdown { replica, timeout_ms } => wire::Command::Shutdown { replica: shown(replica), timeout_ms },
-        Command::Cancel { replica, number } => wire::Command::Cancel { replica: shown(replica), number },
+        Command::Ask { replica, ask: StateMachineRequest::Read { key } } => {
+            wire::Command::Read { replica: display_number(replica), key }
+        }
+        Command::Ask { replica, ask: StateMachineRequest::Register } => {
+            wire::Command::Register { replica: display_number(replica) }
+        }
+        Command::Ask { replica, ask: StateMachineRequest::Add { session, number, key, by } } => {
+            wire::Command::Add { replica: display_number(replica), session, number, key, by }
+        }
+        Command::TakeSnapshot { replica } => wire::Command::TakeSnapshot { replica: display_number(replica) },
+        Command::Upgrade { replica } => wire::Command::Upgrade { replica: display_number(replica) },
+        Command::Shutdown { replica, timeout_ms } => {
+            wire::Command::Shutdown { replica: display_number(replica), timeout_ms }
+        }
+        Command::Cancel { replica, number } => wire::Command::Cancel { replica: display_number(replica), number },
         Command::Drop { from, to, number, is_copy } => {
-            wire::Command::Drop { from: shown(from), to: shown(to), number, is_copy }
+            wire::Command::Drop { from: display_number(from), to: display_number(to), number, is_copy }
         }
         Command::SetHeld { from, to, number, is_copy, is_held } => {
-            wire::Command::SetHeld { from: shown(from), to: shown(to), number, is_copy, is_held }
+            wire::Command::SetHeld { from: display_number(from), to: display_number(to), number, is_copy, is_held }
         }
         Command::Delay { from, to, number, is_copy, by_us } => {
-            wire::Command::Delay { from: shown(from), to: shown(to), number, is_copy, by_us }
+            wire::Command::Delay { from: display_number(from), to: display_number(to), number, is_copy, by_us }
         }
         Command::Swap { one, other } => wire::Command::Swap { one: flight(one), other: flight(other) },
         Command::PushBack { event: EventName::Timer { replica, timer, number }, by_us } => {
             wire::Command::PushBackTimer {
-                replica: shown(replica),
+                replica: display_number(replica),
                 kind: timer_out(timer.kind),
-                peer: timer.peer.map(shown),
+                peer: timer.peer.map(display_number),
                 number,
                 by_us,
             }
         }
         Command::PushBack { event: EventName::Client { client, alarm, number }, by_us } => {
-            wire::Command::PushBackClient { client: shown(client_id(client)), alarm: alarm_out(alarm), number, by_us }
+            wire::Command::PushBackClient {
+                client: display_number(client_id(client)),
+                alarm: client_timer_out(alarm),
+                number,
+                by_us,
+            }
         }
         Command::PushBack { event: EventName::Delivery { .. } | EventName::Task { .. }, .. } => {
             unreachable!("the validator lets only timers be pushed back")
         }
-        Command::RunNow { event: EventName::Client { client, alarm, number } } => {
-            wire::Command::RunClient { client: shown(client_id(client)), alarm: alarm_out(alarm), number }
-        }
+        Command::RunNow { event: EventName::Client { client, alarm, number } } => wire::Command::RunClient {
+            client: display_number(client_id(client)),
+            alarm: client_timer_out(alarm),
+            number,
+        },
         Command::SpaceTimers { apart_us } => wire::Command::SpaceTimers { apart_us },
-        Command::SetTimeout { replica, after_us } => wire::Command::SetTimeout { replica: shown(replica), after_us },
+        Command::SetTimeout { replica, after_us } => {
+            wire::Command::SetTimeout { replica: display_number(replica), after_us }
+        }
         Command::Edit { replica, edit: edit @ (StateEdit::Candidate | StateEdit::Leader) } => {
-            wire::Command::SetRole { replica: shown(replica), is_leader: edit == StateEdit::Leader }
+            wire::Command::SetRole { replica: display_number(replica), is_leader: edit == StateEdit::Leader }
         }
         Command::Edit { replica, edit: StateEdit::Progress { follower, next_index, match_index } } => {
-            wire::Command::SetProgress { replica: shown(replica), follower: shown(follower), next_index, match_index }
+            wire::Command::SetProgress {
+                replica: display_number(replica),
+                follower: display_number(follower),
+                next_index,
+                match_index,
+            }
         }
         Command::NumberEntries => wire::Command::NumberEntries,
-        Command::Pause { replica } => wire::Command::Pause { replica: shown(replica) },
-        Command::Resume { replica } => wire::Command::Resume { replica: shown(replica) },
-        Command::SetClock { replica, rate_ppm } => wire::Command::SetClock { replica: shown(replica), rate_ppm },
+        Command::Pause { replica } => wire::Command::Pause { replica: display_number(replica) },
+        Command::Resume { replica } => wire::Command::Resume { replica: display_number(replica) },
+        Command::SetClock { replica, rate_ppm } => {
+            wire::Command::SetClock { replica: display_number(replica), rate_ppm }
+        }
         Command::Partition { groups } => wire::Command::Partition { groups: groups_out(&groups) },
         Command::Heal => wire::Command::Heal,
         Command::AddClient { options: ClientOptions { timeout_ms, backoff_ms, attempts, writes } } => {
@@ -344,17 +376,23 @@ fn command_out(command: Command) -> wire::Command {
             };
             wire::Command::AddClient { timeout_ms, backoff_ms, attempts, writes }
         }
-        Command::ClientRead { client, key } => wire::Command::ClientRead { client: shown(client_id(client)), key },
+        Command::ClientRead { client, key } => {
+            wire::Command::ClientRead { client: display_number(client_id(client)), key }
+        }
         Command::ClientRequest { client, key, value } => {
-            wire::Command::ClientRequest { client: shown(client_id(client)), key, value: Big(value) }
+            wire::Command::ClientRequest { client: display_number(client_id(client)), key, value: Big(value) }
         }
-        Command::SetRate { client, every_us } => wire::Command::SetRate { client: shown(client_id(client)), every_us },
+        Command::SetRate { client, every_us } => {
+            wire::Command::SetRate { client: display_number(client_id(client)), every_us }
+        }
         Command::Duplicate { from, to, number, after_us } => {
-            wire::Command::Duplicate { from: shown(from), to: shown(to), number, after_us }
+            wire::Command::Duplicate { from: display_number(from), to: display_number(to), number, after_us }
         }
-        Command::SetCut { from, to, is_cut } => wire::Command::SetCut { from: shown(from), to: shown(to), is_cut },
+        Command::SetCut { from, to, is_cut } => {
+            wire::Command::SetCut { from: display_number(from), to: display_number(to), is_cut }
+        }
         Command::SetLink { link, conditions } => wire::Command::SetLink {
-            link: link.map(|(from, to)| (shown(from), shown(to))),
+            link: link.map(|(from, to)| (display_number(from), display_number(to))),
             conditions: links_out(&conditions),
         },
     }
@@ -362,7 +400,7 @@ fn command_out(command: Command) -> wire::Command {
 
 pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Result<Action, InputError> {
     let id = |field: &str, shown: u8| id_in(&format!("{path}.{field}"), shown);
-    let end = |field: &str, shown: u8| end_in(&format!("{path}.{field}"), shown);
+    let end = |field: &str, shown: u8| endpoint_in(&format!("{path}.{field}"), shown);
     let client_of = |shown: u8| client_in(&format!("{path}.client"), shown);
     let command = match *command {
         wire::Command::SetSyncInterval { replica, interval_us } => {
@@ -402,12 +440,12 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             Command::PushBack { event: EventName::Timer { replica: id("replica", replica)?, timer, number }, by_us }
         }
         wire::Command::PushBackClient { client, ref alarm, number, by_us } => {
-            let event = EventName::Client { client: client_of(client)?, alarm: alarm_in(alarm), number };
+            let event = EventName::Client { client: client_of(client)?, alarm: client_timer_in(alarm), number };
             Command::PushBack { event, by_us }
         }
-        wire::Command::RunClient { client, ref alarm, number } => {
-            Command::RunNow { event: EventName::Client { client: client_of(client)?, alarm: alarm_in(alarm), number } }
-        }
+        wire::Command::RunClient { client, ref alarm, number } => Command::RunNow {
+            event: EventName::Client { client: client_of(client)?, alarm: client_timer_in(alarm), number },
+        },
         wire::Command::Delay { from, to, number, is_copy, by_us } => {
             Command::Delay { from: end("from", from)?, to: end("to", to)?, number, is_copy, by_us }
         }
@@ -468,12 +506,15 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             Command::Transfer { replica: id("replica", replica)?, to: to.map(|to| id("to", to)).transpose()? }
         }
         wire::Command::Read { replica, key } => {
-            Command::Ask { replica: id("replica", replica)?, ask: Ask::Read { key } }
+            Command::Ask { replica: id("replica", replica)?, ask: StateMachineRequest::Read { key } }
         }
-        wire::Command::Register { replica } => Command::Ask { replica: id("replica", replica)?, ask: Ask::Register },
-        wire::Command::Add { replica, session, number, key, by } => {
-            Command::Ask { replica: id("replica", replica)?, ask: Ask::Add { session, number, key, by } }
+        wire::Command::Register { replica } => {
+            Command::Ask { replica: id("replica", replica)?, ask: StateMachineRequest::Register }
         }
+        wire::Command::Add { replica, session, number, key, by } => Command::Ask {
+            replica: id("replica", replica)?,
+            ask: StateMachineRequest::Add { session, number, key, by },
+        },
         wire::Command::TakeSnapshot { replica } => Command::TakeSnapshot { replica: id("replica", replica)? },
         wire::Command::Upgrade { replica } => Command::Upgrade { replica: id("replica", replica)? },
         wire::Command::Shutdown { replica, timeout_ms } => {
@@ -607,7 +648,7 @@ fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
                 check_quorum: c.rules.check_quorum,
                 no_op: c.rules.no_op,
             },
-            newcomers: c.newcomers.iter().map(shown).collect(),
+            newcomers: c.newcomers.iter().map(display_number).collect(),
             snapshot_every: c.snapshot_every,
             snapshot_keep: c.snapshot_keep,
             snapshot_chunks: c.snapshot_chunks,
@@ -745,7 +786,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
     })
 }
 
-pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
+pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
     // There is no `..`, so a new field causes a compile error here.
     let Run {
         title,
@@ -797,8 +838,8 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
         links: links_out(links),
         raft_client: wire::RaftClient {
             form: match form {
-                Form::SeparateEvents => wire::Form::SeparateEvents,
-                Form::OnePoll => wire::Form::OnePoll,
+                ExecutorMode::SeparateEvents => wire::Form::SeparateEvents,
+                ExecutorMode::OnePoll => wire::Form::OnePoll,
             },
             poll_state_max_age_ms: *poll_state_max_age_ms,
         },
@@ -813,12 +854,12 @@ pub(in crate::scenario) fn out(record: &Run) -> wire::Scenario {
 }
 
 /// Whether the format version and the behaviour revision are supported.
-pub(in crate::scenario) const fn is_known(format: u16, behaviour: u16) -> bool {
+pub(in crate::scenario) const fn is_supported_version(format: u16, behaviour: u16) -> bool {
     format == FORMAT && matches!(behaviour, 1..=4)
 }
 
 pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputError> {
-    if !is_known(wire.format, wire.behaviour) {
+    if !is_supported_version(wire.format, wire.behaviour) {
         let path = if wire.format == FORMAT { "behaviour" } else { "format" };
         return Err(InputError::new(
             Code::Version,
@@ -855,8 +896,8 @@ pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputEr
         links: links_in(&wire.links),
         client: ClientSettings {
             form: match wire.raft_client.form {
-                wire::Form::SeparateEvents => Form::SeparateEvents,
-                wire::Form::OnePoll => Form::OnePoll,
+                wire::Form::SeparateEvents => ExecutorMode::SeparateEvents,
+                wire::Form::OnePoll => ExecutorMode::OnePoll,
             },
             poll_state_max_age_ms: wire.raft_client.poll_state_max_age_ms,
         },

@@ -8,7 +8,7 @@
 //! `Flight`.
 
 use super::bounds::at_most;
-use super::convert::is_known;
+use super::convert::is_supported_version;
 use super::preview::upgrade_link;
 use super::wire::{self, Big};
 use miniz_oxide::deflate::compress_to_vec;
@@ -23,11 +23,11 @@ pub const UNPACKED_MAX: usize = 2 * 1024 * 1024;
 const PLAIN: u8 = 0;
 const DEFLATED: u8 = 1;
 /// The deflate level. Payloads are small, so a high level costs little time.
-const STRENGTH: u8 = 9;
+const DEFLATE_LEVEL: u8 = 9;
 
 /// Why a payload cannot be decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unreadable {
+pub enum PayloadError {
     /// Its format, behaviour revision or compression method is not supported.
     Unknown,
     /// It is malformed.
@@ -263,14 +263,14 @@ struct Layout {
 }
 
 /// The difference between each number and its predecessor.
-fn steps_between(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
+fn deltas(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     let mut before = 0u64;
     let less = |number: u64| number.wrapping_sub(std::mem::replace(&mut before, number));
     numbers.map(less).collect()
 }
 
 /// The running sums, which reverse the delta encoding.
-fn sums(steps: &[u64]) -> impl Iterator<Item = u64> {
+fn running_sums(steps: &[u64]) -> impl Iterator<Item = u64> {
     steps.iter().scan(0u64, |sum, step| {
         *sum = sum.wrapping_add(*step);
         Some(*sum)
@@ -283,8 +283,8 @@ fn index(place: usize) -> u32 {
 
 fn commands_out(all: Vec<wire::Placed>) -> Commands {
     let mut out = Commands {
-        steps: steps_between(all.iter().map(|placed| placed.step.0)),
-        times: steps_between(all.iter().map(|placed| placed.at_us.0)),
+        steps: deltas(all.iter().map(|placed| placed.step.0)),
+        times: deltas(all.iter().map(|placed| placed.at_us.0)),
         commands: Vec::new(),
         within: Vec::new(),
         planned: Vec::new(),
@@ -315,7 +315,7 @@ fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
     }
     let (mut within, mut planned) = (all.within.iter().peekable(), all.planned.iter().peekable());
     let (mut unchecked, mut checks) = (all.unchecked.iter().peekable(), all.checks.iter());
-    let places = sums(&all.steps).zip(sums(&all.times));
+    let places = running_sums(&all.steps).zip(running_sums(&all.times));
     let placed = all.commands.into_iter().zip(places).enumerate().map(|(place, (command, (step, at_us)))| {
         let place = index(place);
         wire::Placed {
@@ -333,7 +333,7 @@ fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
     is_used.then_some(placed)
 }
 
-fn out(record: wire::Scenario) -> Layout {
+fn into_layout(record: wire::Scenario) -> Layout {
     let wire::Scenario {
         format,
         behaviour,
@@ -364,7 +364,7 @@ fn out(record: wire::Scenario) -> Layout {
     section(raft_client != wire::RaftClient::default(), Section::RaftClient(raft_client));
     section(!starts.is_empty(), Section::Starts(starts));
     section(!commands.is_empty(), Section::Commands(commands_out(commands)));
-    let times = steps_between(plans.iter().map(|plan| plan.at_us.0));
+    let times = deltas(plans.iter().map(|plan| plan.at_us.0));
     let planned = plans.into_iter().map(|plan| plan.command).collect();
     section(!times.is_empty(), Section::Plans(Plans { times, commands: planned }));
     let right: Vec<(u32, u8)> =
@@ -385,7 +385,7 @@ fn out(record: wire::Scenario) -> Layout {
     Layout { format, behaviour, protocol, replicas, seed: seed.0, sections }
 }
 
-fn into_record(layout: Layout) -> Option<wire::Scenario> {
+fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
     let protocol = match layout.protocol {
         Protocol::Kraft(options, rules) => {
             let mut it = wire::KRaft::default();
@@ -432,7 +432,7 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
                     return None;
                 }
                 let plan = |(at_us, command)| wire::Plan { at_us: Big(at_us), command };
-                record.plans = sums(&times).zip(commands).map(plan).collect();
+                record.plans = running_sums(&times).zip(commands).map(plan).collect();
             }
             Section::Chapters(chapters) => {
                 let chapter = |Chapter { position, text, choices }| wire::Chapter {
@@ -463,12 +463,12 @@ fn into_record(layout: Layout) -> Option<wire::Scenario> {
 /// # Panics
 /// Never: every record has a binary form.
 pub fn pack(record: wire::Scenario) -> Vec<u8> {
-    let plain = postcard::to_allocvec(&out(record)).expect("every record has a binary form");
+    let plain = postcard::to_allocvec(&into_layout(record)).expect("every record has a binary form");
     compress(plain)
 }
 
 pub(super) fn compress(plain: Vec<u8>) -> Vec<u8> {
-    let deflated = compress_to_vec(&plain, STRENGTH);
+    let deflated = compress_to_vec(&plain, DEFLATE_LEVEL);
     let (how, bytes) = if deflated.len() < plain.len() { (DEFLATED, deflated) } else { (PLAIN, plain) };
     let mut all = vec![how];
     all.extend(bytes);
@@ -476,32 +476,33 @@ pub(super) fn compress(plain: Vec<u8>) -> Vec<u8> {
 }
 
 /// Decodes a payload. The scenario is not validated.
-pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, Unreadable> {
+pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, PayloadError> {
     let plain = &decompress(bytes)?;
-    let ((format, behaviour), _) = postcard::take_from_bytes::<(u16, u16)>(plain).map_err(|_| Unreadable::Senseless)?;
-    if !is_known(format, behaviour) {
-        return Err(Unreadable::Unknown);
+    let ((format, behaviour), _) =
+        postcard::take_from_bytes::<(u16, u16)>(plain).map_err(|_| PayloadError::Senseless)?;
+    if !is_supported_version(format, behaviour) {
+        return Err(PayloadError::Unknown);
     }
-    parse(plain).or_else(|| parse(&upgrade_link::<Protocol, Section>(plain)?)).ok_or(Unreadable::Senseless)
+    parse(plain).or_else(|| parse(&upgrade_link::<Protocol, Section>(plain)?)).ok_or(PayloadError::Senseless)
 }
 
 fn parse(plain: &[u8]) -> Option<wire::Scenario> {
     let (layout, _) = postcard::take_from_bytes::<Layout>(plain).ok().filter(|(_, rest)| rest.is_empty())?;
-    into_record(layout)
+    into_scenario(layout)
 }
 
-pub(super) fn decompress(bytes: &[u8]) -> Result<Vec<u8>, Unreadable> {
-    let (&how, body) = bytes.split_first().ok_or(Unreadable::Senseless)?;
+pub(super) fn decompress(bytes: &[u8]) -> Result<Vec<u8>, PayloadError> {
+    let (&how, body) = bytes.split_first().ok_or(PayloadError::Senseless)?;
     let plain = match how {
         PLAIN => body.to_vec(),
         DEFLATED => decompress_to_vec_with_limit(body, UNPACKED_MAX).map_err(|error| match error.status {
-            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => Unreadable::TooMuch,
-            _ => Unreadable::Senseless,
+            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => PayloadError::TooMuch,
+            _ => PayloadError::Senseless,
         })?,
-        _ => return Err(Unreadable::Unknown),
+        _ => return Err(PayloadError::Unknown),
     };
     if plain.len() > UNPACKED_MAX {
-        return Err(Unreadable::TooMuch);
+        return Err(PayloadError::TooMuch);
     }
     Ok(plain)
 }

@@ -24,13 +24,14 @@ mod released_commands;
 mod schema;
 mod wire;
 
+pub use crate::compat::v1::*;
 pub(crate) use bundle::DocumentKind;
 pub(super) use bundle::{Bundle, first_run};
 #[doc(hidden)]
 pub use convert::disk_out;
-pub use convert::shown;
-pub(super) use convert::{action_in, action_out, into_run, out};
-pub(super) use layout::{UNPACKED_MAX, Unreadable, pack, unpack};
+pub use convert::display_number;
+pub(super) use convert::{action_in, action_out, into_run, run_out};
+pub(super) use layout::{PayloadError, UNPACKED_MAX, pack, unpack};
 pub(super) use preview::upgrade_file;
 pub use released::{Classic, Protocol, Scenario};
 pub use released_commands::{Command, Placed, Plan};

@@ -40,7 +40,7 @@ fn without_default_votes(state: &State) -> State {
 pub(super) fn refutation(typed: &State) -> Option<Finding> {
     check(typed, true).first()?;
     let mut state = without_default_votes(typed);
-    let leaders = state.those(|node| node.role == Role::Leader && !node.has_term);
+    let leaders = state.nodes_where(|node| node.role == Role::Leader && !node.has_term);
     let end = highest_term(&state) + leaders.len() + 1;
     for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
         node.term = end;

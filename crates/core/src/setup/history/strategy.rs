@@ -72,7 +72,7 @@ impl Strategy<'_> {
     }
 
     fn act(&mut self, command: Command) -> Option<()> {
-        (self.run.apply(command) && BUDGET.has_room_after(self.sim().steps())).then_some(())
+        (self.run.apply(command) && BUDGET.allows_more_after(self.sim().steps())).then_some(())
     }
 
     fn restart(&mut self, replica: ReplicaId) -> Option<()> {
@@ -108,7 +108,8 @@ impl Strategy<'_> {
 
     /// Runs until no message is in flight. `is_open` selects the links that may deliver.
     fn settle(&mut self, term: &Term<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
-        while self.sim().flights().any(|(_, flight)| flight.held.is_none()) && BUDGET.has_room_after(self.sim().steps())
+        while self.sim().flights().any(|(_, flight)| flight.held.is_none())
+            && BUDGET.allows_more_after(self.sim().steps())
         {
             let event = self.sim().next_event()?.name;
             let EventName::Delivery { from, to, number, is_copy } = event else {

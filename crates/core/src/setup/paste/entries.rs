@@ -1,7 +1,7 @@
 //! Proposes meanings for the remaining numbers of a log. The order within pairs is left to `numbers`.
 
 use super::answers::Meaning;
-use super::token::{Kind, Token, Tokens, after, glued_at, mark_at, mark_rest, number_at, outer, word_at};
+use super::token::{Kind, Token, Tokens, adjacent_at, after, mark_at, mark_rest, number_at, outer, word_at};
 use super::words::Word;
 use crate::setup::table::Column;
 
@@ -27,7 +27,7 @@ impl Notation {
             number_at(tokens, at)
                 && mark_at(tokens, at + 1, mark)
                 && number_at(tokens, at + 2)
-                && glued_at(tokens, at + 2)
+                && adjacent_at(tokens, at + 2)
         };
         let mut lists = Vec::new();
         for (at, token) in tokens.iter().enumerate() {
@@ -56,7 +56,7 @@ impl Notation {
     /// Splits a log at spaces and separators. Each separator is a phrase of its own.
     fn phrases(self, tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
         let is_break = |at: usize| {
-            let is_inside = self.has_comma_pairs && tokens[at].is_mark(",") && glued_at(tokens, at + 1);
+            let is_inside = self.has_comma_pairs && tokens[at].is_mark(",") && adjacent_at(tokens, at + 1);
             tokens[at].is_separator() && !is_inside || tokens[at].is_mark("…")
         };
         let joins = |at: usize| {
@@ -117,7 +117,7 @@ impl Notation {
     /// Marks the entries in the text after a name, or in a cell.
     pub fn mark_log(self, mut tokens: Tokens<'_>) {
         let starts_comment = |&at: &usize| {
-            tokens[at].is_mark("#%") && !(number_at(tokens, at + 1) && glued_at(tokens, at + 1))
+            tokens[at].is_mark("#%") && !(number_at(tokens, at + 1) && adjacent_at(tokens, at + 1))
                 || tokens[at].is_mark("←") && at > 0 && word_at(tokens, at - 1).is_none()
         };
         let end = outer(tokens).find(starts_comment).unwrap_or(tokens.len());

@@ -1,7 +1,7 @@
 //! Proposes meanings for the values that a word introduces, as in `(leader, term 3) commitIndex=2 x←3`.
 
 use super::answers::Meaning;
-use super::token::{Kind, Token, Tokens, after, glued_at, mark_at, mark_rest, number_at, word_at};
+use super::token::{Kind, Token, Tokens, adjacent_at, after, mark_at, mark_rest, number_at, word_at};
 use super::words::Word;
 use crate::setup::table::{Column, Role};
 
@@ -45,7 +45,7 @@ fn mark_value(tokens: Tokens<'_>, meaning: Meaning, is_first: bool) {
             rest[2].mark(Meaning::RangeEnd);
             (1, meaning)
         }
-        Kind::Number if mark_at(rest, 1, ".-") && glued_at(rest, 2) && number_at(rest, 2) => (3, meaning),
+        Kind::Number if mark_at(rest, 1, ".-") && adjacent_at(rest, 2) && number_at(rest, 2) => (3, meaning),
         Kind::Word(Word::Node) if is_vote => (after(rest, 1), meaning),
         Kind::Number | Kind::Mark('-' | '_') | Kind::Word(Word::Empty | Word::Entry | Word::Invalid) => (1, meaning),
         Kind::Word(word) if is_vote && word.key().is_none() && word != Word::Log => (1, meaning),
@@ -63,8 +63,8 @@ fn command_length(tokens: Tokens<'_>, is_first: bool) -> usize {
         let continues = |it: &&Token<'_>| is_first || !it.is_separator() || it.depth > tokens[0].depth;
         tokens.iter().take_while(is_inside).take_while(continues).count()
     } else if (mark_at(tokens, 1, "←=") || is_letter(0) && mark_at(tokens, 1, "→")) && !mark_at(tokens, 2, "[{") {
-        after(tokens, if mark_at(tokens, 3, "+-") && glued_at(tokens, 3) { 4 } else { 2 })
-    } else if mark_at(tokens, 1, "(") && glued_at(tokens, 1) && is_letter(2) && !mark_at(tokens, 3, "=:") {
+        after(tokens, if mark_at(tokens, 3, "+-") && adjacent_at(tokens, 3) { 4 } else { 2 })
+    } else if mark_at(tokens, 1, "(") && adjacent_at(tokens, 1) && is_letter(2) && !mark_at(tokens, 3, "=:") {
         after(tokens, 1)
     } else if is_letter(1) && number_at(tokens, 2) || tokens[0].is(Word::Other) && mark_at(tokens, 1, ":") {
         if list_length(&tokens[2..]) > 1 || mark_at(tokens, 2, "[{") { 0 } else { after(tokens, 2) }

@@ -1,7 +1,7 @@
 //! Proposes the name at the start of a line or a cell.
 
 use super::answers::Meaning;
-use super::token::{Kind, Token, Tokens, after, glued_at, has_word, mark_at, mark_rest, number_at, word_at};
+use super::token::{Kind, Token, Tokens, adjacent_at, after, has_word, mark_at, mark_rest, number_at, word_at};
 use super::words::Word;
 
 /// Longer labels are sentences, whose exact end does not matter.
@@ -27,10 +27,10 @@ pub struct Label {
 
 /// The position of a label's colon, if only a remark precedes it. In `1:1 1:2`, colons join pairs instead.
 fn colon(tokens: Tokens<'_>, at: usize) -> Option<usize> {
-    let is_remark = mark_at(tokens, at, "([") && (!number_at(tokens, at + 1) || glued_at(tokens, after(tokens, at)));
+    let is_remark = mark_at(tokens, at, "([") && (!number_at(tokens, at + 1) || adjacent_at(tokens, after(tokens, at)));
     let at = if is_remark { after(tokens, at) } else { at };
     let is_only = || tokens.len() > at + 2 && !tokens[at + 1..].iter().any(|it| it.is_mark(":←"));
-    let joins = || at > 0 && number_at(tokens, at - 1) && glued_at(tokens, at + 1) && number_at(tokens, at + 1);
+    let joins = || at > 0 && number_at(tokens, at - 1) && adjacent_at(tokens, at + 1) && number_at(tokens, at + 1);
     (mark_at(tokens, at, ":=") && (!joins() || at > 1 && tokens[at - 2].is(Word::Node) || is_only())).then_some(at)
 }
 
@@ -39,7 +39,7 @@ fn continues(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
     let (previous, has_colon) = (word_at(tokens, at.wrapping_sub(1)), || colon(tokens, at + 1).is_some());
     let is_identifier = |at: usize| matches!(word_at(tokens, at), Some(Word::Identifier(_)));
     match tokens[at].kind {
-        Kind::Word(Word::Entry) => at == 0 && has_colon() && !glued_at(tokens, 2),
+        Kind::Word(Word::Entry) => at == 0 && has_colon() && !adjacent_at(tokens, 2),
         Kind::Word(Word::Letter(_) | Word::Other) => {
             let is_variable = at > 0 && !matches!(previous, Some(Word::Node | Word::Role(_) | Word::Log));
             let assigns = mark_at(tokens, at + 1, "←") || is_variable && mark_at(tokens, at + 1, "=");
@@ -52,7 +52,7 @@ fn continues(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
         Kind::Word(word) => word.key().is_none(),
         Kind::Number if at == 0 => is_numbered,
         Kind::Number => match previous {
-            _ if glued_at(tokens, at) => true,
+            _ if adjacent_at(tokens, at) => true,
             Some(Word::Node) => true,
             None | Some(Word::Identifier(_) | Word::Filler) => false,
             Some(Word::Log) if tokens[at - 1].text.eq_ignore_ascii_case("entry") => false,
@@ -67,12 +67,12 @@ fn continues(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
         }
         // "host:8001: 1 1"
         Kind::Mark(':') => {
-            glued_at(tokens, at + 1)
+            adjacent_at(tokens, at + 1)
                 && number_at(tokens, at + 1)
                 && mark_at(tokens, at + 2, ":")
-                && !glued_at(tokens, at + 3)
+                && !adjacent_at(tokens, at + 3)
         }
-        Kind::Mark(mark) => "-_./".contains(mark) && at > 0 && glued_at(tokens, at) && glued_at(tokens, at + 1),
+        Kind::Mark(mark) => "-_./".contains(mark) && at > 0 && adjacent_at(tokens, at) && adjacent_at(tokens, at + 1),
     }
 }
 
@@ -133,7 +133,7 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     let mut length = (0..tokens.len().min(LENGTH_MAX)).take_while(|&at| continues(tokens, at, is_numbered)).count();
     if length == 0 && !tokens.is_empty() && tokens[0].word().is_none() {
         // "1:", "1)", an address or a symbol.
-        let glued = 1 + (1..).take_while(|&at| glued_at(tokens, at) && !tokens[at].is_mark(":=()[")).count();
+        let glued = 1 + (1..).take_while(|&at| adjacent_at(tokens, at) && !tokens[at].is_mark(":=()[")).count();
         if mark_at(tokens, 1, ").") && tokens.get(2).is_some_and(|it| it.spaces > 0 && !it.is_mark("(")) {
             length = 1;
         } else if colon(tokens, glued).is_some()
@@ -145,7 +145,7 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     let (label, name) = (&tokens[..length], core(&tokens[..length]));
     let is_tuple = start > 0 && line[start - 1].is_mark("([") && mark_at(tokens, length, "=,");
     if name.is_empty() || is_tuple {
-        let end = usize::from(mark_at(line, 0, "-•*#>") && !glued_at(line, 1));
+        let end = usize::from(mark_at(line, 0, "-•*#>") && !adjacent_at(line, 1));
         return Label { form: Form::Absent, end, has_colon: false };
     }
     let closed = length + usize::from(mark_at(tokens, length, ")]>."));

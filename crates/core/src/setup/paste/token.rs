@@ -119,7 +119,7 @@ pub fn number_at(tokens: Tokens<'_>, at: usize) -> bool {
 }
 
 /// Whether there is a token at a position, without a space before it.
-pub fn glued_at(tokens: Tokens<'_>, at: usize) -> bool {
+pub fn adjacent_at(tokens: Tokens<'_>, at: usize) -> bool {
     tokens.get(at).is_some_and(|it| it.spaces == 0 && !it.is_separator())
 }
 

@@ -3,12 +3,12 @@
 mod challenge;
 
 use crate::prelude::*;
-use raftwerk::raft::{Form, TaskKind, Timer, TimerKind};
+use raftwerk::raft::{ExecutorMode, TaskKind, Timer, TimerKind};
 use raftwerk::sim::TraceEventKind;
 
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
 
-fn controllers(seed: u64, form: Form) -> Result<Script, String> {
+fn controllers(seed: u64, form: ExecutorMode) -> Result<Script, String> {
     let mut record = Script::controllers(seed, 0).session.base().at_start(seed);
     record.client.form = form;
     let mut run = Script::of(record);
@@ -57,7 +57,7 @@ fn task_count(run: &Script) -> u64 {
 
 // `Script::linger` would move the playhead, and both runs must receive their commands at the same times.
 fn play(seed: u64) -> Result<Played, String> {
-    let mut poll = controllers(seed, Form::OnePoll)?;
+    let mut poll = controllers(seed, ExecutorMode::OnePoll)?;
     let idle = poll.moment();
     claim(poll.nodes().all(|node| matches!(poll.tasks(node)[..], [(_, TaskKind::Poll)])), "each queue has one poll")?;
     send_record(&mut poll)?;
@@ -71,7 +71,7 @@ fn play(seed: u64) -> Result<Played, String> {
     await_commit(&mut poll)?;
     fail_over(&mut poll)?;
 
-    let mut events = controllers(seed, Form::SeparateEvents)?;
+    let mut events = controllers(seed, ExecutorMode::SeparateEvents)?;
     let resting = events.moment();
     send_record(&mut events)?;
     let fetch_timeout = TaskKind::Timer(Timer::new(TimerKind::Fetch));

@@ -84,7 +84,7 @@ impl ClassicReplica {
         } else if self.leader() != Some(leader_id) {
             self.become_follower(term, Some(leader_id), Cause::LeaderSpoke, cx);
         }
-        applied!(*self.options.stated(&rulebook::FOLLOW_LEADER), ["leaderId" = leader_id]);
+        applied!(*self.options.displayed_rule(&rulebook::FOLLOW_LEADER), ["leaderId" = leader_id]);
         if self.options.has_variant(Variant::ClearVoteOnAppend) && self.voted_for.take().is_some() {
             cx.persist();
         }
@@ -221,7 +221,7 @@ impl ClassicReplica {
         let new = leader_commit.min(limit).min(self.last_index());
         if new > self.commit_index {
             applied!(
-                *self.options.stated(&rulebook::FOLLOWER_COMMIT),
+                *self.options.displayed_rule(&rulebook::FOLLOWER_COMMIT),
                 ["leaderCommit" = leader_commit],
                 ["new" = new, "commitIndex" = self.commit_index]
             );

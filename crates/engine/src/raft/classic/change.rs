@@ -64,7 +64,7 @@ impl ClassicReplica {
         } else {
             Voters::new(configuration.with_a_vote())
         };
-        self.voters = self.options.electors(voters);
+        self.voters = self.options.with_election_quorum(voters);
         let own_id = ReplicaSet::only(self.id);
         self.receivers =
             configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
@@ -95,7 +95,7 @@ impl ClassicReplica {
         nodes: ReplicaSet,
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
-        self.check_leading();
+        self.check_is_leader();
         let Some(LeaderState { first_index, .. }) = self.leader_state() else {
             return Err(ChangeError::NotLeader.into());
         };

@@ -43,7 +43,11 @@ impl ClassicReplica {
 
         // Send RequestVote to the other voters, unless the candidate's own vote is a majority.
         if self.wins_alone() {
-            check_votes(self.options.stated(&rulebook::MAJORITY_VOTES), [tally.granted, tally.refused], self.voters);
+            check_votes(
+                self.options.displayed_rule(&rulebook::MAJORITY_VOTES),
+                [tally.granted, tally.refused],
+                self.voters,
+            );
             self.become_leader(Cause::OnlyServer, cx);
         } else {
             self.request_votes(Phase::Vote, self.current_term, cause, cx);
@@ -164,7 +168,7 @@ impl ClassicReplica {
             tally.refused.insert(from);
         }
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
-        let has_won = check_votes(self.options.stated(rule), [tally.granted, tally.refused], voters);
+        let has_won = check_votes(self.options.displayed_rule(rule), [tally.granted, tally.refused], voters);
         let votes = tally.granted.intersection(voters.all()).len();
         let needed = if has_won && voters.both().is_some() { votes } else { voters.needed_with(tally.granted) };
         cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(votes), need: saturating_u8(needed) });

@@ -36,7 +36,7 @@ impl<'a> LeaderState<'a> {
     }
 
     /// Whether every node in the leader's configuration is known to store the entry at `index`.
-    pub fn is_on_all(self, index: u64) -> bool {
+    pub fn is_stored_on_all(self, index: u64) -> bool {
         self.progress.iter().all(|(id, _)| self.match_index(id) >= index)
     }
 

@@ -8,7 +8,7 @@ use super::snapshot::LogPosition;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::projection::RoleKind;
 use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
-use crate::raft::request::Answer;
+use crate::raft::request::ClientResponse;
 use serde::Serialize;
 
 /// The reason for a role change.
@@ -261,7 +261,7 @@ pub enum Note {
     /// A read is waiting until this leader has committed an entry from its own term.
     ReadWaits,
     /// The node responded to a client.
-    Answered { answer: Answer },
+    Answered { answer: ClientResponse },
 }
 
 impl Note {

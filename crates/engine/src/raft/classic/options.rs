@@ -126,7 +126,7 @@ impl RuleOptions {
     }
 
     /// Returns `voters` with the quorum size that elects a leader, which by default is a majority.
-    pub(crate) const fn electors(self, voters: Voters) -> Voters {
+    pub(crate) const fn with_election_quorum(self, voters: Voters) -> Voters {
         match self.quorum {
             Some(quorum) => voters.with_quorum(quorum.election),
             None => voters,
@@ -136,7 +136,7 @@ impl RuleOptions {
     /// Returns `voters` with the quorum size that commits an entry or confirms a leader, which by default is a
     /// majority.
     #[inline]
-    pub(crate) const fn committers(self, voters: Voters) -> Voters {
+    pub(crate) const fn with_commit_quorum(self, voters: Voters) -> Voters {
         match self.quorum {
             Some(quorum) => voters.with_quorum(quorum.commit),
             None => voters,
@@ -146,7 +146,7 @@ impl RuleOptions {
     /// The rule to display where a replica applies `standard`. That is `standard` itself, unless a variant or separate
     /// quorum sizes replace it with a rule that has a different text.
     #[inline]
-    pub(crate) fn stated(self, standard: &'static ProtocolRule) -> &'static ProtocolRule {
+    pub(crate) fn displayed_rule(self, standard: &'static ProtocolRule) -> &'static ProtocolRule {
         if self.variants == 0 && self.quorum.is_none() {
             return standard;
         }

@@ -17,7 +17,7 @@ use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
-use crate::raft::request::{Answer, Ask};
+use crate::raft::request::{ClientResponse, StateMachineRequest};
 
 /// The duration of a lease: the minimum election timeout, shortened to allow for clock drift.
 fn lease_us(settings: &ClassicSettings) -> u64 {
@@ -27,22 +27,22 @@ fn lease_us(settings: &ClassicSettings) -> u64 {
 impl ClassicReplica {
     /// Handles a client request. `ticket` is the request's id, which the response repeats. The response may come in a
     /// later task.
-    pub(super) fn on_client_request(&mut self, ticket: u32, ask: Ask, cx: &mut Cx<'_>) {
+    pub(super) fn on_client_request(&mut self, ticket: u32, ask: StateMachineRequest, cx: &mut Cx<'_>) {
         let payload = match ask {
-            Ask::Read { key } if cx.settings.reads != Reads::Log => {
+            StateMachineRequest::Read { key } if cx.settings.reads != Reads::Log => {
                 self.on_read(ticket, key, cx);
                 return;
             }
-            Ask::Read { key } => Payload::Read { key },
-            Ask::Register => Payload::Register,
-            Ask::Add { session, number, key, by } => Payload::Add { session, number, key, by },
+            StateMachineRequest::Read { key } => Payload::Read { key },
+            StateMachineRequest::Register => Payload::Register,
+            StateMachineRequest::Add { session, number, key, by } => Payload::Add { session, number, key, by },
         };
-        if !self.check_leading() {
-            self.answer(ticket, Answer::NotLeader { leader: self.leader() }, cx);
+        if !self.check_is_leader() {
+            self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
             return;
         }
         if let Some(to) = self.blocking_transfer(|_| true) {
-            self.answer(ticket, Answer::Transferring { to }, cx);
+            self.answer(ticket, ClientResponse::Transferring { to }, cx);
             return;
         }
         let until = WaitCondition::Entry { index: self.last_index() + 1 };
@@ -50,11 +50,11 @@ impl ClassicReplica {
         self.append_commands([payload], cx);
     }
 
-    pub(super) fn answer(&self, ticket: u32, answer: Answer, cx: &mut Cx<'_>) {
+    pub(super) fn answer(&self, ticket: u32, answer: ClientResponse, cx: &mut Cx<'_>) {
         match answer {
-            Answer::Done { offset, .. } => applied!(rulebook::RESPOND, ["index" = offset]),
-            Answer::Expired => applied!(rulebook::SESSION_EXPIRED),
-            Answer::NotLeader { .. } | Answer::Transferring { .. } | Answer::Unknown => {}
+            ClientResponse::Done { offset, .. } => applied!(rulebook::RESPOND, ["index" = offset]),
+            ClientResponse::Expired => applied!(rulebook::SESSION_EXPIRED),
+            ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. } | ClientResponse::Unknown => {}
         }
         cx.note(Note::Answered { answer });
         cx.answer(ticket, answer);
@@ -63,7 +63,7 @@ impl ClassicReplica {
     fn on_read(&mut self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
         if cx.settings.reads == Reads::Local {
             applied!(rulebook::LOCAL_READ);
-            self.answer_read(ticket, key, cx);
+            self.respond_to_read(ticket, key, cx);
         } else if self.is_leader() {
             self.extensions.reads.push(Read { reader: Reader::Client { ticket, key }, index_and_round: None });
             self.serve_reads(cx);
@@ -76,12 +76,12 @@ impl ClassicReplica {
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
         } else {
-            self.answer(ticket, Answer::NotLeader { leader: None }, cx);
+            self.answer(ticket, ClientResponse::NotLeader { leader: None }, cx);
         }
     }
 
-    fn answer_read(&self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
-        let answer = Answer::Done { offset: self.listener.next_offset(), value: self.listener.value(key) };
+    fn respond_to_read(&self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
+        let answer = ClientResponse::Done { offset: self.listener.next_offset(), value: self.listener.value(key) };
         self.answer(ticket, answer, cx);
     }
 
@@ -90,7 +90,7 @@ impl ClassicReplica {
     }
 
     fn is_confirmed(&self, round: u32) -> bool {
-        self.committers().is_majority(self.confirming(round))
+        self.commit_quorum().is_majority(self.confirming(round))
     }
 
     /// Whether the leader holds a lease. A majority has then responded to a heartbeat so recently that those nodes
@@ -143,10 +143,10 @@ impl ClassicReplica {
             let (index, round) = *read.index_and_round.get_or_insert((self.commit_index, self.extensions.round + 1));
             let is_ready = has_lease && is_new
                 || check_quorum(
-                    self.options.stated(&rulebook::READ_QUORUM),
+                    self.options.displayed_rule(&rulebook::READ_QUORUM),
                     "confirmedBy",
                     self.confirming(round),
-                    self.committers(),
+                    self.commit_quorum(),
                 )
                 || !needs_round;
             if !is_ready {
@@ -182,7 +182,7 @@ impl ClassicReplica {
 
     fn wait_for_applied(&mut self, ticket: u32, index: u64, key: u16, cx: &mut Cx<'_>) {
         if self.listener.next_offset() >= index {
-            self.answer_read(ticket, key, cx);
+            self.respond_to_read(ticket, key, cx);
         } else {
             self.pending_requests.push(PendingRequest { ticket, until: WaitCondition::Applied { index, key } });
             cx.notify();
@@ -191,7 +191,7 @@ impl ClassicReplica {
 
     /// Handles a follower's request for a read index.
     pub(super) fn on_read_index(&mut self, from: ReplicaId, ticket: u32, cx: &mut Cx<'_>) {
-        if self.check_leading() {
+        if self.check_is_leader() {
             self.extensions.reads.push(Read { reader: Reader::Server { id: from, ticket }, index_and_round: None });
             self.serve_reads(cx);
         } else {
@@ -200,7 +200,7 @@ impl ClassicReplica {
     }
 
     /// Handles the response to ReadIndex. `index` is `None` if the responder is not the leader.
-    pub(super) fn on_read_index_answer(&mut self, ticket: u32, index: Option<u64>, cx: &mut Cx<'_>) {
+    pub(super) fn on_read_index_response(&mut self, ticket: u32, index: Option<u64>, cx: &mut Cx<'_>) {
         let is_match = |request: &PendingRequest| {
             request.ticket == ticket && matches!(request.until, WaitCondition::ReadIndex { .. })
         };
@@ -213,26 +213,26 @@ impl ClassicReplica {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
             None => {
                 applied!(rulebook::ABORT_REQUESTS);
-                self.answer(ticket, Answer::NotLeader { leader: None }, cx);
+                self.answer(ticket, ClientResponse::NotLeader { leader: None }, cx);
             }
         }
     }
 
     /// Responds to the requests that were waiting for the entry that has just been applied.
-    pub(super) fn answer_applied(&mut self, applied: Applied, cx: &mut Cx<'_>) {
+    pub(super) fn respond_to_applied(&mut self, applied: Applied, cx: &mut Cx<'_>) {
         let last_applied = self.listener.next_offset();
         let pending = std::mem::take(&mut self.pending_requests);
         for request in pending {
             match request.until {
                 WaitCondition::Entry { index } if index == last_applied => {
                     let answer = match applied {
-                        Applied::Value(value) => Answer::Done { offset: index, value },
-                        Applied::Expired => Answer::Expired,
+                        Applied::Value(value) => ClientResponse::Done { offset: index, value },
+                        Applied::Expired => ClientResponse::Expired,
                     };
                     self.answer(request.ticket, answer, cx);
                 }
                 WaitCondition::Applied { index, key } if index <= last_applied => {
-                    self.answer_read(request.ticket, key, cx);
+                    self.respond_to_read(request.ticket, key, cx);
                 }
                 _ => self.pending_requests.push(request),
             }
@@ -249,7 +249,9 @@ impl ClassicReplica {
         }
         for read in reads {
             match read.reader {
-                Reader::Client { ticket, .. } => self.answer(ticket, Answer::NotLeader { leader: self.leader() }, cx),
+                Reader::Client { ticket, .. } => {
+                    self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx)
+                }
                 Reader::Server { id, ticket } => {
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: None });
                 }
@@ -258,9 +260,9 @@ impl ClassicReplica {
         let pending = std::mem::take(&mut self.pending_requests);
         for request in pending {
             match request.until {
-                WaitCondition::Entry { .. } => self.answer(request.ticket, Answer::Unknown, cx),
+                WaitCondition::Entry { .. } => self.answer(request.ticket, ClientResponse::Unknown, cx),
                 WaitCondition::ReadIndex { .. } => {
-                    self.answer(request.ticket, Answer::NotLeader { leader: self.leader() }, cx);
+                    self.answer(request.ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
                 }
                 WaitCondition::Applied { .. } => self.pending_requests.push(request),
             }

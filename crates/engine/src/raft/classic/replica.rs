@@ -210,12 +210,12 @@ impl ClassicReplica {
     }
 
     /// The voters, with the quorum that commits an entry or confirms a leader.
-    pub(super) const fn committers(&self) -> Voters {
-        self.options.committers(self.voters)
+    pub(super) const fn commit_quorum(&self) -> Voters {
+        self.options.with_commit_quorum(self.voters)
     }
 
     /// Checks that this node is the leader, before it handles a request that only a leader accepts.
-    pub(super) fn check_leading(&self) -> bool {
+    pub(super) fn check_is_leader(&self) -> bool {
         let state = match self.role {
             Role::Follower { .. } => "follower",
             Role::PreCandidate(_) => "pre-candidate",
@@ -227,7 +227,12 @@ impl ClassicReplica {
 
     /// Whether this node is the leader, or has heard from one within the minimum election timeout. If the candidate is
     /// that leader, it has since restarted or stepped down, so the contact does not count.
-    pub(super) fn hears_another_leader(&self, candidate: ReplicaId, settings: &ClassicSettings, now_us: u64) -> bool {
+    pub(super) fn has_recent_leader_contact(
+        &self,
+        candidate: ReplicaId,
+        settings: &ClassicSettings,
+        now_us: u64,
+    ) -> bool {
         let window_us = u64::from(settings.election_min_ms) * MICROS_PER_MILLI;
         self.leader() != Some(candidate)
             && (self.is_leader()
@@ -251,7 +256,7 @@ impl ClassicReplica {
     /// Starts the CheckQuorum timer, unless the leader is a quorum by itself.
     pub(super) fn ensure_quorum_timer(&mut self, cx: &mut Cx<'_>) {
         let is_armed = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
-        if cx.settings.rules.check_quorum && !is_armed && !self.committers().is_majority(ReplicaSet::only(self.id)) {
+        if cx.settings.rules.check_quorum && !is_armed && !self.commit_quorum().is_majority(ReplicaSet::only(self.id)) {
             self.arm_check_quorum(cx);
         }
     }
@@ -273,7 +278,10 @@ impl ClassicReplica {
 
     /// Adopts a higher term from a message. The vote is cleared, and the election timer keeps running.
     fn adopt_term(&mut self, term: u32, cx: &mut Cx<'_>) {
-        applied!(*self.options.stated(&rulebook::HIGHER_TERM), ["term" = term, "currentTerm" = self.current_term]);
+        applied!(
+            *self.options.displayed_rule(&rulebook::HIGHER_TERM),
+            ["term" = term, "currentTerm" = self.current_term]
+        );
         self.enter_term(term, self.voted_for.filter(|_| self.options.has_variant(Variant::KeepVoteAcrossTerms)), cx);
         if self.options.has_variant(Variant::ResetOnHigherTerm) {
             self.reset_election_timer(cx);
@@ -281,7 +289,7 @@ impl ClassicReplica {
     }
 
     /// The part of its state that survives a crash: currentTerm, votedFor and the log.
-    fn persisted(mut self) -> Disk {
+    fn into_disk(mut self) -> Disk {
         let options = self.options;
         let uses = |variant| options.has_variant(variant);
         if uses(Variant::VolatileLog) {
@@ -337,10 +345,10 @@ impl ClassicReplica {
     }
 
     fn check_quorum(&mut self, cx: &mut Cx<'_>) -> bool {
-        let (voters, need) = (self.committers(), saturating_u8(self.committers().majority()));
+        let (voters, need) = (self.commit_quorum(), saturating_u8(self.commit_quorum().majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
         let have = saturating_u8(heard.len());
-        if !check_quorum(self.options.stated(&rulebook::CHECK_QUORUM), "heardFrom", *heard, voters) {
+        if !check_quorum(self.options.displayed_rule(&rulebook::CHECK_QUORUM), "heardFrom", *heard, voters) {
             self.become_follower(self.current_term, None, Cause::QuorumLost, cx);
             return true;
         }
@@ -393,7 +401,7 @@ impl Replica for ClassicReplica {
             replica.listener.load(snapshot_index, &snapshot.map, &snapshot.sessions);
         }
         applied!(
-            *replica.options.stated(&rulebook::RESTART),
+            *replica.options.displayed_rule(&rulebook::RESTART),
             ["currentTerm" = replica.current_term],
             ["votedFor" = replica.voted_for],
             ["commitIndex" = replica.commit_index]
@@ -470,7 +478,7 @@ impl Replica for ClassicReplica {
                 }
             }
             ClassicMessage::ReadIndex { ticket } => self.on_read_index(from, ticket, cx),
-            ClassicMessage::ReadIndexAnswer { ticket, index } => self.on_read_index_answer(ticket, index, cx),
+            ClassicMessage::ReadIndexAnswer { ticket, index } => self.on_read_index_response(ticket, index, cx),
         }
     }
 
@@ -488,7 +496,7 @@ impl Replica for ClassicReplica {
         {
             let applied = self.listener.apply(entry, rules);
             if !self.pending_requests.is_empty() {
-                self.answer_applied(applied, cx);
+                self.respond_to_applied(applied, cx);
             }
             if every > 0 && self.listener.next_offset() - self.snapshot_index() >= every {
                 // This cannot fail, because entries have been applied since the last snapshot.
@@ -520,7 +528,7 @@ impl Replica for ClassicReplica {
                 if epoch > self.current_term {
                     return Err(AppendError::Ahead { epoch }.into());
                 }
-                if !self.check_leading() {
+                if !self.check_is_leader() {
                     return Err(AppendError::NotLeader { epoch }.into());
                 }
                 if epoch < self.current_term {
@@ -576,7 +584,7 @@ impl Replica for ClassicReplica {
             self.log.truncate(last.max(self.log.start().end_offset));
             self.members.truncate(last);
         }
-        self.persisted()
+        self.into_disk()
     }
 
     fn status(&self) -> Status {
@@ -665,7 +673,7 @@ impl Replica for ClassicReplica {
 
     fn loyal_to(&self, settings: &ClassicSettings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId> {
         let has_rule = settings.rules.pre_vote || settings.rules.check_quorum;
-        self.leader().filter(|_| has_rule && self.hears_another_leader(candidate, settings, now_us))
+        self.leader().filter(|_| has_rule && self.has_recent_leader_contact(candidate, settings, now_us))
     }
 
     fn encode(&self, out: &mut Encoder) {

@@ -23,10 +23,10 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::Payload;
-use crate::raft::voters::reached_by;
+use crate::raft::voters::quorum_value;
 
 /// With pipelining, the most unacknowledged AppendEntries with entries per follower.
-const WINDOW: u64 = 16;
+const IN_FLIGHT_REQUESTS_MAX: u64 = 16;
 
 /// A response to an AppendEntries that failed the consistency check.
 #[derive(Clone, Copy)]
@@ -135,7 +135,7 @@ impl ClassicReplica {
         let next_index = progress.next.max(match_index + 1);
         (progress.matched, progress.next) = (match_index, next_index);
         applied!(
-            *options.stated(&rulebook::MATCH_INDEX),
+            *options.displayed_rule(&rulebook::MATCH_INDEX),
             ["follower" = follower],
             ["matchIndex" = match_index],
             ["nextIndex" = next_index]
@@ -158,7 +158,7 @@ impl ClassicReplica {
 
         let next_index = prev_log_index + 1;
         applied!(
-            *self.options.stated(&rulebook::NEXT_INDEX),
+            *self.options.displayed_rule(&rulebook::NEXT_INDEX),
             ["follower" = follower],
             ["new" = next_index, "nextIndex" = progress.next]
         );
@@ -171,7 +171,7 @@ impl ClassicReplica {
     pub(super) fn advance_commit(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state().filter(|_| self.commit_index < self.last_index()) else { return };
         let index = self.majority_match_index(leader);
-        let rule = self.options.stated(&rulebook::MAJORITY_MATCH);
+        let rule = self.options.displayed_rule(&rulebook::MAJORITY_MATCH);
         if !check!(*rule, index > self.commit_index, ["N" = index, "commitIndex" = self.commit_index]) {
             return;
         }
@@ -190,12 +190,12 @@ impl ClassicReplica {
 
     fn majority_match_index(&self, leader: LeaderState<'_>) -> u64 {
         if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
-            return self.committers().agreed(|id| leader.match_index(id));
+            return self.commit_quorum().agreed(|id| leader.match_index(id));
         }
         // The rule is disabled, so a leader that has removed itself wrongly counts its own copy as that of a voter.
         let mut indexes: Vec<u64> =
             self.voters.all().iter().chain([self.id]).map(|id| leader.match_index(id)).collect();
-        reached_by(self.voters.majority(), &mut indexes)
+        quorum_value(self.voters.majority(), &mut indexes)
     }
 
     /// Whether an entry may be committed by counting its replicas.
@@ -215,7 +215,7 @@ impl ClassicReplica {
         let commits = self.options.has_variant(Variant::CommitIfOnAll)
             && index + 1 == leader.first_index
             && configuration_index <= self.commit_index
-            && leader.is_on_all(index);
+            && leader.is_stored_on_all(index);
         if commits {
             applied!(*Variant::CommitIfOnAll.rule(), ["N" = index]);
         }
@@ -246,7 +246,7 @@ impl ClassicReplica {
     fn can_send_entries(&self, follower: ReplicaId, settings: &ClassicSettings) -> bool {
         let Some(progress) = self.leader_state().and_then(|leader| leader.progress(follower)) else { return false };
         let Progress { next: next_index, matched: match_index, is_waiting, .. } = *progress;
-        let window = WINDOW * u64::from(settings.batch);
+        let window = IN_FLIGHT_REQUESTS_MAX * u64::from(settings.batch);
         next_index <= self.last_index().min(self.sync_limit.end)
             && progress.sending.is_none()
             && if is_pipelined(progress, self.options) { next_index - match_index <= window } else { !is_waiting }
@@ -261,7 +261,7 @@ impl ClassicReplica {
             return false;
         }
         let Role::Leader { progress, heard, .. } = &mut self.role else {
-            self.check_leading();
+            self.check_is_leader();
             cx.note(Note::Late { from: follower });
             return false;
         };

@@ -69,7 +69,7 @@ impl ClassicReplica {
         let elapsed_name = if is_restart { "sinceRestartMs" } else { "sinceContactMs" };
         check!(
             *rule,
-            !self.hears_another_leader(candidate, cx.settings, cx.now_us),
+            !self.has_recent_leader_contact(candidate, cx.settings, cx.now_us),
             ["leaderId" = self.leader()],
             ["candidateId" = candidate],
             [elapsed_name = elapsed_ms],
@@ -96,7 +96,7 @@ impl ClassicReplica {
             last_log >= own
         };
         check!(
-            *self.options.stated(&rulebook::UP_TO_DATE),
+            *self.options.displayed_rule(&rulebook::UP_TO_DATE),
             is_up_to_date,
             ["lastLogTerm" = last_log.term, "own" = own.term],
             ["lastLogIndex" = last_log.index, "own" = own.index]
@@ -110,7 +110,7 @@ impl ClassicReplica {
             self.is_vote_unsaved = !self.options.enforces(Rule::VoteOnDisk);
             cx.persist();
         }
-        applied!(*self.options.stated(&rulebook::GRANT_VOTE), ["votedFor" = self.voted_for]);
+        applied!(*self.options.displayed_rule(&rulebook::GRANT_VOTE), ["votedFor" = self.voted_for]);
         if !self.options.has_variant(Variant::NoResetOnVote) && !self.is_leader() {
             self.reset_election_timer(cx);
         }

@@ -37,7 +37,7 @@ use std::collections::VecDeque;
 
 /// The executor mode, which determines how a client's work is divided into tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Form {
+pub enum ExecutorMode {
     /// Each message, timer, state poll and listener update is a separate task.
     #[default]
     SeparateEvents,
@@ -49,7 +49,7 @@ pub enum Form {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClientSettings {
     /// The executor mode.
-    pub form: Form,
+    pub form: ExecutorMode,
     /// With separate events, the state is polled before a message if the last state poll is older than this.
     pub poll_state_max_age_ms: u32,
 }
@@ -130,7 +130,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             forced_timers: Vec::new(),
             must_notify: false,
         };
-        if settings.form == Form::SeparateEvents {
+        if settings.form == ExecutorMode::SeparateEvents {
             client.schedule_effects(env);
         }
         client

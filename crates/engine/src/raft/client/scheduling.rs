@@ -10,7 +10,7 @@
 //!
 //! A comment that starts with the name of a mode applies only to that mode.
 
-use super::{Environment, Form, RaftClient};
+use super::{Environment, ExecutorMode, RaftClient};
 use crate::executor::{EventExecutor, MICROS_PER_MILLI, NEVER, Rejected, TaskId};
 use crate::raft::clock::LocalClock;
 use crate::raft::either::AnyMessage;
@@ -25,8 +25,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     #[inline]
     pub fn queue_poll(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            Form::SeparateEvents => self.queue_poll_state(env),
-            Form::OnePoll => self.poll_at(self.executor.now_us(), env),
+            ExecutorMode::SeparateEvents => self.queue_poll_state(env),
+            ExecutorMode::OnePoll => self.poll_at(self.executor.now_us(), env),
         }
     }
 
@@ -34,14 +34,14 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     #[inline]
     pub fn receive(&mut self, from: ReplicaId, message: AnyMessage, env: &mut Environment<'_>) {
         match self.settings.form {
-            Form::SeparateEvents => {
-                if !self.is_fresh() {
+            ExecutorMode::SeparateEvents => {
+                if !self.has_recent_poll() {
                     self.queue_poll_state(env);
                 }
                 let submitted = self.executor.submit(Task::Message(from, message));
                 fault_if_full(submitted, env);
             }
-            Form::OnePoll => {
+            ExecutorMode::OnePoll => {
                 self.inbox.push_back((from, message));
                 self.poll_at(self.executor.now_us(), env);
             }
@@ -61,14 +61,14 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     #[inline]
     pub fn hurry(&mut self, timer: Timer, env: &mut Environment<'_>) {
         match self.settings.form {
-            Form::SeparateEvents => {
+            ExecutorMode::SeparateEvents => {
                 if let Some(task) = self.timer_tasks[timer.index()].take() {
                     self.executor.cancel(task);
                     let submitted = self.executor.submit(Task::Timer(timer));
                     self.timer_tasks[timer.index()] = fault_if_full(submitted, env);
                 }
             }
-            Form::OnePoll => {
+            ExecutorMode::OnePoll => {
                 self.forced_timers.push(timer);
                 self.poll_at(self.executor.now_us(), env);
             }
@@ -97,11 +97,11 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     fn reschedule_timers(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
             // A timer whose task was dropped by an injected fault (see `lose`) is not rescheduled.
-            Form::SeparateEvents => {
+            ExecutorMode::SeparateEvents => {
                 let armed = self.replica.timers().armed().map(|(timer, _)| timer);
                 env.effects.timers.extend(armed.filter(|timer| self.timer_tasks[timer.index()].is_some()));
             }
-            Form::OnePoll => {
+            ExecutorMode::OnePoll => {
                 // Keep a poll that is due already: it may be there for queued messages, not only for timers.
                 let now_us = self.executor.now_us();
                 let is_busy = !self.inbox.is_empty()
@@ -125,13 +125,13 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         if !self.executor.cancel(id) {
             return false;
         }
-        self.forget(id.number);
+        self.clear_task_handle(id.number);
         true
     }
 
     /// Clears the client's handle to a task that was dequeued or cancelled.
     #[inline]
-    pub(super) fn forget(&mut self, number: u64) {
+    pub(super) fn clear_task_handle(&mut self, number: u64) {
         if self.poll.is_some_and(|(task, _)| task.number == number) {
             self.poll = None;
         }
@@ -220,7 +220,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
 
     /// Separate events: whether the last state poll is recent enough to handle a message without another.
     #[inline]
-    pub(super) fn is_fresh(&self) -> bool {
+    pub(super) fn has_recent_poll(&self) -> bool {
         let now_us = self.clock.local_us(self.executor.now_us());
         let max_age_us = u64::from(self.settings.poll_state_max_age_ms) * MICROS_PER_MILLI;
         self.polled_at_us.is_some_and(|at_us| now_us.saturating_sub(at_us) <= max_age_us)
@@ -257,8 +257,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     #[inline]
     pub(super) fn schedule_effects(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            Form::SeparateEvents => self.schedule_separate(env),
-            Form::OnePoll => {
+            ExecutorMode::SeparateEvents => self.schedule_separate(env),
+            ExecutorMode::OnePoll => {
                 env.effects.timers.clear();
                 self.must_notify |= std::mem::take(&mut env.effects.notify);
                 let at_us = self.replica.timers().first_deadline_us();

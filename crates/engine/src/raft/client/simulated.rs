@@ -6,7 +6,7 @@
 //!
 //! The [parent module](super) explains state polls and the two modes, separate events and one poll event.
 
-use super::{Environment, Form, RaftClient};
+use super::{Environment, ExecutorMode, RaftClient};
 use crate::executor::{DequeuedTask, EventExecutor, MockEventExecutor, MockTime, Outcome};
 use crate::raft::digest::Encoder;
 use crate::raft::either::AnyMessage;
@@ -37,8 +37,8 @@ impl RaftClient<MockEventExecutor<Task>> {
     #[inline]
     pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
         let has_task = |timer: Timer| match self.settings.form {
-            Form::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
-            Form::OnePoll => self.poll.is_some(),
+            ExecutorMode::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
+            ExecutorMode::OnePoll => self.poll.is_some(),
         };
         self.replica.timers().armed().filter(move |(timer, _)| has_task(*timer))
     }
@@ -96,7 +96,7 @@ impl RaftClient<MockEventExecutor<Task>> {
     pub fn take(&mut self, number: u64, time: &MockTime) -> Option<DequeuedTask<Task>> {
         let id = self.executor.find(number)?;
         let dequeued = self.executor.take(id, time)?;
-        self.forget(number);
+        self.clear_task_handle(number);
         Some(dequeued)
     }
 
@@ -117,15 +117,15 @@ impl RaftClient<MockEventExecutor<Task>> {
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         self.executor.see(time);
         let is_busy = self.poll_state.is_some() || self.executor.next_due_us() <= self.executor.now_us();
-        if is_busy || self.settings.form != Form::SeparateEvents {
+        if is_busy || self.settings.form != ExecutorMode::SeparateEvents {
             return None;
         }
-        let polls_first = !self.is_fresh();
+        let polls_first = !self.has_recent_poll();
         Some((polls_first, self.executor.reserve(1 + u64::from(polls_first))?))
     }
 
     /// Whether a message was handled, and the state poll that must follow it has not run yet.
-    pub(crate) const fn owes_poll(&self) -> bool {
+    pub(crate) const fn needs_state_poll(&self) -> bool {
         self.needs_poll
     }
 

@@ -26,7 +26,7 @@ impl KRaftReplica {
         count: u8,
         cx: &mut Cx<'_>,
     ) -> Result<u64, AppendError> {
-        self.check_leading(i32::try_from(epoch).unwrap_or(i32::MAX));
+        self.check_is_leader(i32::try_from(epoch).unwrap_or(i32::MAX));
         let Role::Leader { is_first_record_due, .. } = &self.role else {
             return Err(AppendError::NotLeader { epoch });
         };

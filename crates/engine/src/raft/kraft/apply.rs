@@ -21,7 +21,7 @@ impl KRaftReplica {
             if let Some(snapshot) = self.snapshots.last().filter(|latest| latest.id.end_offset <= high_watermark) {
                 self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
             }
-            self.listener.feed(&self.log, high_watermark);
+            self.listener.apply_committed(&self.log, high_watermark);
             let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
             let every = u64::from(cx.settings.snapshot_every);
             if every > 0 && self.listener.next_offset() >= newest + every {
@@ -37,7 +37,7 @@ impl KRaftReplica {
             Role::Resigned { .. } => false,
             Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => true,
         };
-        if can_notify && self.listener.tell(self.epoch, self.leader()) {
+        if can_notify && self.listener.notify_leader(self.epoch, self.leader()) {
             cx.note(Note::Told { epoch: self.epoch, leader: self.leader() });
         }
     }

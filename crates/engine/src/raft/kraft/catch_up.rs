@@ -10,14 +10,14 @@
 //! The *bootstrap checkpoint* is a snapshot at offset 0 that holds only the initial voters. The [parent module](super)
 //! defines Kafka's other terms.
 
-use super::message::{Answer, Body, ErrorCode};
+use super::message::{Body, ErrorCode, ResponseHeader};
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};
 use super::rulebook;
 use super::settings::Behaviour;
-use super::snapshot::{Download, PIECE, Snapshot};
+use super::snapshot::{CHUNK_RECORDS, Download, Snapshot};
 use super::state::Role;
-use super::voter_set::Membership;
+use super::voter_set::VoterSetHistory;
 use crate::raft::checks::{applied, check};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{EpochEnd, Log};
@@ -65,7 +65,7 @@ impl KRaftReplica {
         // The bootstrap checkpoint is the oldest snapshot until the log start advances.
         if start == 0
             && self.behaviour >= Behaviour::V4
-            && self.membership.as_ref().is_some_and(Membership::has_bootstrap_checkpoint)
+            && self.membership.as_ref().is_some_and(VoterSetHistory::has_bootstrap_checkpoint)
         {
             first = EpochEnd { epoch: 0, end_offset: 0 };
         }
@@ -145,7 +145,7 @@ impl KRaftReplica {
     pub(super) fn on_snapshot_response(
         &mut self,
         from: ReplicaId,
-        answer: Answer,
+        answer: ResponseHeader,
         position: i32,
         snapshot: Option<Arc<Snapshot>>,
         cx: &mut Cx<'_>,
@@ -172,7 +172,7 @@ impl KRaftReplica {
             cx.fail(Fault::SnapshotMismatch);
             return true;
         };
-        known.position = known.position.saturating_add(PIECE).min(snapshot.size());
+        known.position = known.position.saturating_add(CHUNK_RECORDS).min(snapshot.size());
         let (have, size) = (known.position, snapshot.size());
         if have < size {
             cx.note(Note::SnapshotPiece { have, size });

@@ -17,7 +17,7 @@ use super::replica::{Cx, KRaftReplica, VOTER_CHANGE};
 use super::rulebook;
 use super::settings::Behaviour;
 use super::state::Role;
-use super::voter_set::{Membership, SUPPORTED_VERSION, VoterInfo};
+use super::voter_set::{SUPPORTED_VERSION, VoterInfo, VoterSetHistory};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::checks::{ProtocolRule, applied, check};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -74,7 +74,7 @@ impl KRaftReplica {
     }
 
     /// Checks that this replica is the leader of `epoch`.
-    pub(super) fn check_leading(&self, epoch: i32) -> bool {
+    pub(super) fn check_is_leader(&self, epoch: i32) -> bool {
         let is_leader = epoch == self.signed_epoch() && matches!(self.role, Role::Leader { .. });
         check!(rulebook::ONLY_LEADER, is_leader, ["state" = self.role.kind()], ["epoch" = epoch, "own" = self.epoch])
     }
@@ -104,7 +104,7 @@ impl KRaftReplica {
     }
 
     /// Reverts the voters records that were truncated.
-    pub(super) fn forget_voters_from(&mut self, end: u64, cx: &mut Cx<'_>) {
+    pub(super) fn truncate_voters(&mut self, end: u64, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership
             && membership.truncate(end)
         {
@@ -131,7 +131,7 @@ impl KRaftReplica {
         let mut records = vec![Payload::LeaderChange { leader: self.id, granting }];
         let Some(membership) = &self.membership else { return records };
         let own = membership.latest().get(self.id).filter(|info| info.listeners != self.listeners);
-        if membership.lacks_record() || (membership.is_in_log() && own.is_some()) {
+        if membership.lacks_voters_record() || (membership.is_dynamic_quorum() && own.is_some()) {
             let members = membership.latest().ids();
             let (changed, directory, listeners) = (self.id, self.directory, self.listeners);
             records.extend([Payload::Upgraded, Payload::Voters { members, changed, directory, listeners }]);
@@ -161,7 +161,7 @@ impl KRaftReplica {
             cx.note(Note::Fenced { from, epoch: u32::try_from(epoch).unwrap_or(0) });
             return Err(ErrorCode::FencedLeaderEpoch);
         }
-        if !self.check_leading(epoch) {
+        if !self.check_is_leader(epoch) {
             if epoch > self.signed_epoch() {
                 return Err(ErrorCode::UnknownLeaderEpoch);
             }
@@ -204,7 +204,7 @@ impl KRaftReplica {
         is_added: bool,
         cx: &mut Cx<'_>,
     ) -> Result<(), RequestError> {
-        if !self.check_leading(self.signed_epoch()) {
+        if !self.check_is_leader(self.signed_epoch()) {
             return Err(ChangeError::NotLeader.into());
         }
         if self.is_shutting_down() {
@@ -251,7 +251,7 @@ impl KRaftReplica {
         }
         check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), ["highWatermark" = self.high_watermark]);
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
-        let is_dynamic = self.membership.as_ref().is_some_and(Membership::is_in_log);
+        let is_dynamic = self.membership.as_ref().is_some_and(VoterSetHistory::is_dynamic_quorum);
         if let (Change::Update { listeners: Some(listeners), .. }, Some(membership)) = (change, &mut self.membership)
             && !is_dynamic
         {
@@ -333,7 +333,7 @@ impl KRaftReplica {
     ) -> bool {
         let Some(pending) = self.change.filter(|pending| pending.voter == from) else { return true };
         let Stage::AwaitingApiVersions { directory, acks_when_committed } = pending.stage else { return true };
-        let is_caught_up = self.disks_of(from).any(|replica| {
+        let is_caught_up = self.progress_of_disks(from).any(|replica| {
             let seen_us = if self.behaviour < Behaviour::V2 {
                 replica.caught_up_us
             } else {
@@ -403,13 +403,13 @@ impl KRaftReplica {
         if epoch > self.epoch {
             return Err(ChangeError::Invalid.into());
         }
-        if !self.check_leading(i32::try_from(epoch).unwrap_or(i32::MAX)) {
+        if !self.check_is_leader(i32::try_from(epoch).unwrap_or(i32::MAX)) {
             return Err(ChangeError::NotLeader.into());
         }
         let (own_id, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.listeners });
         check!(rulebook::UPGRADABLE, self.membership.is_some(), ["upgradable" = self.membership.is_some()]);
         let Some(membership) = &mut self.membership else { return Err(ChangeError::Configured.into()) };
-        if membership.is_in_log() || self.has_upgraded {
+        if membership.is_dynamic_quorum() || self.has_upgraded {
             return Ok(None);
         }
         if let Some(own) = membership.reported_info(own_id, self.behaviour) {

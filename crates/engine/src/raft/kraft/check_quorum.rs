@@ -47,7 +47,7 @@ impl KRaftReplica {
         if self.voters.all().len() > 1 {
             self.arm_check_quorum(timeout_us, cx);
         } else {
-            self.keep_deadline(cx.now_us.saturating_add(timeout_us));
+            self.store_sole_voter_deadline(cx.now_us.saturating_add(timeout_us));
         }
     }
 
@@ -58,7 +58,7 @@ impl KRaftReplica {
         }
         let deadline_us = self.timers.deadline_us(CHECK_QUORUM);
         if self.voters.all().len() == 1 {
-            self.keep_deadline(deadline_us);
+            self.store_sole_voter_deadline(deadline_us);
             cx.disarm(&mut self.timers, CHECK_QUORUM);
         } else if deadline_us == NEVER {
             let remaining_us = match std::mem::replace(&mut self.sole_voter_deadline_us, NEVER) {
@@ -70,7 +70,7 @@ impl KRaftReplica {
     }
 
     /// Stores a sole voter's deadline, in case a second voter is added.
-    fn keep_deadline(&mut self, deadline_us: u64) {
+    fn store_sole_voter_deadline(&mut self, deadline_us: u64) {
         // A quorum that cannot be upgraded never gets a second voter.
         if self.behaviour >= Behaviour::V4 && self.membership.is_some() {
             self.sole_voter_deadline_us = deadline_us;

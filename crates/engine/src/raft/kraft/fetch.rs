@@ -20,7 +20,7 @@ use crate::raft::checks::{applied, check, is_recording, reevaluate};
 use crate::raft::ids::ReplicaId;
 use crate::raft::log::{Entry, Records};
 use crate::raft::request::Fault;
-use crate::raft::voters::reached_by;
+use crate::raft::voters::quorum_value;
 
 impl KRaftReplica {
     pub(super) fn send_fetch(&mut self, to: ReplicaId, cx: &mut Cx<'_>) {
@@ -52,7 +52,7 @@ impl KRaftReplica {
         let is_empty = matches!(
             body,
             Body::FetchResponse {
-                answer: super::Answer { error: ErrorCode::None, .. },
+                answer: super::ResponseHeader { error: ErrorCode::None, .. },
                 outcome: FetchOutcome::Records(None),
                 ..
             }
@@ -167,7 +167,7 @@ impl KRaftReplica {
             // The user has disabled the rule `only_voters`. Observers (non-voters) then count as voters, but the size
             // of a majority is unchanged.
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
-            reached_by(self.voters.majority(), &mut ends).min(self.sync_limit.end)
+            quorum_value(self.voters.majority(), &mut ends).min(self.sync_limit.end)
         };
         if !check!(
             rulebook::OWN_EPOCH,
@@ -231,7 +231,7 @@ impl KRaftReplica {
                 let fetch = self.parked.remove(index);
                 let body = Body::FetchResponse {
                     // This replica was the leader of the request's epoch when it parked the request.
-                    answer: super::Answer { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
+                    answer: super::ResponseHeader { error: ErrorCode::None, leader: Some(self.id), epoch: fetch.epoch },
                     high_watermark: fetch.arrival_high_watermark,
                     outcome: FetchOutcome::Records(None),
                 };
@@ -300,7 +300,7 @@ impl KRaftReplica {
                 applied!(rulebook::TRUNCATE, ["offset" = to, "logEndOffset" = self.log.end_offset()]);
                 self.log.truncate(to);
                 self.flushed = self.flushed.min(to);
-                self.forget_voters_from(self.log.end_offset(), cx);
+                self.truncate_voters(self.log.end_offset(), cx);
                 cx.note(Note::Truncated { end_offset: to });
             }
             // During a slow sync, a Fetch reports only the synced part of the log. The leader can then offer a snapshot

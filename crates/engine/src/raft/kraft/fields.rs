@@ -3,7 +3,7 @@
 //! Nothing here affects the protocol. Message fields have the names in Kafka's schemas, and `message.rs` explains them.
 //! Programs read these names, so they must not change.
 
-use super::message::{Answer, Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage};
+use super::message::{Body, Change, ChangeKind, ErrorCode, FetchOutcome, KRaftMessage, ResponseHeader};
 use super::replica::KRaftReplica;
 use super::state::Role;
 use crate::raft::ids::ReplicaId;
@@ -84,7 +84,7 @@ const fn error_name(error: ErrorCode) -> &'static str {
     }
 }
 
-fn put_common_fields(common: &Answer, put: &mut Fields<'_>) {
+fn put_common_fields(common: &ResponseHeader, put: &mut Fields<'_>) {
     put("errorCode", Value::Word(error_name(common.error)));
     put("leaderId", Value::Node(common.leader));
     put("leaderEpoch", Value::Signed(common.epoch.into()));
@@ -160,7 +160,8 @@ impl KRaftMessage {
                 }
             }
             Body::ChangeResponse { kind: ChangeKind::Update, answer: common } => put_common_fields(common, put),
-            Body::ChangeResponse { answer: Answer { error, .. }, .. } | Body::ApiVersionsResponse { error, .. } => {
+            Body::ChangeResponse { answer: ResponseHeader { error, .. }, .. }
+            | Body::ApiVersionsResponse { error, .. } => {
                 put("errorCode", Value::Word(error_name(*error)));
             }
             Body::ApiVersionsRequest => {}

@@ -11,7 +11,7 @@ use super::replica::{Cx, KRaftReplica, SHUTDOWN, Shutdown};
 use super::rulebook;
 use super::settings::{Behaviour, VoterSource};
 use super::state::{Disk, Role, Tally};
-use super::voter_set::Membership;
+use super::voter_set::VoterSetHistory;
 use crate::executor::NEVER;
 use crate::raft::checks::applied;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
@@ -33,12 +33,12 @@ impl KRaftReplica {
             voters: configured,
             membership: match cx.settings.voters_from {
                 VoterSource::Configured => None,
-                VoterSource::Upgradable => Some(Membership::configured(configured.all())),
+                VoterSource::Upgradable => Some(VoterSetHistory::configured(configured.all())),
                 // A replacement disk (directory id above 1) has no initial voters, so the node learns them from the
                 // log.
-                VoterSource::Log if directory > 1 => Some(Membership::formatted(ReplicaSet::default())),
-                VoterSource::Log if !configured.contains(id) => Some(Membership::formatted(ReplicaSet::default())),
-                VoterSource::Log => Some(Membership::formatted(configured.all())),
+                VoterSource::Log if directory > 1 => Some(VoterSetHistory::formatted(ReplicaSet::default())),
+                VoterSource::Log if !configured.contains(id) => Some(VoterSetHistory::formatted(ReplicaSet::default())),
+                VoterSource::Log => Some(VoterSetHistory::formatted(configured.all())),
             },
             role: Role::Unattached { leader: None },
             epoch: quorum.epoch,
@@ -92,7 +92,7 @@ impl KRaftReplica {
             replica.arm_election(cx);
         } else if let Some(leader) = quorum.leader.filter(|&leader| voters.contains(leader)) {
             replica.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
-            replica.arm_following(cx);
+            replica.arm_follower_timers(cx);
         } else {
             replica.role = Role::Unattached { leader: quorum.leader };
             replica.arm_election(cx);
@@ -131,7 +131,7 @@ impl KRaftReplica {
                 Role::Leader { must_resign, .. } => *must_resign = true,
                 Role::Resigned { .. } => {}
                 Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => {
-                    self.check_leading(self.signed_epoch());
+                    self.check_is_leader(self.signed_epoch());
                     return Err(RequestError::NotLeader { epoch });
                 }
             }

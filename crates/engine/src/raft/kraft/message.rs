@@ -52,7 +52,7 @@ pub enum ErrorCode {
 
 /// The fields that responses have in common: the error code, and the responder's leader and epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct ResponseHeader {
     pub error: ErrorCode,
     /// `leaderId`: the leader that the responder knows.
     pub leader: Option<ReplicaId>,
@@ -170,7 +170,7 @@ pub enum Body {
     },
     /// The response to both Vote and PreVote.
     VoteResponse {
-        answer: Answer,
+        answer: ResponseHeader,
         granted: bool,
     },
     /// Announces the leader of an epoch to a voter.
@@ -179,7 +179,7 @@ pub enum Body {
         epoch: i32,
     },
     BeginQuorumEpochResponse {
-        answer: Answer,
+        answer: ResponseHeader,
     },
     /// Announces that the leader has resigned, so that the voters need not wait for the fetch timeout.
     EndQuorumEpochRequest {
@@ -188,7 +188,7 @@ pub enum Body {
         successors: Successors,
     },
     EndQuorumEpochResponse {
-        answer: Answer,
+        answer: ResponseHeader,
     },
     /// Requests the records from `offset` on, and acknowledges all earlier records.
     FetchRequest {
@@ -204,7 +204,7 @@ pub enum Body {
         max_wait_ms: i32,
     },
     FetchResponse {
-        answer: Answer,
+        answer: ResponseHeader,
         /// The leader's high watermark; -1 if unknown.
         high_watermark: i64,
         outcome: FetchOutcome,
@@ -219,7 +219,7 @@ pub enum Body {
         position: i32,
     },
     FetchSnapshotResponse {
-        answer: Answer,
+        answer: ResponseHeader,
         /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
         /// The whole snapshot, of which this response transfers at most [`PIECE`](super::snapshot::PIECE) records;
@@ -231,7 +231,7 @@ pub enum Body {
     /// The response to a voter change. The receiver uses the leader and epoch only for UpdateRaftVoter.
     ChangeResponse {
         kind: ChangeKind,
-        answer: Answer,
+        answer: ResponseHeader,
     },
     /// Asks a node which kraft.version it supports, before the leader adds it as a voter.
     ApiVersionsRequest,
@@ -329,7 +329,7 @@ fn displayed_epoch(epoch: i32) -> u32 {
     u32::try_from(epoch).unwrap_or(0)
 }
 
-impl Answer {
+impl ResponseHeader {
     fn encode(self, out: &mut Encoder) {
         out.u8(self.error as u8);
         out.u8(self.leader.map_or(u8::MAX, |leader| leader.0));

@@ -83,14 +83,15 @@ mod update_voter;
 mod vote;
 mod voter_set;
 
+pub use crate::compat::kraft::*;
 pub use message::{
-    Address, Answer, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, MessageKind,
+    Address, Body, Change, ChangeKind, ClusterId, ErrorCode, FetchOutcome, KRaftMessage, MessageKind, ResponseHeader,
     Successors,
 };
 pub use note::{Cause, Note, Refusal};
 pub use quorum::{QuorumDescription, ReplicaDescription};
 pub use replica::KRaftReplica;
 pub use settings::{Behaviour, Bootstrap, KRaftSettings, Rules, VoterSource};
-pub use snapshot::{Download, PIECE, Snapshot};
+pub use snapshot::{CHUNK_RECORDS, Download, Snapshot};
 pub use state::{Disk, Follower, QuorumRecord, Role};
 pub use voter_set::{VoterInfo, VoterSet};

@@ -45,7 +45,7 @@ impl KRaftReplica {
             }
             Role::Prospective { .. } => {
                 if self.timers.is_expired(ELECTION, cx.now_us) {
-                    self.give_up_pre_vote(Cause::ElectionTimeout, cx);
+                    self.abandon_pre_vote(Cause::ElectionTimeout, cx);
                     return true;
                 }
                 self.expire_connection_timers(cx);
@@ -132,14 +132,14 @@ impl KRaftReplica {
         self.drain(cx);
         self.expire_parked(cx);
         if self.timers.is_expired(BEGIN_QUORUM, cx.now_us) {
-            self.begin_quorum_round(cx);
+            self.send_begin_quorum_epoch(cx);
         }
         false
     }
 
     /// Follows `KafkaRaftClient.pollResigned`.
     fn poll_resigned(&mut self, cx: &mut Cx<'_>) -> bool {
-        self.end_quorum_round(cx);
+        self.send_end_quorum_epoch(cx);
         let is_expired = self.timers.is_expired(ELECTION, cx.now_us);
         if is_expired {
             applied!(rulebook::RESIGNED_TIMEOUT, ["epoch" = self.epoch + 1]);

@@ -22,7 +22,7 @@ impl KRaftReplica {
             return;
         }
         let leader_end = self.log.end_offset();
-        let Some(replica) = self.track(from, directory) else { return };
+        let Some(replica) = self.progress_or_insert(from, directory) else { return };
         if let Some(before) = replica.end_offset.filter(|&before| offset < before) {
             cx.note(Note::FellBack { from, before, now: offset });
         }
@@ -45,7 +45,7 @@ impl KRaftReplica {
     }
 
     /// The leader's records of all disks of a node.
-    pub(super) fn disks_of(&self, id: ReplicaId) -> impl Iterator<Item = &Follower> {
+    pub(super) fn progress_of_disks(&self, id: ReplicaId) -> impl Iterator<Item = &Follower> {
         let main = match &self.role {
             Role::Leader { followers, .. } => followers.get(id),
             _ => None,
@@ -55,7 +55,7 @@ impl KRaftReplica {
 
     /// The highest directory id that a node has fetched with, or 0.
     pub(super) fn newest_directory(&self, id: ReplicaId) -> u16 {
-        self.disks_of(id).map(|disk| disk.directory).max().unwrap_or(0)
+        self.progress_of_disks(id).map(|disk| disk.directory).max().unwrap_or(0)
     }
 
     /// Selects each node's entry in `followers` after the voter set has changed.
@@ -66,7 +66,7 @@ impl KRaftReplica {
         for id in ReplicaSet::first(self.connections.len()).iter() {
             let listed = self.address_of(id).directory;
             let directory = if listed > 0 { listed } else { self.newest_directory(id) };
-            let Some(&mut before) = self.main_disk(id) else { continue };
+            let Some(&mut before) = self.primary_progress(id) else { continue };
             // A node that has not fetched has directory id 0.
             if before.directory != directory
                 && self.newest_directory(id) > 0
@@ -80,7 +80,7 @@ impl KRaftReplica {
 
     /// A node's entry in `followers`.
     #[inline]
-    fn main_disk(&mut self, id: ReplicaId) -> Option<&mut Follower> {
+    fn primary_progress(&mut self, id: ReplicaId) -> Option<&mut Follower> {
         match &mut self.role {
             Role::Leader { followers, .. } => followers.get_mut(id),
             _ => None,
@@ -89,19 +89,23 @@ impl KRaftReplica {
 
     /// Returns a replica's progress, which is created at its first Fetch.
     #[inline]
-    fn track(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
-        if self.main_disk(id)?.directory == directory { self.main_disk(id) } else { self.track_other(id, directory) }
+    fn progress_or_insert(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
+        if self.primary_progress(id)?.directory == directory {
+            self.primary_progress(id)
+        } else {
+            self.progress_of_other_disk(id, directory)
+        }
     }
 
     #[cold]
-    fn track_other(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
+    fn progress_of_other_disk(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
         let unknown = Follower { directory, ..Follower::default() };
         if self.behaviour < Behaviour::V4 {
-            *self.main_disk(id)? = unknown;
+            *self.primary_progress(id)? = unknown;
         } else if self.is_voter_key(id, directory) {
             // This is the voter's first Fetch, or the quorum is static and any disk matches.
-            self.main_disk(id)?.directory = directory;
-        } else if !self.voters.contains(id) && directory > self.main_disk(id)?.directory {
+            self.primary_progress(id)?.directory = directory;
+        } else if !self.voters.contains(id) && directory > self.primary_progress(id)?.directory {
             return self.select_disk(id, directory);
         } else {
             let index = self.other_disk_index(id, directory).unwrap_or_else(|| {
@@ -110,18 +114,18 @@ impl KRaftReplica {
             });
             return Some(&mut self.other_disks[index].1);
         }
-        self.main_disk(id)
+        self.primary_progress(id)
     }
 
     /// Moves a disk's record into `followers`, and the one that it replaces into `other_disks`.
     fn select_disk(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
         let known = self.other_disk_index(id, directory).map(|index| self.other_disks.remove(index).1);
         let selected = known.unwrap_or(Follower { directory, ..Follower::default() });
-        let replaced = std::mem::replace(self.main_disk(id)?, selected);
+        let replaced = std::mem::replace(self.primary_progress(id)?, selected);
         if replaced.end_offset.is_some() {
             self.other_disks.push((id, replaced));
         }
-        self.main_disk(id)
+        self.primary_progress(id)
     }
 
     fn other_disk_index(&self, id: ReplicaId, directory: u16) -> Option<usize> {

@@ -7,7 +7,7 @@
 //!
 //! The [parent module](super) defines Kafka's other terms.
 
-use super::message::{Address, Answer, Body, ChangeKind, ErrorCode, Successors};
+use super::message::{Address, Body, ChangeKind, ErrorCode, ResponseHeader, Successors};
 use super::note::{Cause, Note};
 use super::replica::{BEGIN_QUORUM, Cx, FETCH, KRaftReplica};
 use super::rulebook;
@@ -119,7 +119,7 @@ impl KRaftReplica {
         Body::EndQuorumEpochResponse { answer: self.acknowledge(error) }
     }
 
-    fn acknowledge(&self, error: ErrorCode) -> Answer {
+    fn acknowledge(&self, error: ErrorCode) -> ResponseHeader {
         if error == ErrorCode::None {
             applied!(rulebook::ACKNOWLEDGE, ["epoch" = self.epoch], ["leaderId" = self.leader()]);
         }
@@ -127,7 +127,7 @@ impl KRaftReplica {
     }
 
     /// Sends BeginQuorumEpoch to the voters that have not fetched for half the fetch timeout.
-    pub(super) fn begin_quorum_round(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn send_begin_quorum_epoch(&mut self, cx: &mut Cx<'_>) {
         let Role::Leader { followers, .. } = &self.role else {
             return;
         };
@@ -157,7 +157,7 @@ impl KRaftReplica {
     }
 
     /// Sends EndQuorumEpoch to the voters that have not acknowledged it.
-    pub(super) fn end_quorum_round(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn send_end_quorum_epoch(&mut self, cx: &mut Cx<'_>) {
         let Role::Resigned { unacked, successors } = &self.role else {
             return;
         };
@@ -262,7 +262,7 @@ impl KRaftReplica {
     /// Returns `None` if the response's own handler must run, and `Some(false)` if the connection must back off.
     ///
     /// Follows `KafkaRaftClient.maybeHandleCommonResponse`.
-    fn on_common_response(&mut self, from: ReplicaId, answer: Answer, cx: &mut Cx<'_>) -> Option<bool> {
+    fn on_common_response(&mut self, from: ReplicaId, answer: ResponseHeader, cx: &mut Cx<'_>) -> Option<bool> {
         let Ok(epoch) = u32::try_from(answer.epoch) else {
             return Some(true);
         };

@@ -5,13 +5,13 @@
 
 use super::accumulator::Accumulator;
 use super::connections::Connections;
-use super::message::{Answer, ErrorCode};
+use super::message::{ErrorCode, ResponseHeader};
 use super::parked::ParkedFetch;
 use super::pending::PendingChange;
 use super::settings::{Behaviour, KRaftSettings};
 use super::snapshot::Snapshot;
 use super::state::{Follower, QuorumRecord, Role};
-use super::voter_set::Membership;
+use super::voter_set::VoterSetHistory;
 use crate::raft::context::Context;
 use crate::raft::ids::ReplicaId;
 use crate::raft::listener::Listener;
@@ -41,7 +41,7 @@ pub struct KRaftReplica {
     /// The latest known voter set, committed or not.
     pub(super) voters: Voters,
     /// The history of the voter set; `None` for a static quorum that cannot be upgraded.
-    pub(super) membership: Option<Membership>,
+    pub(super) membership: Option<VoterSetHistory>,
     pub(super) role: Role,
     pub(super) epoch: u32,
     pub(super) voted: Option<ReplicaId>,
@@ -156,8 +156,8 @@ impl KRaftReplica {
     }
 
     /// Builds the common fields of a response.
-    pub(super) fn answer(&self, error: ErrorCode) -> Answer {
-        Answer { error, leader: self.leader(), epoch: self.signed_epoch() }
+    pub(super) fn answer(&self, error: ErrorCode) -> ResponseHeader {
+        ResponseHeader { error, leader: self.leader(), epoch: self.signed_epoch() }
     }
 
     pub(super) fn signed_epoch(&self) -> i32 {

@@ -8,7 +8,7 @@ use crate::raft::digest::Encoder;
 use crate::raft::log::{EpochEnd, SnapshotContents};
 
 /// The chunk size: the maximum number of records in one FetchSnapshot response.
-pub const PIECE: u32 = 16;
+pub const CHUNK_RECORDS: u32 = 16;
 
 /// An immutable snapshot, shared between replicas and messages.
 #[derive(Clone, Debug, PartialEq, Eq)]

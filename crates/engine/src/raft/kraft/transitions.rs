@@ -55,14 +55,14 @@ impl KRaftReplica {
     }
 
     /// Discards a leader's timers, pending requests and volatile state.
-    fn leave_leadership(&mut self, cx: &mut Cx<'_>) {
+    fn clear_leader_state(&mut self, cx: &mut Cx<'_>) {
         applied!(rulebook::ABORT_REQUESTS);
         self.accumulator.clear();
         self.has_upgraded = false;
         self.other_disks.clear();
         self.sole_voter_deadline_us = NEVER;
         if let Some(membership) = &mut self.membership {
-            membership.forget_reports();
+            membership.clear_reported_keys();
         }
         self.end_change(Err(ChangeError::NotLeader), cx);
         cx.disarm(&mut self.timers, LINGER);
@@ -80,12 +80,12 @@ impl KRaftReplica {
     }
 
     /// Starts a new follower's timers.
-    pub(super) fn arm_following(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn arm_follower_timers(&mut self, cx: &mut Cx<'_>) {
         cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
         self.start_update_period(cx);
     }
 
-    fn disarm_following(&mut self, cx: &mut Cx<'_>) {
+    fn disarm_follower_timers(&mut self, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, FETCH);
         cx.disarm(&mut self.timers, UPDATE_VOTER);
         self.set_update_period(UpdatePeriod::Running);
@@ -108,12 +108,12 @@ impl KRaftReplica {
             self.voted = None;
         }
         if from == RoleKind::Leader {
-            self.leave_leadership(cx);
+            self.clear_leader_state(cx);
         }
         self.epoch = epoch;
         applied!(rulebook::UNATTACHED, ["epoch" = epoch]);
         self.role = Role::Unattached { leader };
-        self.disarm_following(cx);
+        self.disarm_follower_timers(cx);
         if !self.is_voter() {
             cx.disarm(&mut self.timers, ELECTION);
         } else if keeps_deadline {
@@ -146,7 +146,7 @@ impl KRaftReplica {
         assert!(!matches!(from, RoleKind::Leader | RoleKind::Prospective), "Prospective from {from:?}");
         let leader = self.leader();
         self.was_unattached = from == RoleKind::Unattached;
-        self.disarm_following(cx);
+        self.disarm_follower_timers(cx);
         if cx.settings.rules.pre_vote {
             applied!(rulebook::PRE_VOTE, ["epoch" = self.epoch]);
         }
@@ -232,7 +232,7 @@ impl KRaftReplica {
         applied!(rulebook::RESIGN, ["epoch" = self.epoch]);
         self.high_watermark = None;
         self.role = Role::Resigned { unacked: self.voters.others(self.id), successors };
-        self.leave_leadership(cx);
+        self.clear_leader_state(cx);
         self.arm_election(cx);
         self.reset_connections(cx);
         self.note_role(from, cause, cx);
@@ -251,13 +251,13 @@ impl KRaftReplica {
             self.voted = None;
         }
         if from == RoleKind::Leader {
-            self.leave_leadership(cx);
+            self.clear_leader_state(cx);
         }
         self.epoch = epoch;
         applied!(rulebook::FOLLOW_LEADER, ["leaderId" = leader], ["epoch" = epoch]);
         self.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
         cx.disarm(&mut self.timers, ELECTION);
-        self.arm_following(cx);
+        self.arm_follower_timers(cx);
         self.reset_connections(cx);
         self.persist(cx);
         self.note_role(from, cause, cx);
@@ -265,7 +265,7 @@ impl KRaftReplica {
     }
 
     /// Ends a failed PreVote. The replica becomes Follower if it can reach a known leader, and otherwise Unattached.
-    pub(super) fn give_up_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
+    pub(super) fn abandon_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         applied!(rulebook::PRE_VOTE_FAILED);
         let is_reachable = |leader| match self.behaviour {
             Behaviour::Preview | Behaviour::V1 => self.voters.contains(leader),

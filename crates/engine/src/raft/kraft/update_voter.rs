@@ -13,7 +13,7 @@
 //! [`Behaviour`] is the revision of the simulated rules. New runs use `V4`, and the code for lower revisions only
 //! replays older runs.
 
-use super::message::{Answer, Body, Change, ChangeKind, ErrorCode};
+use super::message::{Body, Change, ChangeKind, ErrorCode, ResponseHeader};
 use super::note::Note;
 use super::replica::{Cx, FETCH, KRaftReplica, UPDATE_VOTER};
 use super::rulebook;
@@ -97,7 +97,7 @@ impl KRaftReplica {
     /// Handles the response to a voter change. Returns false if the connection must back off.
     ///
     /// For UpdateRaftVoter, follows `KafkaRaftClient.handleUpdateVoterResponse`.
-    pub(super) fn on_change_response(&mut self, kind: ChangeKind, response: Answer, cx: &mut Cx<'_>) -> bool {
+    pub(super) fn on_change_response(&mut self, kind: ChangeKind, response: ResponseHeader, cx: &mut Cx<'_>) -> bool {
         cx.note(Note::ChangeAnswered { kind, is_done: response.error == ErrorCode::None });
         if kind != ChangeKind::Update {
             let expected =
@@ -152,7 +152,7 @@ impl KRaftReplica {
             supports: SUPPORTED_VERSION,
         };
         let listed = membership.latest().get(voter);
-        if !membership.is_in_log() {
+        if !membership.is_dynamic_quorum() {
             let has_updated_leader = membership.updated_epoch == Some(self.epoch);
             return (self.is_voter() && !has_updated_leader).then_some(update);
         }

@@ -33,26 +33,26 @@ impl KRaftReplica {
             (u32::try_from(epoch), u32::try_from(last_epoch), u64::try_from(last_offset))
         else {
             let none = LogEnd { epoch: 0, end: 0 };
-            return self.refuse_vote(from, pre_vote, Refusal::Invalid, none, ErrorCode::InvalidRequest, cx);
+            return self.reject_vote(from, pre_vote, Refusal::Invalid, none, ErrorCode::InvalidRequest, cx);
         };
         let theirs = LogEnd { epoch: last_epoch, end: last_offset };
         // A replica never requests its own vote.
         if !is_last_epoch_valid || from == self.id {
-            return self.refuse_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
+            return self.reject_vote(from, pre_vote, Refusal::Invalid, theirs, ErrorCode::InvalidRequest, cx);
         }
         if !check!(rulebook::CURRENT_EPOCH, request_epoch >= self.epoch, ["epoch" = request_epoch, "own" = self.epoch])
         {
-            return self.refuse_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
+            return self.reject_vote(from, pre_vote, Refusal::OldEpoch, theirs, ErrorCode::FencedLeaderEpoch, cx);
         }
         if request_epoch > self.epoch {
             // A Vote or PreVote request names no leader, so the replica becomes Unattached.
             self.maybe_transition(request_epoch, None, cx);
         }
         if !self.check_voter_key(address) {
-            return self.refuse_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
+            return self.reject_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
         }
-        if let Some(why) = self.refusal(from, address.sender, theirs, pre_vote, cx) {
-            return self.refuse_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
+        if let Some(why) = self.rejection_reason(from, address.sender, theirs, pre_vote, cx) {
+            return self.reject_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
         }
         let may_vote = matches!(self.role, Role::Unattached { .. } | Role::Prospective { .. });
         if pre_vote {
@@ -73,7 +73,14 @@ impl KRaftReplica {
 
     /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it. Corresponds to
     /// `canGrantVote` in Kafka's role classes.
-    fn refusal(&self, from: ReplicaId, directory: u16, theirs: LogEnd, pre_vote: bool, cx: &Cx<'_>) -> Option<Refusal> {
+    fn rejection_reason(
+        &self,
+        from: ReplicaId,
+        directory: u16,
+        theirs: LogEnd,
+        pre_vote: bool,
+        cx: &Cx<'_>,
+    ) -> Option<Refusal> {
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;
         let compare_logs = || {
@@ -137,7 +144,7 @@ impl KRaftReplica {
         known_leader.or_else(compare_logs)
     }
 
-    fn refuse_vote(
+    fn reject_vote(
         &self,
         to: ReplicaId,
         pre_vote: bool,
@@ -179,7 +186,7 @@ impl KRaftReplica {
         });
         match &mut self.role {
             Role::Prospective { .. } if is_won => self.become_candidate(Cause::MajorityGranted, cx),
-            Role::Prospective { .. } if !can_still_win => self.give_up_pre_vote(Cause::MajorityRefused, cx),
+            Role::Prospective { .. } if !can_still_win => self.abandon_pre_vote(Cause::MajorityRefused, cx),
             Role::Candidate { .. } if is_won => self.become_leader(Cause::MajorityGranted, cx),
             Role::Candidate { is_lost, .. } if !can_still_win && !*is_lost => {
                 // The replica remains Candidate until its election timeout expires (KAFKA-18345).

@@ -82,7 +82,7 @@ impl VoterSet {
 
 /// The history of the voter set: the initial set, and one set for each voters record in the log.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Membership {
+pub(super) struct VoterSetHistory {
     /// The voter set before the first voters record in the log.
     base: VoterSet,
     origin: Origin,
@@ -118,7 +118,7 @@ enum Origin {
     Snapshot,
 }
 
-impl Membership {
+impl VoterSetHistory {
     /// With kraft.version 0: configured voters, whose keys are not known yet.
     pub(super) fn configured(voters: ReplicaSet) -> Self {
         let unknown = VoterInfo { directory: 0, listeners: 0 };
@@ -139,12 +139,12 @@ impl Membership {
     }
 
     /// Whether the quorum is dynamic (kraft.version 1), which means that the log defines the voter set.
-    pub(super) fn is_in_log(&self) -> bool {
+    pub(super) fn is_dynamic_quorum(&self) -> bool {
         self.origin != Origin::Configured || !self.changes.is_empty()
     }
 
     /// Whether the quorum was formatted as dynamic, but the log has no voters record yet.
-    pub(super) fn lacks_record(&self) -> bool {
+    pub(super) fn lacks_voters_record(&self) -> bool {
         self.origin == Origin::Formatted && self.changes.is_empty()
     }
 
@@ -171,7 +171,7 @@ impl Membership {
     }
 
     /// Discards the reported keys when this replica stops leading.
-    pub(super) fn forget_reports(&mut self) {
+    pub(super) fn clear_reported_keys(&mut self) {
         self.reported = None;
     }
 
@@ -253,7 +253,7 @@ mod tests {
         log.append_batch(1, &[record(&[0, 1, 2], 2, 7)]);
         log.append_batch(1, &[record(&[1, 2], 0, 1)]);
         // An observer formatted without voters derives the same voter sets as a voter formatted with them.
-        for mut known in [Membership::formatted(ids(&[0, 1])), Membership::formatted(ReplicaSet::default())] {
+        for mut known in [VoterSetHistory::formatted(ids(&[0, 1])), VoterSetHistory::formatted(ReplicaSet::default())] {
             assert!(known.read(&log, 0));
             assert_eq!((known.latest().ids(), known.last_change()), (ids(&[1, 2]), Some(3)));
             assert_eq!(known.latest().get(ReplicaId(2)).map(|info| info.directory), Some(7));

@@ -6,7 +6,7 @@
 //!
 //! The client performs no I/O. Its methods output what to send and what to trace as [`ClientEffect`]s.
 
-use super::message::{Ask, ClientOperation, Reply, ReplyStatus};
+use super::message::{ClientOperation, Reply, ReplyStatus, RequestMessage};
 use super::note::ClientNote;
 use super::request::{AppendedAt, ClientRequest, Outcome, Tally};
 use crate::executor::{MICROS_PER_MILLI, NEVER};
@@ -88,7 +88,7 @@ pub struct ClientState {
 
 /// An output of a client: a request to send, or a note for the trace.
 pub(in crate::sim) enum ClientEffect {
-    Send(ReplicaId, Ask),
+    Send(ReplicaId, RequestMessage),
     Note(ClientNote),
 }
 
@@ -163,7 +163,7 @@ impl ClientState {
     }
 
     /// Postpones an armed timer by `by_us`.
-    pub(in crate::sim) fn push_back(&mut self, timer: ClientTimer, by_us: u64) {
+    pub(in crate::sim) fn postpone_timer(&mut self, timer: ClientTimer, by_us: u64) {
         match timer {
             ClientTimer::Next => self.next_write_us += by_us,
             ClientTimer::Timeout | ClientTimer::Retry => self.request_deadline_us += by_us,
@@ -260,7 +260,7 @@ impl ClientState {
         request.attempts += 1;
         self.arm_request_timer(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
         effects.push(ClientEffect::Note(ClientNote::Asked { number, attempt, to }));
-        effects.push(ClientEffect::Send(to, Ask { number, attempt, want, key, value }));
+        effects.push(ClientEffect::Send(to, RequestMessage { number, attempt, want, key, value }));
     }
 
     pub(in crate::sim) fn on_timer(

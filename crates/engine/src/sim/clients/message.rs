@@ -1,4 +1,4 @@
-//! The messages between clients and nodes: a request is an [`Ask`], and a response is a [`Reply`].
+//! The messages between clients and nodes: a request is an [`RequestMessage`], and a response is a [`Reply`].
 //!
 //! [`NetworkMessage`] wraps these and the protocol's own messages, so that one network carries them all.
 
@@ -33,7 +33,7 @@ impl ClientOperation {
 
 /// A client's request message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ask {
+pub struct RequestMessage {
     /// The client's sequence number for the request, from 1.
     pub number: u32,
     /// The number of earlier attempts.
@@ -82,12 +82,12 @@ pub enum NetworkMessage {
     /// Between replicas.
     Peer(AnyMessage),
     /// From a client.
-    Ask(Ask),
+    Ask(RequestMessage),
     /// To a client.
     Reply(Reply),
 }
 
-impl Ask {
+impl RequestMessage {
     pub(in crate::sim) fn encode(self, out: &mut Encoder) {
         out.u32(self.number);
         out.u8(self.attempt);

@@ -15,10 +15,10 @@ mod server;
 
 pub(super) use client::ClientEffect;
 pub use client::{ClientOptions, ClientState, ClientTimer, WAITING_MAX, Writes};
-pub use message::{Ask, ClientOperation, NetworkMessage, Reply, ReplyStatus};
+pub use message::{ClientOperation, NetworkMessage, Reply, ReplyStatus, RequestMessage};
 pub use note::ClientNote;
 pub use request::{AppendedAt, ClientRequest, Outcome, Tally};
-pub(super) use server::{Call, PendingRequests};
+pub(super) use server::{PendingRequests, RequestAttempt};
 
 use crate::raft::ReplicaId;
 

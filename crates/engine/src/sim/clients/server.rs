@@ -25,13 +25,13 @@ enum Stage {
 #[derive(Clone, Copy, Debug)]
 struct PendingRequest {
     replica: ReplicaId,
-    call: Call,
+    call: RequestAttempt,
     stage: Stage,
 }
 
 /// Identifies one attempt at a client request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) struct Call {
+pub(in crate::sim) struct RequestAttempt {
     pub(in crate::sim) client: u8,
     pub(in crate::sim) number: u32,
     pub(in crate::sim) attempt: u8,
@@ -57,17 +57,17 @@ impl PendingRequests {
     }
 
     /// Records a write that has been queued on a node as the task with number `task`.
-    pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, call: Call, task: u64) {
+    pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, call: RequestAttempt, task: u64) {
         self.requests.push(PendingRequest { replica, call, stage: Stage::Queued(task) });
     }
 
     /// Records a request that the replica will answer itself, with `ticket`.
-    pub(in crate::sim) fn add_ticket(&mut self, replica: ReplicaId, call: Call, ticket: u32) {
+    pub(in crate::sim) fn add_ticket(&mut self, replica: ReplicaId, call: RequestAttempt, ticket: u32) {
         self.requests.push(PendingRequest { replica, call, stage: Stage::Ticketed(ticket) });
     }
 
     /// Removes and returns the request with this ticket; `None` if it did not come from a simulated client.
-    pub(in crate::sim) fn take_by_ticket(&mut self, ticket: u32) -> Option<Call> {
+    pub(in crate::sim) fn take_by_ticket(&mut self, ticket: u32) -> Option<RequestAttempt> {
         let index = self.requests.iter().position(|request| request.stage == Stage::Ticketed(ticket))?;
         Some(self.requests.remove(index).call)
     }
@@ -81,7 +81,7 @@ impl PendingRequests {
         epoch: u32,
         result: Result<Option<u64>, RequestError>,
         leader: Option<ReplicaId>,
-    ) -> Option<(Call, Result<AppendedAt, ReplyStatus>)> {
+    ) -> Option<(RequestAttempt, Result<AppendedAt, ReplyStatus>)> {
         let index = self
             .requests
             .iter()
@@ -103,7 +103,11 @@ impl PendingRequests {
     }
 
     /// Removes the appends that a node can now answer, and returns them with their responses.
-    pub(in crate::sim) fn answers(&mut self, replica: ReplicaId, status: &Status) -> Vec<(Call, ReplyStatus)> {
+    pub(in crate::sim) fn take_answerable(
+        &mut self,
+        replica: ReplicaId,
+        status: &Status,
+    ) -> Vec<(RequestAttempt, ReplyStatus)> {
         let mut answers = Vec::new();
         self.requests.retain(|request| {
             let Stage::Accepted { epoch, offset } = request.stage else { return true };
@@ -130,7 +134,7 @@ impl PendingRequests {
     }
 
     /// Whether a node has accepted request `number` of `client` at `offset`, and has not answered it yet.
-    pub(in crate::sim) fn holds(&self, client: u8, number: u32, offset: u64) -> bool {
+    pub(in crate::sim) fn has_accepted(&self, client: u8, number: u32, offset: u64) -> bool {
         let is_same_request = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
         self.requests.iter().any(|request| {
             is_same_request(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset)

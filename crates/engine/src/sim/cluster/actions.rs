@@ -46,7 +46,7 @@ impl Sim {
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let Placed { at_us, command: action, .. } = placed;
         self.check(at_us, &action)?;
-        self.begin(at_us);
+        self.begin_step(at_us);
         match action {
             Action::Command(command) => self.trace(ReplicaId(0), TraceEventKind::Command(command)),
             _ => self.trace_extended(action.place(), Extended::Action(action)),
@@ -92,8 +92,8 @@ impl Sim {
             }
         };
         match affected {
-            Some(affected) => self.finish(affected),
-            None => self.close(),
+            Some(affected) => self.finish_step(affected),
+            None => self.end_step(),
         }
         Ok(())
     }
@@ -245,7 +245,7 @@ impl Sim {
                 let found = waking.any(|(armed, timer_state)| armed == timer && timer_state.number == number);
                 if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
-            Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
+            Command::RunNow { event: EventName::Task { replica, number } } if self.is_work_event(replica, number) => {
                 running_client(replica).map(|_| ())
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
@@ -257,17 +257,17 @@ impl Sim {
                 if self.is_paused(to) {
                     return Err(CommandError::IsPaused(to));
                 }
-                self.in_flight(from, to, number, is_copy)
+                self.check_in_flight(from, to, number, is_copy)
             }
             Command::Drop { from, to, number, is_copy } | Command::Delay { from, to, number, is_copy, .. } => {
                 link_exists(from, to)?;
-                self.in_flight(from, to, number, is_copy)
+                self.check_in_flight(from, to, number, is_copy)
             }
             Command::Swap { one, other } => {
                 link_exists(one.0, one.1)?;
                 link_exists(other.0, other.1)?;
-                self.in_flight(one.0, one.1, one.2, one.3)?;
-                self.in_flight(other.0, other.1, other.2, other.3)?;
+                self.check_in_flight(one.0, one.1, one.2, one.3)?;
+                self.check_in_flight(other.0, other.1, other.2, other.3)?;
                 let has_arrival_time = |name| self.network.arrives_us(name).is_some();
                 if one != other && has_arrival_time(one) && has_arrival_time(other) {
                     Ok(())
@@ -277,19 +277,19 @@ impl Sim {
             }
             Command::Duplicate { from, to, number, .. } => {
                 link_exists(from, to)?;
-                self.in_flight(from, to, number, false)?;
-                if !self.network.can_hold((from, to, number, false), true) {
+                self.check_in_flight(from, to, number, false)?;
+                if !self.network.can_set_held((from, to, number, false), true) {
                     return Err(CommandError::IsHeld);
                 }
-                match self.in_flight(from, to, number, true) {
+                match self.check_in_flight(from, to, number, true) {
                     Ok(()) => Err(CommandError::HasCopy),
                     Err(_) => Ok(()),
                 }
             }
             Command::SetHeld { from, to, number, is_copy, is_held } => {
                 link_exists(from, to)?;
-                self.in_flight(from, to, number, is_copy)?;
-                let can_change = self.network.can_hold((from, to, number, is_copy), is_held);
+                self.check_in_flight(from, to, number, is_copy)?;
+                let can_change = self.network.can_set_held((from, to, number, is_copy), is_held);
                 match (can_change, is_held) {
                     (true, _) => Ok(()),
                     (false, true) => Err(CommandError::IsHeld),
@@ -303,7 +303,7 @@ impl Sim {
 
     /// Whether the task event with this number is really the end of slow work, such as a disk sync. That event is named
     /// after the task that caused the work, which has already left the queue.
-    pub(super) fn is_work(&self, replica: ReplicaId, number: u32) -> bool {
+    pub(super) fn is_work_event(&self, replica: ReplicaId, number: u32) -> bool {
         self.work_event(replica) == Some(EventName::Task { replica, number })
     }
 
@@ -326,7 +326,7 @@ impl Sim {
 
     /// Checks that a message is in flight. `number` is its sequence number on the link, and `is_copy` selects its
     /// duplicate.
-    pub(super) fn in_flight(
+    pub(super) fn check_in_flight(
         &self,
         from: ReplicaId,
         to: ReplicaId,
@@ -341,7 +341,7 @@ impl Sim {
     /// Executes a validated command. Returns the node, if any, whose due tasks the caller must run in the same step.
     pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
         let affected = match command {
-            Command::RunNow { event: EventName::Task { replica, number } } if self.is_work(replica, number) => {
+            Command::RunNow { event: EventName::Task { replica, number } } if self.is_work_event(replica, number) => {
                 self.finish_work_now(replica, number.into());
                 replica
             }
@@ -391,7 +391,7 @@ impl Sim {
                 replica
             }
             Command::Ask { replica, ask } => {
-                self.ask(replica, ask);
+                self.submit_with_ticket(replica, ask);
                 replica
             }
             Command::TakeSnapshot { replica } => {
@@ -414,7 +414,7 @@ impl Sim {
             Command::Restart { replica, is_wiped } => {
                 if is_wiped && let Member::Down { disk, .. } = &mut self.members[replica.index()] {
                     *disk = disk.replaced();
-                    self.record_loss(replica, LossCause::Wiped);
+                    self.record_disk_loss(replica, LossCause::Wiped);
                 }
                 self.restart(replica);
                 replica
@@ -439,7 +439,7 @@ impl Sim {
                 let by_us = u64::from(by_us);
                 match event {
                     EventName::Client { client, alarm, .. } => {
-                        self.clients[usize::from(client)].push_back(alarm, by_us);
+                        self.clients[usize::from(client)].postpone_timer(alarm, by_us);
                     }
                     EventName::Timer { replica, timer, .. } => {
                         self.move_timers(replica, |timers| timers.push_back(timer, by_us));
@@ -473,7 +473,7 @@ impl Sim {
             }
             Command::Pause { replica } => {
                 self.network.set_paused(replica, true);
-                self.update_due(replica);
+                self.refresh_due_time(replica);
                 return None;
             }
             Command::Resume { replica } => {

@@ -15,7 +15,7 @@ impl Sim {
 
     /// Saves a copy of a node's disk, which replaces its previous backup.
     pub(super) fn take_backup(&mut self, replica: ReplicaId) {
-        let backup = Backup { replica, taken_us: self.now_us(), disk: Arc::new(self.written(replica)) };
+        let backup = Backup { replica, taken_us: self.now_us(), disk: Arc::new(self.written_disk(replica)) };
         self.backups.retain(|other| other.replica != replica);
         self.backups.insert(self.backups.partition_point(|other| other.replica.0 < replica.0), backup);
     }
@@ -26,7 +26,7 @@ impl Sim {
             return self.note(id, ExtendedNote::NoBackup);
         };
         if let Some(lost) = self.revert_disk(id, &disk) {
-            self.record_loss(id, LossCause::Backup);
+            self.record_disk_loss(id, LossCause::Backup);
             self.note(
                 id,
                 ExtendedNote::BackupRestored { taken_us, offset: lost.start, entries: lost.end - lost.start },
@@ -38,11 +38,11 @@ impl Sim {
     /// Restarts a stopped node without the entry at `offset`, the rest of that entry's batch and all later entries. If
     /// its log has no such entry after its latest snapshot, the node stays down.
     pub(super) fn restart_truncated(&mut self, id: ReplicaId, offset: u64) {
-        let mut disk = self.written(id);
+        let mut disk = self.written_disk(id);
         let Some(lost) = disk.truncate_at(offset).then(|| self.revert_disk(id, &disk)).flatten() else {
             return self.note(id, ExtendedNote::EntryNotInLog { offset });
         };
-        self.record_loss(id, LossCause::Damaged);
+        self.record_disk_loss(id, LossCause::Damaged);
         self.note(id, ExtendedNote::LogDamaged { offset: lost.start, entries: lost.end - lost.start });
         self.restart(id);
     }

@@ -37,7 +37,7 @@ impl Sim {
     }
 
     /// Hashes the bytes collected during the current step into the protocol and run digests.
-    pub(super) fn roll_digests(&mut self) {
+    pub(super) fn update_digests(&mut self) {
         self.protocol_digest = self.scratch.protocol_encoder.digest(self.protocol_digest);
         self.scratch.run_encoder.u64(self.protocol_digest);
         self.run_digest = self.scratch.run_encoder.digest(self.run_digest);

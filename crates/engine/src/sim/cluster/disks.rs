@@ -43,14 +43,14 @@ impl Sim {
     }
 
     /// Adds to [`disk_losses`](Self::disk_losses), unless this node has already lost data for the same cause.
-    pub(super) fn record_loss(&mut self, replica: ReplicaId, cause: LossCause) {
+    pub(super) fn record_disk_loss(&mut self, replica: ReplicaId, cause: LossCause) {
         if !self.disk_losses.iter().any(|loss| (loss.replica, loss.cause) == (replica, cause)) {
             self.disk_losses.push(DiskLoss { replica, cause, step: self.steps + 1 });
         }
     }
 
     /// A copy of a node's disk with everything that the node has written to it, synced or not.
-    pub(super) fn written(&self, id: ReplicaId) -> AnyDisk {
+    pub(super) fn written_disk(&self, id: ReplicaId) -> AnyDisk {
         match &self.members[id.index()] {
             Member::Up(driver) => driver.client().replica().clone().stop(false),
             Member::Down { disk, .. } => disk.clone(),
@@ -63,18 +63,22 @@ impl Sim {
     pub(super) fn set_sync_interval(&mut self, replica: ReplicaId, interval_us: u32) {
         self.periodic_syncs.retain(|sync| sync.replica != replica);
         if interval_us > 0 {
-            let sync =
-                PeriodicSync { replica, interval_us, synced_us: self.now_us(), disk: Arc::new(self.written(replica)) };
+            let sync = PeriodicSync {
+                replica,
+                interval_us,
+                synced_us: self.now_us(),
+                disk: Arc::new(self.written_disk(replica)),
+            };
             self.periodic_syncs.insert(self.periodic_syncs.partition_point(|other| other.replica.0 < replica.0), sync);
         }
     }
 
     /// Performs each periodic sync that has become due, by saving a copy of the disk for a crash to revert to.
     #[cold]
-    pub(super) fn make_due_syncs(&mut self) {
+    pub(super) fn run_due_periodic_syncs(&mut self) {
         for index in 0..self.periodic_syncs.len() {
             if let Some(due_us) = self.due_sync_us(&self.periodic_syncs[index], self.now_us()) {
-                self.periodic_syncs[index].disk = Arc::new(self.written(self.periodic_syncs[index].replica));
+                self.periodic_syncs[index].disk = Arc::new(self.written_disk(self.periodic_syncs[index].replica));
                 self.periodic_syncs[index].synced_us = due_us;
             }
         }
@@ -97,7 +101,7 @@ impl Sim {
         let periodic = self.periodic_syncs.iter().find(|sync| sync.replica == id).cloned();
         if let Some(PeriodicSync { synced_us, disk, .. }) = periodic {
             if let Some(lost) = self.revert_disk(id, &disk) {
-                self.record_loss(id, LossCause::Unsynced);
+                self.record_disk_loss(id, LossCause::Unsynced);
                 self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
         } else if let Some(lost) = synced_disk.and_then(|disk| self.revert_disk(id, &disk)) {
@@ -120,7 +124,7 @@ impl Sim {
         if digest(&reverted) == digest(disk) {
             return None;
         }
-        let lost = disk.log().shared_end(reverted.log())..disk.log().end_offset();
+        let lost = disk.log().common_prefix_end(reverted.log())..disk.log().end_offset();
         let (before, after) = (*status, reverted.status_after_crash(*status));
         *status = after;
         status.leader = before.leader.filter(|_| after.epoch == before.epoch);

@@ -18,7 +18,7 @@
 //! The replica is told only how much of its log is synced, so that a leader does not count its own unsynced entries
 //! towards a majority.
 
-use super::workload::{Image, Workload};
+use super::workload::{DiskImage, Workload};
 use super::{Member, Sim};
 use crate::executor::NEVER;
 use crate::raft::{AnyNote, CompletedTask, Replica, ReplicaId, Task, TaskKind};
@@ -38,7 +38,7 @@ impl Sim {
         if !self.is_timed() {
             let ids = (0..self.capacity()).map(ReplicaId);
             let durations = self.extensions.disk.durations;
-            self.workloads = ids.clone().map(|id| Workload::new(durations, self.written(id))).collect();
+            self.workloads = ids.clone().map(|id| Workload::new(durations, self.written_disk(id))).collect();
             ids.for_each(|id| self.assume_synced(id));
         }
     }
@@ -50,7 +50,7 @@ impl Sim {
             self.with_raft_client(id, |client, _| client.replica_mut().0.set_sync_limit(u64::MAX, false));
         }
         self.workloads.clear();
-        self.ids().for_each(|id| self.update_due(id));
+        self.ids().for_each(|id| self.refresh_due_time(id));
     }
 
     /// Counts a node's current disk contents as durable without simulating a sync. This is for changes that the node
@@ -59,7 +59,7 @@ impl Sim {
     pub(super) fn assume_synced(&mut self, id: ReplicaId) {
         let Some(replica) = self.replica(id) else { return };
         if let Some(workload) = self.workloads.get(id.index()).filter(|workload| workload.is_synced()) {
-            let (last_seen, synced) = (replica.writes(), Image::new(self.written(id), workload.last_write));
+            let (last_seen, synced) = (replica.writes(), DiskImage::new(self.written_disk(id), workload.last_write));
             let workload = &mut self.workloads[id.index()];
             (workload.last_seen, workload.synced) = (last_seen, synced);
             self.update_sync_limit(id);
@@ -83,7 +83,7 @@ impl Sim {
     pub(super) fn reschedule_work(&mut self, id: ReplicaId) {
         let (now_us, is_periodic) = (self.now_us(), self.sync_interval_us(id) > 0);
         let Some(workload) = self.workloads.get_mut(id.index()) else { return };
-        workload.move_ends(|workload, work| workload.end_us(work, is_periodic, now_us));
+        workload.set_end_times(|workload, work| workload.end_us(work, is_periodic, now_us));
         workload.last_work_end_us = now_us;
         self.advance_work(id);
     }
@@ -91,7 +91,7 @@ impl Sim {
     /// Completes immediately the work in progress that the task with this number caused.
     pub(super) fn finish_work_now(&mut self, id: ReplicaId, task: u64) {
         let now_us = self.now_us();
-        self.workloads[id.index()].move_ends(|_, work| if work.task == task { now_us } else { work.end_us });
+        self.workloads[id.index()].set_end_times(|_, work| if work.task == task { now_us } else { work.end_us });
         self.advance_work(id);
     }
 
@@ -113,7 +113,7 @@ impl Sim {
     }
 
     /// The node's [next work event](Self::next_work_event), if it is due no later than the node's next task.
-    pub(super) fn leading_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
+    pub(super) fn work_event_before_tasks(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.next_work_event(id).filter(|&(at_us, _)| at_us <= self.next_task_us(id))
     }
 
@@ -121,7 +121,7 @@ impl Sim {
     ///
     /// That is the case if the node is busy, or if the task handles a message, request or timer that had to wait for
     /// work. Each of those gets a step of its own, as it would have without the wait.
-    pub(super) fn ends_step(&self, id: ReplicaId) -> bool {
+    pub(super) fn must_end_step(&self, id: ReplicaId) -> bool {
         let Some(workload) = self.workloads.get(id.index()) else { return false };
         let first = self.raft_client(id).and_then(|client| client.executor().first());
         workload.busy().is_some()
@@ -150,7 +150,7 @@ impl Sim {
         // If the log was truncated, the removed entries no longer count as synced or as being synced.
         if has_new_log {
             for image in workload.sync.iter_mut().map(|(_, image)| image).chain([&mut workload.synced]) {
-                image.matching_end = image.matching_end.min(replica.log().shared_end(image.disk.log()));
+                image.matching_end = image.matching_end.min(replica.log().common_prefix_end(image.disk.log()));
             }
         }
         workload.has_just_written = is_barrier || has_new_log && after.syncs_log;
@@ -163,7 +163,7 @@ impl Sim {
         // Entries that an installed snapshot covers are not applied one by one, so they cost no apply time.
         let snapshot_end = if has_installed { after.snapshot_end } else { before.snapshot_end };
         let applied = after.applied.saturating_sub(before.applied.max(snapshot_end));
-        let work = |kind, entries| unstarted(kind, (completed.number, completed.kind), entries);
+        let work = |kind, entries| unstarted_work(kind, (completed.number, completed.kind), entries);
         workload.remaining.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
         workload.remaining.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
         if has_new_log || has_new_snapshot {
@@ -176,7 +176,7 @@ impl Sim {
     /// completed work.
     pub(super) fn advance_work(&mut self, id: ReplicaId) {
         if self.raft_client(id).is_some() && !self.is_paused(id) {
-            while self.finish_due_work(id) || self.start_sync(id) || self.start_remaining(id) {}
+            while self.finish_due_work(id) || self.start_sync(id) || self.start_queued_work(id) {}
             self.release_withheld(id);
         }
         self.update_sync_limit(id);
@@ -219,10 +219,10 @@ impl Sim {
         if workload.is_synced() || workload.sync.is_some() {
             return false;
         }
-        let image = Image::new(self.written(id), workload.last_write);
+        let image = DiskImage::new(self.written_disk(id), workload.last_write);
         let entries =
             image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
-        match self.start_work(id, unstarted(WorkKind::Sync, workload.last_writer, entries)) {
+        match self.start_work(id, unstarted_work(WorkKind::Sync, workload.last_writer, entries)) {
             Some(work) => self.workloads[id.index()].sync = Some((work, image)),
             None => self.workloads[id.index()].synced = image,
         }
@@ -230,7 +230,7 @@ impl Sim {
     }
 
     /// Starts the next queued apply or snapshot. Returns false if there is none, or if the node is busy.
-    fn start_remaining(&mut self, id: ReplicaId) -> bool {
+    fn start_queued_work(&mut self, id: ReplicaId) -> bool {
         let workload = &mut self.workloads[id.index()];
         let Some(work) = workload.busy().is_none().then(|| workload.remaining.pop_front()).flatten() else {
             return false;
@@ -256,6 +256,6 @@ impl Sim {
 }
 
 /// Work whose start and end times are not known yet. [`Sim::start_work`] sets them.
-const fn unstarted(kind: WorkKind, (task, task_kind): (u64, TaskKind), entries: u64) -> Work {
+const fn unstarted_work(kind: WorkKind, (task, task_kind): (u64, TaskKind), entries: u64) -> Work {
     Work { kind, task, task_kind, entries, start_us: 0, end_us: 0 }
 }

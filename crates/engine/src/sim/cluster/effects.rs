@@ -81,12 +81,12 @@ impl Sim {
                     Err(TaskError::Refused(why)) => Err(why),
                     Err(TaskError::Fault(_) | TaskError::Stopped) => Ok(None),
                 };
-                self.note_request(id, number, result);
+                self.on_append_result(id, number, result);
             }
-            self.answer_requests(id);
+            self.respond_to_pending_writes(id);
         }
         if let Some(ended) = ended {
-            self.end_member(id, ended);
+            self.complete_shutdown(id, ended);
         }
     }
 
@@ -140,7 +140,7 @@ impl Sim {
         effects.forgotten = None;
         if !effects.answers.is_empty() {
             for (ticket, answer) in std::mem::take(&mut effects.answers) {
-                self.take_answer(id, ticket, answer);
+                self.on_replica_response(id, ticket, answer);
             }
         }
         self.scratch.effects.sends.reverse();

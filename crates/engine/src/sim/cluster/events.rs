@@ -21,7 +21,7 @@ use crate::sim::network::DeliveryKey;
 impl Sim {
     /// The next event as (global time, node or client, whether it is a message delivery).
     #[inline(always)]
-    pub(super) fn next_key(&self) -> Option<(u64, ReplicaId, bool)> {
+    pub(super) fn next_event_key(&self) -> Option<(u64, ReplicaId, bool)> {
         let mut earliest = (NEVER, ReplicaId(0), false);
         for (replica, &at_us) in (0..).zip(&self.due_times_us) {
             if at_us < earliest.0 {
@@ -40,7 +40,7 @@ impl Sim {
                 // At the same time and replica, the order is timers, deliveries, tasks.
                 std::cmp::Ordering::Equal => {
                     matches!(self.raft_client(earliest.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
-                        && self.leading_work_event(earliest.1).is_none()
+                        && self.work_event_before_tasks(earliest.1).is_none()
                 }
                 std::cmp::Ordering::Greater => false,
             };
@@ -61,7 +61,7 @@ impl Sim {
     }
 
     /// The next event of one node or client, other than a message delivery.
-    pub(super) fn executor_event(&self, replica: ReplicaId) -> Option<NextEvent> {
+    pub(super) fn next_local_event(&self, replica: ReplicaId) -> Option<NextEvent> {
         if let Some(client) = client_number(replica) {
             let state = self.clients.get(usize::from(client))?;
             let (at_us, first) = state.first_timer();
@@ -69,7 +69,7 @@ impl Sim {
             return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: first, number } });
         }
         if self.is_timed()
-            && let Some((at_us, task)) = self.leading_work_event(replica)
+            && let Some((at_us, task)) = self.work_event_before_tasks(replica)
         {
             return Some(NextEvent { at_us, replica, name: task_name(replica, task) });
         }
@@ -84,12 +84,12 @@ impl Sim {
     /// The event that the next call to [`step`](Self::step) starts, if the user does not intervene first.
     #[must_use]
     pub fn next_event(&self) -> Option<NextEvent> {
-        let (at_us, replica, is_delivery) = self.next_key()?;
+        let (at_us, replica, is_delivery) = self.next_event_key()?;
         if is_delivery {
             let key = self.network.first()?;
             return Some(NextEvent { at_us: at_us.max(self.now_us()), replica, name: delivery_name(key) });
         }
-        self.executor_event(replica).map(|event| NextEvent { at_us: event.at_us.max(self.now_us()), ..event })
+        self.next_local_event(replica).map(|event| NextEvent { at_us: event.at_us.max(self.now_us()), ..event })
     }
 
     /// All pending events, in the order in which they would run.
@@ -144,7 +144,7 @@ impl Sim {
                     [1, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
                 }
                 EventName::Delivery { from, number, is_copy, .. } => [2, from.0.into(), number.into(), is_copy.into()],
-                EventName::Task { replica, number } if self.is_work(replica, number) => [0; 4],
+                EventName::Task { replica, number } if self.is_work_event(replica, number) => [0; 4],
                 EventName::Task { number, .. } => [3, 0, 0, number.into()],
                 EventName::Client { alarm, number, .. } => [1, alarm as u64, 0, number.into()],
             };

@@ -11,7 +11,7 @@ use super::stopped::StoppedExecutor;
 use super::{Client, Member, Sim};
 use crate::raft::{
     AnyReplica, CompletedTask, Entry, Failure, LocalClock, Log, RaftClient, Replica, ReplicaId, ShutdownOutcome,
-    SnapshotContents, Status, TRAFFIC_PARTS, TimerTable, Voters, Votes,
+    SnapshotContents, Status, TRAFFIC_CATEGORIES, TimerTable, Voters, Votes,
 };
 use crate::sim::clients::{ClientState, PendingRequests};
 use crate::sim::command::{EventName, Groups};
@@ -47,7 +47,7 @@ impl Sim {
     /// the running replica with the most up-to-date log, and failing that the initial configuration.
     #[must_use]
     pub fn voters(&self) -> Voters {
-        let known = self.best_informed().map(|replica| replica.votes().voters);
+        let known = self.most_up_to_date_replica().map(|replica| replica.votes().voters);
         known.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
     }
 
@@ -63,13 +63,13 @@ impl Sim {
     /// as well, so a node whose disk was replaced may no longer count.
     #[must_use]
     pub fn is_voter(&self, id: ReplicaId) -> bool {
-        self.best_informed()
+        self.most_up_to_date_replica()
             .map_or_else(|| self.voters().contains(id), |replica| replica.counts_as_voter(id, self.directory(id)))
     }
 
     /// The replica whose view of the configuration is reported: the leader, or else the running replica with the most
     /// up-to-date log among those that know a configuration.
-    fn best_informed(&self) -> Option<&AnyReplica> {
+    fn most_up_to_date_replica(&self) -> Option<&AnyReplica> {
         let informed =
             self.ids().filter_map(|id| self.replica(id)).filter(|replica| !replica.votes().voters.all().is_empty());
         self.leader()
@@ -115,7 +115,7 @@ impl Sim {
 
     /// The number of messages sent so far, indexed by [`Traffic`](crate::raft::Traffic) category.
     #[must_use]
-    pub const fn sent(&self) -> &[u32; TRAFFIC_PARTS] {
+    pub const fn sent(&self) -> &[u32; TRAFFIC_CATEGORIES] {
         &self.sent
     }
 

@@ -11,10 +11,12 @@
 //! A `RaftClient` is Kafka's name for a node's replica with its task queue. It is unrelated to the simulated clients.
 
 use super::{NextEvent, Sim};
-use crate::raft::{Answer, AnyMessage, Ask as RaftAsk, Replica, ReplicaId, RequestError, UserRequest};
+use crate::raft::{
+    AnyMessage, ClientResponse, Replica, ReplicaId, RequestError, StateMachineRequest as RaftAsk, UserRequest,
+};
 use crate::sim::clients::{
-    Ask, Call, ClientEffect, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
-    client_id, client_number,
+    ClientEffect, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
+    RequestAttempt, RequestMessage, client_id, client_number,
 };
 use crate::sim::network::{DeliveryKey, Flight};
 use crate::sim::trace::TraceEventKind;
@@ -29,14 +31,14 @@ impl Sim {
         self.scratch.run_encoder.u32(key.number);
         self.trace(key.to, TraceEventKind::Delivered { from: key.from, number: key.number, summary, is_wasted });
         match flight.message {
-            NetworkMessage::Peer(_) if self.is_timed() && !self.admits(key.to, Some(key.from)) => {}
+            NetworkMessage::Peer(_) if self.is_timed() && !self.has_queue_room(key.to, Some(key.from)) => {}
             NetworkMessage::Peer(message) => {
                 let handled = if may_skip_queue { self.handle_now(key.from, key.to, message) } else { Err(message) };
                 if let Err(message) = handled {
                     self.receive(key.from, key.to, message);
                 }
             }
-            NetworkMessage::Ask(ask) => self.take_request(key.from, key.to, ask),
+            NetworkMessage::Ask(ask) => self.on_client_request(key.from, key.to, ask),
             NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
@@ -72,7 +74,7 @@ impl Sim {
     /// Fires a client's earliest timer.
     pub(super) fn fire_first_client_timer(&mut self, client: u8) {
         let (_, timer) = self.clients[usize::from(client)].first_timer();
-        if let Some(NextEvent { name, .. }) = self.executor_event(client_id(client)) {
+        if let Some(NextEvent { name, .. }) = self.next_local_event(client_id(client)) {
             self.trace(client_id(client), TraceEventKind::Fired { event: name });
         }
         self.fire_client_timer(client, timer);
@@ -85,14 +87,14 @@ impl Sim {
 
     /// Submits a client's request to the node at which it has arrived, and records it as pending. A `Set` becomes an
     /// append in the node's current epoch (term).
-    pub(super) fn take_request(&mut self, from: ReplicaId, to: ReplicaId, ask: Ask) {
+    pub(super) fn on_client_request(&mut self, from: ReplicaId, to: ReplicaId, ask: RequestMessage) {
         let (Some(client), Some(epoch)) =
             (client_number(from), self.raft_client(to).map(|raft_client| raft_client.replica().status().epoch))
         else {
             return;
         };
-        let Ask { number, attempt, want, key, value } = ask;
-        let call = Call { client, number, attempt };
+        let RequestMessage { number, attempt, want, key, value } = ask;
+        let call = RequestAttempt { client, number, attempt };
         let by = u8::try_from(value).unwrap_or(u8::MAX);
         let request = match want {
             ClientOperation::Set => {
@@ -105,13 +107,13 @@ impl Sim {
             ClientOperation::Read => RaftAsk::Read { key },
             ClientOperation::Register => RaftAsk::Register,
         };
-        if let Some(ticket) = self.ask(to, request) {
+        if let Some(ticket) = self.submit_with_ticket(to, request) {
             self.pending_requests.add_ticket(to, call, ticket);
         }
     }
 
     /// Submits a request that the replica answers itself. Returns its ticket, or `None` if the node's queue is full.
-    pub(super) fn ask(&mut self, replica: ReplicaId, ask: RaftAsk) -> Option<u32> {
+    pub(super) fn submit_with_ticket(&mut self, replica: ReplicaId, ask: RaftAsk) -> Option<u32> {
         let ticket = self.pending_requests.next_ticket();
         self.submit(replica, UserRequest::Ask { ticket, ask })?;
         if matches!(ask, RaftAsk::Read { .. }) {
@@ -122,32 +124,37 @@ impl Sim {
 
     /// Forwards a replica's response to the client whose request has this ticket, if there is one. The response to a
     /// read is also checked for linearizability.
-    pub(super) fn take_answer(&mut self, replica: ReplicaId, ticket: u32, answer: Answer) {
+    pub(super) fn on_replica_response(&mut self, replica: ReplicaId, ticket: u32, answer: ClientResponse) {
         let epoch = self.statuses[replica.index()].epoch;
-        if let Answer::Done { offset, .. } = answer {
+        if let ClientResponse::Done { offset, .. } = answer {
             self.checker.on_response(ticket, offset, epoch, self.steps + 1);
         }
         let Some(call) = self.pending_requests.take_by_ticket(ticket) else { return };
         let status = match answer {
-            Answer::Done { offset, value } => ReplyStatus::Answered { offset, value },
-            Answer::NotLeader { leader } => ReplyStatus::Declined { leader },
-            Answer::Transferring { to } => ReplyStatus::HandsOver { to },
-            Answer::Unknown => ReplyStatus::NoLonger,
-            Answer::Expired => ReplyStatus::Expired,
+            ClientResponse::Done { offset, value } => ReplyStatus::Answered { offset, value },
+            ClientResponse::NotLeader { leader } => ReplyStatus::Declined { leader },
+            ClientResponse::Transferring { to } => ReplyStatus::HandsOver { to },
+            ClientResponse::Unknown => ReplyStatus::NoLonger,
+            ClientResponse::Expired => ReplyStatus::Expired,
         };
-        let Call { client, number, attempt } = call;
+        let RequestAttempt { client, number, attempt } = call;
         self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
     /// Handles the result of a task that tried to append a client's write: records the entry's offset, or sends the
     /// rejection. Does nothing if the task did not come from a simulated client.
-    pub(super) fn note_request(&mut self, replica: ReplicaId, task: u64, result: Result<Option<u64>, RequestError>) {
+    pub(super) fn on_append_result(
+        &mut self,
+        replica: ReplicaId,
+        task: u64,
+        result: Result<Option<u64>, RequestError>,
+    ) {
         let Some(status) = self.status(replica) else { return };
         let completed = self.pending_requests.complete_append(replica, task, status.epoch, result, status.leader);
         let Some((call, appended)) = completed else { return };
         match appended {
             Ok(position) => {
-                let Call { client, number, .. } = call;
+                let RequestAttempt { client, number, .. } = call;
                 self.clients[usize::from(client)].record_append(number, position);
                 self.trace(
                     replica,
@@ -159,8 +166,8 @@ impl Sim {
     }
 
     /// Sends a node's response to a plain write, and traces it.
-    pub(super) fn reply(&mut self, replica: ReplicaId, call: Call, status: ReplyStatus) {
-        let Call { client, number, attempt } = call;
+    pub(super) fn reply(&mut self, replica: ReplicaId, call: RequestAttempt, status: ReplyStatus) {
+        let RequestAttempt { client, number, attempt } = call;
         let note = match status {
             ReplyStatus::Committed { offset } => ClientNote::Committed { client, number, offset },
             ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
@@ -174,9 +181,9 @@ impl Sim {
 
     /// Responds to each pending write that a node has committed, or whose outcome it cannot tell because it has lost
     /// leadership.
-    pub(super) fn answer_requests(&mut self, replica: ReplicaId) {
+    pub(super) fn respond_to_pending_writes(&mut self, replica: ReplicaId) {
         let status = self.statuses[replica.index()];
-        for (call, reply_status) in self.pending_requests.answers(replica, &status) {
+        for (call, reply_status) in self.pending_requests.take_answerable(replica, &status) {
             self.reply(replica, call, reply_status);
         }
     }
@@ -185,7 +192,7 @@ impl Sim {
     /// [withheld](super::withholding) until that ends.
     #[inline]
     pub(super) fn send(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
-        if self.is_timed() { self.send_after_work(from, to, message) } else { self.transmit(from, to, message) }
+        if self.is_timed() { self.send_or_withhold(from, to, message) } else { self.transmit(from, to, message) }
     }
 
     /// Hands a message to the network now, and records it in the statistics, the protocol digest and the trace.
@@ -207,7 +214,7 @@ impl Sim {
     /// Queues a request on a node's executor, and returns the number of its task. Returns `None` if the node is down,
     /// or is busy and has a full queue.
     pub(super) fn submit(&mut self, replica: ReplicaId, request: UserRequest) -> Option<u64> {
-        if self.is_timed() && !self.admits(replica, None) {
+        if self.is_timed() && !self.has_queue_room(replica, None) {
             return None;
         }
         // In a simulation, a running client's executor is never closed or full.

@@ -39,7 +39,7 @@ use super::work::DiskLoss;
 use crate::executor::{MockEventExecutor, MockTime, NEVER};
 use crate::raft::{
     AnyDisk, DiskContents, Effects, Encoder, Failure, LocalClock, RaftClient, RaftClientDriver, ReplicaId,
-    ShutdownOutcome, Status, TRAFFIC_PARTS, Task, TimerTable,
+    ShutdownOutcome, Status, TRAFFIC_CATEGORIES, Task, TimerTable,
 };
 use std::sync::Arc;
 
@@ -152,7 +152,7 @@ pub struct Sim {
     pending_requests: PendingRequests,
     steps: u64,
     /// The number of messages sent, by traffic category.
-    sent: [u32; TRAFFIC_PARTS],
+    sent: [u32; TRAFFIC_CATEGORIES],
     /// Set while only some tasks of a step have run.
     open_step: Option<OpenStep>,
     protocol_digest: u64,
@@ -237,7 +237,7 @@ impl Sim {
             clients: Vec::new(),
             pending_requests: PendingRequests::default(),
             steps: 0,
-            sent: [0; TRAFFIC_PARTS],
+            sent: [0; TRAFFIC_CATEGORIES],
             open_step: None,
             protocol_digest: 0,
             run_digest: 0,
@@ -259,7 +259,7 @@ impl Sim {
             sim.start_member(ReplicaId(id));
             while sim.run_task(ReplicaId(id), None) {}
         }
-        sim.roll_digests();
+        sim.update_digests();
         sim
     }
 }

@@ -33,8 +33,10 @@ impl Sim {
         let periodic =
             self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
         let end = match (periodic, self.workloads.get(id.index())) {
-            (Some(sync), _) => replica.log().shared_end(sync.disk.log()),
-            (None, Some(workload)) if !workload.is_synced() => replica.log().shared_end(workload.synced.disk.log()),
+            (Some(sync), _) => replica.log().common_prefix_end(sync.disk.log()),
+            (None, Some(workload)) if !workload.is_synced() => {
+                replica.log().common_prefix_end(workload.synced.disk.log())
+            }
             (None, _) => return None,
         };
         (end < replica.log().end_offset()).then_some(end)

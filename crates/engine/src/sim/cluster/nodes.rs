@@ -19,7 +19,7 @@ use crate::sim::trace::TraceEventKind;
 impl Sim {
     /// Starts a node from the contents of its disk. Does nothing if it is already running.
     pub(super) fn start_member(&mut self, id: ReplicaId) {
-        self.admit(id);
+        self.activate_reserve_node(id);
         let (replicas, settings) = (self.capacity(), self.settings.client);
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Down { disk, timers, tasks, .. } => {
@@ -38,7 +38,7 @@ impl Sim {
                 self.statuses[id.index()] = driver.client().replica().status();
                 self.members[id.index()] = Member::Up(driver);
                 self.assume_synced(id);
-                self.update_due(id);
+                self.refresh_due_time(id);
                 self.execute_effects(id);
             }
             other => self.members[id.index()] = other,
@@ -82,11 +82,11 @@ impl Sim {
             // A stopped node is no longer paused, so its queued messages are delivered and discarded.
             self.network.set_paused(id, false);
         }
-        self.update_due(id);
+        self.refresh_due_time(id);
     }
 
     /// Completes a graceful shutdown, which preserves all writes, flushed or not.
-    pub(super) fn end_member(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
+    pub(super) fn complete_shutdown(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
         self.trace(id, TraceEventKind::Ended(ended));
         self.stop_member(id, true, None);
     }
@@ -111,13 +111,13 @@ impl Sim {
             client.executor_mut().see(&self.time);
             result = Some(f(client, &mut env));
         }
-        self.update_due(id);
+        self.refresh_due_time(id);
         result
     }
 
     /// Recomputes the cached time of a node's next event, from which the main loop chooses the next step. It must be
     /// called after every change to the node's executor. Does nothing if `id` is a client of the cluster.
-    pub(super) fn update_due(&mut self, id: ReplicaId) {
+    pub(super) fn refresh_due_time(&mut self, id: ReplicaId) {
         if client_number(id).is_some() {
             return;
         }

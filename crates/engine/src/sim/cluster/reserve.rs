@@ -33,7 +33,7 @@ impl Sim {
     }
 
     /// Makes `id` part of the cluster if it is the next reserve node.
-    pub(super) fn admit(&mut self, id: ReplicaId) {
+    pub(super) fn activate_reserve_node(&mut self, id: ReplicaId) {
         if self.next_reserve() == Some(id) {
             Arc::make_mut(&mut self.settings).replicas += 1;
             self.set_sync_interval(id, self.extensions.disk.sync_interval_us);

@@ -28,7 +28,7 @@ impl Sim {
         let Some(replica) = self.open_on().or_else(|| self.begin_event(true)) else {
             return false;
         };
-        self.finish(replica);
+        self.finish_step(replica);
         true
     }
 
@@ -48,7 +48,9 @@ impl Sim {
         // may belong to later steps.
         let starts_with_task = self.open_step.is_some()
             || !self.is_timed()
-            || self.next_key().is_some_and(|(_, id, is_delivery)| is_delivery || self.leading_work_event(id).is_none());
+            || self
+                .next_event_key()
+                .is_some_and(|(_, id, is_delivery)| is_delivery || self.work_event_before_tasks(id).is_none());
         let OpenStep { replica, tasks_run } = match self.open_step {
             Some(step) => step,
             None => match self.begin_event(false) {
@@ -56,16 +58,16 @@ impl Sim {
                 None => return false,
             },
         };
-        if starts_with_task || !self.ends_step(replica) {
+        if starts_with_task || !self.must_end_step(replica) {
             self.run_task(replica, None);
         }
         let has_more_tasks = !self.is_paused(replica)
-            && !self.ends_step(replica)
+            && !self.must_end_step(replica)
             && self.raft_client(replica).is_some_and(|client| client.next_due_us() <= self.now_us());
         if has_more_tasks {
             self.open_step = Some(OpenStep { replica, tasks_run: tasks_run + 1 });
         } else {
-            self.close();
+            self.end_step();
         }
         true
     }
@@ -75,17 +77,17 @@ impl Sim {
     /// The caller runs the node's tasks afterwards. With `may_skip_queue`, however, an arriving message may be handled
     /// at once by [`handle_now`](Self::handle_now).
     fn begin_event(&mut self, may_skip_queue: bool) -> Option<ReplicaId> {
-        let (at_us, replica, is_delivery) = self.next_key()?;
-        self.begin(at_us);
+        let (at_us, replica, is_delivery) = self.next_event_key()?;
+        self.begin_step(at_us);
         if is_delivery {
             if let Some((key, flight)) = self.network.pop() {
                 self.deliver(key, flight, may_skip_queue);
             }
         } else if let Some(client) = client_number(replica) {
             self.fire_first_client_timer(client);
-        } else if let Some(NextEvent { name, .. }) = self.executor_event(replica) {
+        } else if let Some(NextEvent { name, .. }) = self.next_local_event(replica) {
             self.trace(replica, TraceEventKind::Fired { event: name });
-            if self.is_timed() && self.leading_work_event(replica).is_some() {
+            if self.is_timed() && self.work_event_before_tasks(replica).is_some() {
                 self.advance_work(replica);
             }
         }
@@ -94,29 +96,29 @@ impl Sim {
 
     /// Starts a step at `at_us`: clears the previous step's trace, advances the clock, and performs the periodic disk
     /// syncs that have become due.
-    pub(super) fn begin(&mut self, at_us: u64) {
+    pub(super) fn begin_step(&mut self, at_us: u64) {
         self.scratch.trace.clear();
         self.scratch.extended.clear();
         self.time.set_us(at_us.max(self.now_us()));
         self.scratch.run_encoder.u64(at_us);
         if !self.periodic_syncs.is_empty() {
-            self.make_due_syncs();
+            self.run_due_periodic_syncs();
         }
     }
 
     /// Runs the remaining tasks of the current step on the node `id`, and then ends the step.
     #[inline(always)]
-    pub(super) fn finish(&mut self, id: ReplicaId) {
+    pub(super) fn finish_step(&mut self, id: ReplicaId) {
         let is_due = |sim: &Self| sim.due_times_us.get(id.index()).is_some_and(|&due_us| due_us <= sim.time.now_us());
-        while is_due(self) && !(self.is_timed() && self.ends_step(id)) && self.run_task(id, None) {}
-        self.close();
+        while is_due(self) && !(self.is_timed() && self.must_end_step(id)) && self.run_task(id, None) {}
+        self.end_step();
     }
 
     /// Ends the current step: counts it and updates the digests.
-    pub(super) fn close(&mut self) {
+    pub(super) fn end_step(&mut self) {
         self.open_step = None;
         self.steps += 1;
-        self.roll_digests();
+        self.update_digests();
     }
 
     /// Adds an entry to the trace, the list of what has happened in the current step.
@@ -152,7 +154,7 @@ impl Sim {
         let Some((completed, is_quiet)) = completed.flatten() else { return false };
         self.after_task(id, completed, is_quiet);
         if self.is_timed() {
-            self.update_due(id);
+            self.refresh_due_time(id);
         }
         true
     }
@@ -170,7 +172,7 @@ impl Sim {
     pub(super) fn handle_now(&mut self, from: ReplicaId, id: ReplicaId, message: AnyMessage) -> Result<(), AnyMessage> {
         // If the user has cancelled the state poll after the previous message, a queued message runs that poll first,
         // whereas this path does not. Saved runs depend on the queued behaviour while a client request is pending.
-        let owes_poll = !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(Client::owes_poll);
+        let owes_poll = !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(Client::needs_state_poll);
         if owes_poll || self.is_paused(id) {
             return Err(message);
         }

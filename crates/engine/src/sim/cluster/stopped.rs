@@ -4,7 +4,7 @@
 //! its state hashes.
 
 use crate::executor::MockEventExecutor;
-use crate::raft::{CompletedTask, Form, RaftClientDriver, Task, TaskKind};
+use crate::raft::{CompletedTask, ExecutorMode, RaftClientDriver, Task, TaskKind};
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -25,7 +25,7 @@ impl StoppedExecutor {
         let mut dropped = client.queue();
         // A graceful shutdown has already emptied the queue. The dropped timer tasks can still be recovered from the
         // armed timers, but their numbers cannot.
-        if client.ended().is_some() && client.settings().form == Form::SeparateEvents {
+        if client.ended().is_some() && client.settings().form == ExecutorMode::SeparateEvents {
             let timers = client
                 .waking()
                 .map(|(timer, state)| (client.clock().global_us(state.at_us), 0, TaskKind::Timer(timer)));

@@ -18,9 +18,9 @@
 //! Incoming messages wait in the node's task queue while it is blocked. [`QUEUE_MAX`] limits both directions.
 
 use super::Sim;
-use super::workload::{Fallback, Withheld};
+use super::workload::{Fallback, WithheldMessage};
 use crate::executor::EventExecutor;
-use crate::raft::{Form, ReplicaId};
+use crate::raft::{ExecutorMode, ReplicaId};
 use crate::sim::clients::NetworkMessage;
 use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
@@ -29,10 +29,10 @@ impl Sim {
     /// Whether a node has room for a message from `from`, or for a request if that is `None`. Only a node that is
     /// blocked by work can run out of room. For such a node, the trace records whether the input is queued or dropped.
     #[cold]
-    pub(super) fn admits(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
+    pub(super) fn has_queue_room(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
         let has_room = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
-        let enters_inbox = has_room && from.is_some() && client.settings().form == Form::OnePoll;
+        let enters_inbox = has_room && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = ExtendedNote::TaskQueued { work: work.kind, from };
         self.note(id, if has_room { queued } else { ExtendedNote::QueueFull { limit: QUEUE_MAX } });
@@ -41,10 +41,10 @@ impl Sim {
 
     /// Sends a message now, or withholds it according to the table in the module documentation.
     #[cold]
-    pub(super) fn send_after_work(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
+    pub(super) fn send_or_withhold(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
         let Some(workload) = self.workloads.get(from.index()) else { return self.transmit(from, to, message) };
         let (awaits_task, synced) = (workload.busy().is_some(), &workload.synced);
-        let mut withheld = Withheld { to, message, awaited_write: 0, awaits_task, fallback: None };
+        let mut withheld = WithheldMessage { to, message, awaited_write: 0, awaits_task, fallback: None };
         match &withheld.message {
             _ if workload.barrier_write > synced.write => withheld.awaited_write = workload.last_write,
             NetworkMessage::Peer(message) if message.serves_records() && workload.has_just_written => {
@@ -54,8 +54,9 @@ impl Sim {
                 if !workload.is_synced() && message.acknowledged_end() > synced.matching_end =>
             {
                 let wait_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
-                let partial =
-                    message.acknowledging(synced.disk.log(), synced.matching_end).filter(|_| workload.is_background());
+                let partial = message
+                    .limit_acknowledgement(synced.disk.log(), synced.matching_end)
+                    .filter(|_| workload.is_background());
                 withheld.awaited_write = workload.last_write;
                 withheld.fallback = wait_us.zip(partial).map(|(wait_us, partial)| Fallback {
                     at_us: self.now_us() + wait_us,
@@ -65,7 +66,7 @@ impl Sim {
             }
             NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
         }
-        let Some(withheld) = self.send_if_free(from, withheld) else { return };
+        let Some(withheld) = self.try_send_withheld(from, withheld) else { return };
         if self.workloads[from.index()].withheld.len() >= QUEUE_MAX as usize {
             return self.note(from, ExtendedNote::QueueFull { limit: QUEUE_MAX });
         }
@@ -74,12 +75,12 @@ impl Sim {
             Some(Extended::Note(ExtendedNote::MessagesWithheld { messages })) => *messages += 1,
             _ => self.note(from, ExtendedNote::MessagesWithheld { messages: 1 }),
         }
-        self.update_due(from);
+        self.refresh_due_time(from);
     }
 
     /// Sends a message if the work that it depends on has ended, and otherwise returns it. Once its fallback is due,
     /// the partial acknowledgement takes its place.
-    fn send_if_free(&mut self, from: ReplicaId, mut withheld: Withheld) -> Option<Withheld> {
+    fn try_send_withheld(&mut self, from: ReplicaId, mut withheld: WithheldMessage) -> Option<WithheldMessage> {
         let (now_us, workload) = (self.now_us(), &self.workloads[from.index()]);
         let synced_write = workload.synced.write;
         withheld.awaits_task &= workload.busy().is_some();
@@ -101,8 +102,8 @@ impl Sim {
     pub(super) fn release_withheld(&mut self, id: ReplicaId) {
         let all = std::mem::take(&mut self.workloads[id.index()].withheld);
         let count = all.len();
-        let still_waiting: Vec<Withheld> =
-            all.into_iter().filter_map(|withheld| self.send_if_free(id, withheld)).collect();
+        let still_waiting: Vec<WithheldMessage> =
+            all.into_iter().filter_map(|withheld| self.try_send_withheld(id, withheld)).collect();
         if let Ok(messages @ 1..) = u32::try_from(count - still_waiting.len()) {
             self.note(id, ExtendedNote::MessagesReleased { messages });
         }

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// A copy of a node's disk, taken for a sync.
 #[derive(Clone, Debug)]
-pub(super) struct Image {
+pub(super) struct DiskImage {
     pub disk: Arc<AnyDisk>,
     /// The number of the last write that it includes.
     pub write: u64,
@@ -25,7 +25,7 @@ pub(super) struct Image {
     pub matching_end: u64,
 }
 
-impl Image {
+impl DiskImage {
     pub fn new(disk: AnyDisk, write: u64) -> Self {
         Self { matching_end: disk.log().end_offset(), disk: Arc::new(disk), write }
     }
@@ -39,7 +39,7 @@ impl Image {
 
 /// An outgoing message that waits for work to end.
 #[derive(Clone, Debug)]
-pub(super) struct Withheld {
+pub(super) struct WithheldMessage {
     pub to: ReplicaId,
     pub message: NetworkMessage,
     /// The number of the write that must be synced before it is sent; 0 for none.
@@ -85,14 +85,14 @@ pub(super) struct Workload {
     /// Whether the most recent task made a write.
     pub has_just_written: bool,
     /// The content that would survive a power failure.
-    pub synced: Image,
+    pub synced: DiskImage,
     /// The sync in progress, and the content that it makes durable.
-    pub sync: Option<(Work, Image)>,
+    pub sync: Option<(Work, DiskImage)>,
     /// The apply or snapshot in progress.
     pub running: Option<Work>,
     /// The applies and snapshots that have not started yet, in order.
     pub remaining: VecDeque<Work>,
-    pub withheld: Vec<Withheld>,
+    pub withheld: Vec<WithheldMessage>,
 }
 
 impl Workload {
@@ -107,7 +107,7 @@ impl Workload {
             barrier_write: 0,
             last_writer: (0, TaskKind::Poll),
             has_just_written: false,
-            synced: Image::new(disk, 0),
+            synced: DiskImage::new(disk, 0),
             sync: None,
             running: None,
             remaining: VecDeque::new(),
@@ -148,7 +148,7 @@ impl Workload {
     }
 
     /// Sets the end time of each piece of work in progress to the result of `end_us`.
-    pub fn move_ends(&mut self, end_us: impl Fn(&Self, &Work) -> u64) {
+    pub fn set_end_times(&mut self, end_us: impl Fn(&Self, &Work) -> u64) {
         self.running = self.running.map(|work| Work { end_us: end_us(self, &work), ..work });
         let moved = self.sync_work().map(|work| end_us(self, &work));
         if let Some(((work, _), end_us)) = self.sync.as_mut().zip(moved) {
@@ -201,7 +201,7 @@ impl Workload {
             }
         }
         out.u64(self.withheld.len() as u64);
-        for Withheld { to, message, awaited_write, awaits_task, fallback } in &self.withheld {
+        for WithheldMessage { to, message, awaited_write, awaits_task, fallback } in &self.withheld {
             out.u8(to.0);
             message.encode(out);
             out.u64(*awaited_write);

@@ -177,7 +177,7 @@ impl History {
     }
 
     /// Whether a recorded action interrupts the current or next step, after tasks that have not run yet.
-    fn has_command_within(&self) -> bool {
+    fn has_action_within_step(&self) -> bool {
         let here = (self.now.steps(), self.now.tasks_into());
         self.actions.get(self.performed).is_some_and(|placed| placed.step == here.0 && placed.tasks > here.1)
     }
@@ -194,14 +194,14 @@ impl History {
     }
 
     /// Whether no recorded action and no plan is still to come.
-    fn is_unscripted(&self) -> bool {
+    fn has_no_future_actions(&self) -> bool {
         self.performed == self.actions.len() && self.plans.is_empty()
     }
 
     /// When the next step is, in global microseconds.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
-        if self.is_unscripted() {
+        if self.has_no_future_actions() {
             return self.now.next_due_us();
         }
         match (self.next_action(), self.next_scheduled()) {
@@ -254,7 +254,7 @@ impl History {
     /// [`CommandError`] if a recorded action cannot be executed at its position. The run stops before that action.
     pub fn step(&mut self) -> Result<bool, CommandError> {
         let before = self.now.steps();
-        while self.has_command_within() {
+        while self.has_action_within_step() {
             if !self.step_task()? {
                 return Ok(false);
             }
@@ -271,7 +271,7 @@ impl History {
         }
         match self.next_action() {
             Some(placed) => {
-                let interrupted_marks = self.open_marks();
+                let interrupted_marks = self.marks_of_open_step();
                 self.now.perform(placed)?;
                 self.actions[self.performed].check = Some(self.now.check_byte());
                 self.performed += 1;
@@ -285,7 +285,7 @@ impl History {
                 }
             }
         }
-        self.note_progress();
+        self.record_progress();
         Ok(true)
     }
 
@@ -301,12 +301,12 @@ impl History {
         if !self.now.step_task() {
             return Ok(false);
         }
-        self.note_progress();
+        self.record_progress();
         Ok(true)
     }
 
     /// Updates the marks, the end of the run and the checkpoints after the simulation has advanced.
-    fn note_progress(&mut self) {
+    fn record_progress(&mut self) {
         self.mark();
         self.end = self.end.max(self.now.steps());
         self.end_us = self.end_us.max(self.now.now_us());
@@ -330,7 +330,7 @@ impl History {
     }
 
     /// Discards the recorded actions after the current position. Those that came from plans are scheduled again.
-    fn forget_future(&mut self) {
+    fn discard_later_actions(&mut self) {
         // Plans that were skipped after this position are scheduled again too, because they may now succeed.
         let begun = self.now.steps() + u64::from(self.now.tasks_into() > 0);
         let skipped = self.skipped.extract_if(.., |&mut (step, ..)| step >= begun).map(|(step, plan, _)| (step, plan));
@@ -374,7 +374,7 @@ impl History {
 
     /// Discards the marks, checkpoints and manual actions after the current position. Scheduled actions are kept.
     pub fn forget_ahead(&mut self) {
-        self.forget_future();
+        self.discard_later_actions();
         self.truncate(self.now.steps());
     }
 
@@ -384,9 +384,9 @@ impl History {
     /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let placed = Placed { step: self.now.steps(), tasks: self.now.tasks_into(), ..placed };
-        let interrupted_marks = self.open_marks();
+        let interrupted_marks = self.marks_of_open_step();
         self.now.check(placed.at_us, &placed.command)?;
-        self.forget_future();
+        self.discard_later_actions();
         self.skip_rejected(0, placed.at_us);
         self.now.perform(placed)?;
         self.actions.push(Placed { check: Some(self.now.check_byte()), ..placed });
@@ -527,7 +527,7 @@ impl History {
 
     /// The marks for the part of an unfinished step that has run. They must be collected before an action interrupts
     /// the step, because the action clears the trace.
-    fn open_marks(&self) -> Vec<Mark> {
+    fn marks_of_open_step(&self) -> Vec<Mark> {
         if self.now.tasks_into() == 0 { Vec::new() } else { self.marks_of(self.now.steps() + 1) }
     }
 

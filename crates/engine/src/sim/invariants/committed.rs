@@ -7,7 +7,7 @@
 use crate::raft::{Entry, Log};
 
 /// Whether both entries exist and have the same epoch (term) and payload.
-pub(super) fn is_same(one: Option<Entry>, other: Option<Entry>) -> bool {
+pub(super) fn is_same_entry(one: Option<Entry>, other: Option<Entry>) -> bool {
     match (one, other) {
         (Some(one), Some(other)) => one.epoch == other.epoch && one.payload == other.payload,
         _ => false,

@@ -49,7 +49,7 @@ impl HighWatermark {
         let moved = changed.status.committed.filter(|_| changed.status.committed != changed.before.committed);
         let Some(committed) = moved else { return };
         if committed < self.highest {
-            found.push(changed.breaks(Property::LeaderHighWatermark, Some(committed)));
+            found.push(changed.violation(Property::LeaderHighWatermark, Some(committed)));
         } else if committed > self.highest {
             (self.highest, self.voters) = (committed, changed.voters);
             // A leader can commit an entry and then append a new configuration, both between two checks. The entry was
@@ -74,7 +74,7 @@ impl HighWatermark {
 
     fn check_majority(&self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
         if !self.is_on_majority(changed) {
-            found.push(changed.breaks(Property::HighWatermarkOnMajority, Some(self.highest)));
+            found.push(changed.violation(Property::HighWatermarkOnMajority, Some(self.highest)));
         }
     }
 }

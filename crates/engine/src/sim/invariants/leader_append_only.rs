@@ -3,7 +3,7 @@
 //! The check remembers only the last entry of each leader's log. That is enough, because any truncation removes or
 //! replaces that entry.
 
-use super::committed::is_same;
+use super::committed::is_same_entry;
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{Entry, ReplicaId, RoleKind};
 
@@ -34,9 +34,9 @@ impl LeaderAppendOnly {
         // Entries that a snapshot has replaced were committed, and can no longer be compared.
         let is_in_log = |offset: u64| offset >= log.start().end_offset;
         if let Some((_, offset, last)) = end.filter(|&(epoch, offset, _)| epoch == status.epoch && is_in_log(offset))
-            && !is_same(log.get(offset), Some(last))
+            && !is_same_entry(log.get(offset), Some(last))
         {
-            found.push(changed.breaks(Property::LeaderAppendOnly, Some(offset)));
+            found.push(changed.violation(Property::LeaderAppendOnly, Some(offset)));
         }
         let last = log.end_offset().checked_sub(1);
         *end = last.and_then(|offset| Some((status.epoch, offset, log.get(offset)?)));

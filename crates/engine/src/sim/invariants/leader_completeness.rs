@@ -2,7 +2,7 @@
 //!
 //! Only the last committed entry is compared. If that matches, Log Matching implies that all earlier ones do.
 
-use super::committed::{Committed, is_same};
+use super::committed::{Committed, is_same_entry};
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::RoleKind;
 
@@ -25,8 +25,8 @@ impl LeaderCompleteness {
         }
         self.leader_epoch = status.epoch;
         let last = ever_committed.log.end_offset().checked_sub(1).filter(|&last| last >= log.start().end_offset);
-        if let Some(last) = last.filter(|&last| !is_same(log.get(last), ever_committed.log.get(last))) {
-            found.push(changed.breaks(Property::LeaderCompleteness, Some(last)));
+        if let Some(last) = last.filter(|&last| !is_same_entry(log.get(last), ever_committed.log.get(last))) {
+            found.push(changed.violation(Property::LeaderCompleteness, Some(last)));
         }
     }
 }

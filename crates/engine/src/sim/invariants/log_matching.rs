@@ -4,7 +4,7 @@
 //! Only the changed part of a log is checked. If another log has the same epoch at one of those offsets, the two
 //! entries must be equal, and so must the epochs of their predecessors. The property follows by induction.
 
-use super::committed::is_same;
+use super::committed::is_same_entry;
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{Log, ReplicaId};
 
@@ -15,7 +15,7 @@ pub(super) struct LogMatching {
 }
 
 /// The epoch of the entry before `offset`. A log that starts at `offset` knows it from its snapshot.
-fn before(log: &Log, offset: u64) -> Option<u32> {
+fn epoch_before(log: &Log, offset: u64) -> Option<u32> {
     let last = offset.checked_sub(1)?;
     let start = log.start();
     if start.end_offset == offset { Some(start.epoch) } else { log.get(last).map(|entry| entry.epoch) }
@@ -34,19 +34,22 @@ impl LogMatching {
         if now == (end, epoch) {
             return;
         }
-        let is_grown = log.end_offset() >= end && (epoch == now.1 || before(log, end).unwrap_or(0) == epoch);
+        let is_grown = log.end_offset() >= end && (epoch == now.1 || epoch_before(log, end).unwrap_or(0) == epoch);
         // After a truncation, compare everything above the committed offset again.
         let first = if is_grown { end } else { changed.status.committed.unwrap_or(0).min(end) };
         for offset in first.max(log.start().end_offset)..log.end_offset() {
             let Some(own) = log.get(offset) else { break };
-            let own_before = before(log, offset);
+            let own_before = epoch_before(log, offset);
             // Only logs that reach this offset can be compared.
             let others = (0..).map(ReplicaId).zip(changed.statuses);
             for (other, _) in others.filter(|&(other, status)| other != replica && status.end_offset > offset) {
                 let Some(theirs) = (changed.logs)(other) else { continue };
                 let Some(entry) = theirs.get(offset).filter(|entry| entry.epoch == own.epoch) else { continue };
-                if !is_same(Some(own), Some(entry)) || own_before != before(theirs, offset) {
-                    found.push(Violation { other: Some(other), ..changed.breaks(Property::LogMatching, Some(offset)) });
+                if !is_same_entry(Some(own), Some(entry)) || own_before != epoch_before(theirs, offset) {
+                    found.push(Violation {
+                        other: Some(other),
+                        ..changed.violation(Property::LogMatching, Some(offset))
+                    });
                     return;
                 }
             }

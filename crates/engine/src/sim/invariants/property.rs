@@ -88,7 +88,7 @@ pub struct ChangedReplica<'a> {
 impl ChangedReplica<'_> {
     /// A violation of `property` by this replica.
     #[must_use]
-    pub fn breaks(&self, property: Property, offset: Option<u64>) -> Violation {
+    pub fn violation(&self, property: Property, offset: Option<u64>) -> Violation {
         let Self { replica, status, step, .. } = *self;
         Violation { property, step, replica, other: None, epoch: status.epoch, offset }
     }

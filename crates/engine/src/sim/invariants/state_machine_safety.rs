@@ -4,7 +4,7 @@
 //! The first entry that is committed at an offset is added to [`Committed`]. Whenever another replica commits that
 //! offset, its entry is compared with this one. A truncated log is compared again from its new end.
 
-use super::committed::{Committed, is_same};
+use super::committed::{Committed, is_same_entry};
 use super::property::{ChangedReplica, Property, Violation};
 
 /// The offset up to which each replica's log has been compared, exclusive.
@@ -35,9 +35,9 @@ impl StateMachineSafety {
                 Some(entry) if is_new && entry.epoch >= ever_committed.log.last_epoch() => {
                     ever_committed.log.append_batch(entry.epoch, &[entry.payload]);
                 }
-                _ if !is_new && is_same(entry, ever_committed.log.get(offset)) => {}
+                _ if !is_new && is_same_entry(entry, ever_committed.log.get(offset)) => {}
                 _ => {
-                    found.push(changed.breaks(Property::StateMachineSafety, Some(offset)));
+                    found.push(changed.violation(Property::StateMachineSafety, Some(offset)));
                     break;
                 }
             }

@@ -11,11 +11,11 @@
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
 use super::history::{History, TIMEOUT_MAX_US, is_start};
-use super::signs::{Signs, abdication};
+use super::signs::{ElectionEvidence, step_down_cause};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
-use crate::trace::line::{Event, Note, What};
+use crate::trace::line::{Event, EventKind, Note};
 
 /// The facts that one node's own lines prove at the end of an outage.
 #[derive(Clone, Copy, Default)]
@@ -36,36 +36,36 @@ struct Absence {
 }
 
 impl Absence {
-    fn read(&mut self, history: &History<'_>, signs: &Signs, place: usize) {
+    fn read(&mut self, history: &History<'_>, signs: &ElectionEvidence, place: usize) {
         let event = &history.events[place];
         let Event { what, now, .. } = event;
         let is_campaigning = matches!(now.role, Some(RoleKind::Prospective | RoleKind::Candidate));
         let had_leader = now.leader.is_some() && !is_campaigning
-            || matches!(what, What::Note(Note::Follows | Note::Timeout { leader: Some(_) }));
-        if had_leader || *what == What::Note(Note::Gap) && !self.is_final {
+            || matches!(what, EventKind::Note(Note::Follows | Note::Timeout { leader: Some(_) }));
+        if had_leader || *what == EventKind::Note(Note::Gap) && !self.is_final {
             *self = Self::default();
         }
         match *what {
-            What::Note(Note::Gap) => self.searching = None,
+            EventKind::Note(Note::Gap) => self.searching = None,
             // It reports a change of leader some time afterwards.
-            What::Note(Note::Announced) => {}
-            What::Note(Note::Unreachable(peer)) if signs.leader == Some(peer) => self.lose(place),
-            What::Note(Note::Reachable(peer)) if signs.leader == Some(peer) && self.searching.is_none() => {
+            EventKind::Note(Note::Announced) => {}
+            EventKind::Note(Note::Unreachable(peer)) if signs.leader == Some(peer) => self.record_lost_leader(place),
+            EventKind::Note(Note::Reachable(peer)) if signs.leader == Some(peer) && self.searching.is_none() => {
                 *self = if self.is_final { *self } else { Self::default() };
             }
-            What::Note(Note::RequestFailed(peer)) => self.has_missed_leader |= signs.leader == Some(peer),
-            What::Note(Note::Timeout { .. }) => {
-                self.lose(place);
-                self.search(place);
+            EventKind::Note(Note::RequestFailed(peer)) => self.has_missed_leader |= signs.leader == Some(peer),
+            EventKind::Note(Note::Timeout { .. }) => {
+                self.record_lost_leader(place);
+                self.record_leaderless(place);
             }
             _ if had_leader => {}
-            What::Stop | What::Note(Note::LostLeader(_) | Note::QuorumLost) => self.search(place),
+            EventKind::Stop | EventKind::Note(Note::LostLeader(_) | Note::QuorumLost) => self.record_leaderless(place),
             _ if is_campaigning => {
                 self.first_campaign = self.first_campaign.or(now.term);
-                self.search(place);
+                self.record_leaderless(place);
             }
             _ if history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Unattached)) => {
-                self.search(place);
+                self.record_leaderless(place);
             }
             _ if !history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Follower)) => {
                 // A hashicorp/raft candidate that becomes a follower without a leader has seen a later term.
@@ -83,13 +83,13 @@ impl Absence {
         self.last_event = place;
     }
 
-    fn lose(&mut self, place: usize) {
+    fn record_lost_leader(&mut self, place: usize) {
         if self.left.is_none() {
             (self.left, self.lost) = (Some(place), Some(place));
         }
     }
 
-    fn search(&mut self, place: usize) {
+    fn record_leaderless(&mut self, place: usize) {
         self.left.get_or_insert(place);
         self.searching.get_or_insert(place);
     }
@@ -98,7 +98,7 @@ impl Absence {
 /// The period before one row of the election table.
 pub(super) struct Outage<'a> {
     history: &'a History<'a>,
-    signs: &'a Signs,
+    signs: &'a ElectionEvidence,
     explanation: &'a Explanation,
     victory: Option<Victory>,
     absences: Vec<Absence>,
@@ -107,7 +107,7 @@ pub(super) struct Outage<'a> {
 impl<'a> Outage<'a> {
     pub(super) fn new(
         history: &'a History<'a>,
-        signs: &'a Signs,
+        signs: &'a ElectionEvidence,
         explanation: &'a Explanation,
         victory: Option<Victory>,
     ) -> Self {
@@ -128,7 +128,7 @@ impl<'a> Outage<'a> {
     }
 
     /// Whether any leader between two events would have left a line in the log.
-    fn is_watched(&self, from: usize, to: usize) -> bool {
+    fn would_log_any_leader(&self, from: usize, to: usize) -> bool {
         let sign = self.explanation.first_sign.map_or(from, |sign| sign.max(from));
         let electorate = self.signs.electorate;
         let covered: ReplicaSet =
@@ -152,7 +152,7 @@ impl<'a> Outage<'a> {
     fn is_announced(&self, victory: Victory) -> bool {
         let Event { node, what, .. } = &self.history.events[victory.event];
         self.history.format == Format::Hashicorp
-            && *what == What::Note(Note::Announced)
+            && *what == EventKind::Note(Note::Announced)
             && self.history.covers(*node, self.signs.start, victory.event)
     }
 
@@ -164,7 +164,7 @@ impl<'a> Outage<'a> {
             }
             None => false,
         };
-        self.signs.is_after_unlisted || has_room && !self.is_watched(self.signs.start, self.explanation.event)
+        self.signs.is_after_unlisted || has_room && !self.would_log_any_leader(self.signs.start, self.explanation.event)
     }
 
     /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node stayed leaderless
@@ -173,7 +173,9 @@ impl<'a> Outage<'a> {
         let (history, end) = (self.history, self.explanation.event);
         let search = self.absences.iter().filter_map(|it| it.searching).min().unwrap_or(end);
         let falls_silent = || (sign..end).any(|place| history.elapsed_us(place, place + 1) > TIMEOUT_MAX_US);
-        !self.is_next_term() && !self.is_watched(sign, end) && (!history.is_near(sign, search) || falls_silent())
+        !self.is_next_term()
+            && !self.would_log_any_leader(sign, end)
+            && (!history.is_near(sign, search) || falls_silent())
     }
 
     pub(super) fn shortest(&self) -> Option<Interval> {
@@ -181,7 +183,7 @@ impl<'a> Outage<'a> {
         self.explanation.first_sign?;
         let to = if victory.is_exact { victory.event } else { self.before_any_vote(victory)? };
         let from = [self.leader_left(), self.followers_left(to), self.leader_crashed()].into_iter().flatten().min()?;
-        let is_only_outage = victory.is_exact && self.is_next_term() || self.is_watched(from, to);
+        let is_only_outage = victory.is_exact && self.is_next_term() || self.would_log_any_leader(from, to);
         (from < to && is_only_outage).then_some(Interval { from, to })
     }
 
@@ -190,7 +192,7 @@ impl<'a> Outage<'a> {
     fn before_any_vote(&self, victory: Victory) -> Option<usize> {
         let events = self.history.events;
         let first = (self.signs.start..=victory.event).find(|&place| events[place].now.term >= victory.term)?;
-        let is_prompt = self.history.names_leaders && events[first].what != What::Note(Note::Announced);
+        let is_prompt = self.history.names_leaders && events[first].what != EventKind::Note(Note::Announced);
         (is_prompt && victory.term.is_some()).then_some(first)
     }
 
@@ -208,9 +210,9 @@ impl<'a> Outage<'a> {
         let (first, _) = self.signs.abdication?;
         let own = self.history.events_from(self.signs.leader?, first);
         let has_left = |event: &Event| match event.what {
-            What::Note(Note::ShuttingDown) => false,
-            What::Note(Note::Pause { .. }) => true,
-            _ => abdication(event).is_some(),
+            EventKind::Note(Note::ShuttingDown) => false,
+            EventKind::Note(Note::Pause { .. }) => true,
+            _ => step_down_cause(event).is_some(),
         };
         own.take_while(|it| it.0 < self.explanation.event).find(|it| has_left(it.1)).map(|it| it.0)
     }
@@ -231,7 +233,7 @@ impl<'a> Outage<'a> {
     fn leader_crashed(&self) -> Option<usize> {
         let history = self.history;
         let pause = self.signs.pause.filter(|_| history.format != Format::Kafka)?;
-        let What::Note(Note::Pause { ms }) = history.events[pause].what else { return None };
+        let EventKind::Note(Note::Pause { ms }) = history.events[pause].what else { return None };
         let is_during = |node: ReplicaId, lost: usize| {
             pause < lost && history.elapsed_us(pause, lost) / 1000 < ms && history.covers(node, pause, lost)
         };
@@ -243,7 +245,7 @@ impl<'a> Outage<'a> {
 
     pub(super) fn longest(&self) -> Option<Interval> {
         let (to, sign) = (self.victory?.event, self.explanation.first_sign);
-        let from = self.decision().or_else(|| self.last_in_office(sign.unwrap_or(to)))?;
+        let from = self.decision().or_else(|| self.last_seen_as_leader(sign.unwrap_or(to)))?;
         // Followers that were running would have noticed earlier. The bound is then true, but far too wide to be of
         // use.
         let was_down = self.explanation.cause == Cause::Restart || self.explanation.cause.is_of_cluster();
@@ -266,14 +268,14 @@ impl<'a> Outage<'a> {
     }
 
     /// The last line before `end` that shows the old leader in office.
-    fn last_in_office(&self, end: usize) -> Option<usize> {
+    fn last_seen_as_leader(&self, end: usize) -> Option<usize> {
         let (history, signs) = (self.history, self.signs);
         let elected = signs.elected?;
         let shows_leader = |&place: &usize| {
             let Event { node, what, now, .. } = &history.events[place];
             let is_same_term = now.term.is_none() || now.term == elected.term;
             // A node may name a leader that it only remembers, except where it logs this on the leader's message.
-            let is_contact = matches!(history.format, Format::Etcd | Format::Hashicorp) && *what == What::State;
+            let is_contact = matches!(history.format, Format::Etcd | Format::Hashicorp) && *what == EventKind::State;
             // Only in a small cluster does one follower complete the leader's majority.
             let is_majority = signs.electorate.voters.len() <= 3 && signs.electorate.blocking <= 2;
             let is_contact = is_contact && (is_majority || place == elected.event);

@@ -4,11 +4,11 @@
 
 use super::election::Cause;
 use super::history::{History, INCIDENT_US, TIMEOUT_MAX_US};
-use super::signs::{Signs, Witness};
+use super::signs::{ElectionEvidence, Witness};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::import::Format;
-use crate::trace::line::{Note, What};
+use crate::trace::line::{EventKind, Note};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy)]
@@ -24,7 +24,11 @@ pub(super) struct Explanation {
 }
 
 /// `None` if the log ends and the cluster may have a leader.
-pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Victory>) -> Option<Explanation> {
+pub(super) fn explain(
+    history: &History<'_>,
+    signs: &ElectionEvidence,
+    victory: Option<Victory>,
+) -> Option<Explanation> {
     let event = victory.map_or(history.events.len().checked_sub(1)?, |it| it.event);
     // At the end of the log, a quiet follower may have found a leader.
     let is_settled = |node: ReplicaId| victory.is_none() && signs.quiet.contains(node);
@@ -102,7 +106,7 @@ pub(super) fn explain(history: &History<'_>, signs: &Signs, victory: Option<Vict
 }
 
 /// The first event of a transfer, if it led to this victory.
-fn transfer(history: &History<'_>, signs: &Signs, victory: Option<Victory>) -> Option<usize> {
+fn transfer(history: &History<'_>, signs: &ElectionEvidence, victory: Option<Victory>) -> Option<usize> {
     let Some(victory) = victory else {
         // Without the successor's log, only the old leader can tell.
         let is_replaced = matches!(signs.abdication, Some((_, Cause::HigherTerm(_) | Cause::Unknown)));
@@ -116,8 +120,8 @@ fn transfer(history: &History<'_>, signs: &Signs, victory: Option<Victory>) -> O
         || signs.leader.is_some_and(|leader| {
             let later =
                 history.events_from(leader, victory.event).take_while(|it| history.is_near(victory.event, it.0));
-            let mut later = later.take_while(|(_, event)| event.what != What::Note(Note::Gap)).take(4);
-            later.any(|(_, event)| event.what == What::Note(Note::Transferred))
+            let mut later = later.take_while(|(_, event)| event.what != EventKind::Note(Note::Gap)).take(4);
+            later.any(|(_, event)| event.what == EventKind::Note(Note::Transferred))
         });
     let campaign = winner.gave_up.filter(|_| is_confirmed);
     let start = signs.transfer.into_iter().chain(campaign).min();
@@ -126,7 +130,7 @@ fn transfer(history: &History<'_>, signs: &Signs, victory: Option<Victory>) -> O
 
 /// The first restart and the nodes, if enough voters to block a majority were down together and none is known to have
 /// kept running.
-fn cluster_restart(history: &History<'_>, signs: &Signs, end: usize) -> Option<(usize, ReplicaSet)> {
+fn cluster_restart(history: &History<'_>, signs: &ElectionEvidence, end: usize) -> Option<(usize, ReplicaSet)> {
     let leader = signs.leader?;
     let shutdown = match signs.abdication {
         Some((place, Cause::Shutdown)) => Some(place),

@@ -2,7 +2,7 @@
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::import::{Format, Trace};
-use crate::trace::line::{Event, Note, What};
+use crate::trace::line::{Event, EventKind, Note};
 
 /// Signs that are further apart than this belong to different incidents.
 pub(super) const INCIDENT_US: u64 = 10_000_000;
@@ -32,7 +32,10 @@ pub(super) const fn blocking(voters: ReplicaSet) -> usize {
 }
 
 pub(super) const fn is_start(event: &Event) -> bool {
-    matches!(event.what, What::Start | What::Note(Note::Initializing | Note::NewServer | Note::ForcedNewCluster))
+    matches!(
+        event.what,
+        EventKind::Start | EventKind::Note(Note::Initializing | Note::NewServer | Note::ForcedNewCluster)
+    )
 }
 
 pub(super) struct History<'a> {
@@ -54,7 +57,7 @@ impl<'a> History<'a> {
         for (place, event) in events.iter().enumerate() {
             let (all, gaps) = &mut own[event.node.index()];
             all.push(place);
-            gaps.extend((event.what == What::Note(Note::Gap)).then_some(place));
+            gaps.extend((event.what == EventKind::Note(Note::Gap)).then_some(place));
         }
         Self {
             events,
@@ -93,10 +96,10 @@ impl<'a> History<'a> {
     /// Whether the node's next event from `place` on is a start.
     pub(super) fn starts_next(&self, node: ReplicaId, place: usize) -> bool {
         let is_preliminary = |event: &Event| match event.what {
-            What::State => event.now.role.is_none() && event.now.term.is_none(),
+            EventKind::State => event.now.role.is_none() && event.now.term.is_none(),
             _ => matches!(
                 event.what,
-                What::Stop | What::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))
+                EventKind::Stop | EventKind::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))
             ),
         };
         let mut next = self.events_from(node, place).take(START_EVENTS);

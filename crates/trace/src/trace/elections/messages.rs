@@ -6,7 +6,7 @@ use super::support;
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::import::{Format, Trace};
-use crate::trace::line::{Event, Kind, What};
+use crate::trace::line::{Event, EventKind, Kind};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -15,13 +15,13 @@ pub(super) fn applies(trace: &Trace) -> bool {
 }
 
 /// The term of a request that the event sends as a leader, or as a candidate.
-fn sends(event: &Event, is_leader: bool) -> Option<u32> {
+fn request_term(event: &Event, is_leader: bool) -> Option<u32> {
     let (Stage::Request, request) = stage(event)? else { return None };
     request.term.filter(|_| request.kind != Kind::PreVote && is_leader == (request.kind != Kind::Vote))
 }
 
 /// The last event at which a majority still followed a leader: the start of a handler that accepted its request.
-fn last_followed(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usize>) -> usize {
+fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usize>) -> usize {
     let nodes = trace.names.len();
     let (mut unanswered, mut followed) = (vec![None; nodes], vec![window.start; nodes]);
     for position in window {
@@ -68,21 +68,21 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
     let row = Election { leader: Some(leader), term, ..unexplained(event) };
     let Some((old_leader, old_term)) = previous.and_then(|it| it.leader.zip(it.term)) else {
         return Election {
-            cause: find(&|it| it.what == What::Start).map_or(Cause::Unknown, |_| Cause::Startup),
+            cause: find(&|it| it.what == EventKind::Start).map_or(Cause::Unknown, |_| Cause::Startup),
             ..row
         };
     };
     if term.is_some_and(|term| term <= old_term) {
         return row;
     }
-    let stop = find(&|it| it.node == old_leader && it.what == What::Stop);
-    let campaign = find(&|it| row.leader == Some(it.node) && sends(it, false) == term);
-    let detection = find(&|it| row.leader == Some(it.node) && sends(it, false) > Some(old_term));
+    let stop = find(&|it| it.node == old_leader && it.what == EventKind::Stop);
+    let campaign = find(&|it| row.leader == Some(it.node) && request_term(it, false) == term);
+    let detection = find(&|it| row.leader == Some(it.node) && request_term(it, false) > Some(old_term));
     let first = [stop.map(|it| (it, Cause::Shutdown)), detection.map(|it| (it, Cause::Timeout))];
     let first = first.into_iter().flatten().min_by_key(|&(position, _)| position);
     // The winner is elected after its first vote request, and before its first request as leader.
     let shortest = stop.zip(campaign).filter(|(from, to)| from < to);
-    let from = last_followed(trace, old_leader, old_term, window.start..stop.unwrap_or(event));
+    let from = last_majority_contact(trace, old_leader, old_term, window.start..stop.unwrap_or(event));
     Election {
         previous: Some(old_leader),
         cause: first.map_or(Cause::Unknown, |(_, cause)| cause),
@@ -97,16 +97,17 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
 /// The row of a trace that ends without a leader. `latest` is the election with the highest term.
 fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
     let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
-    let campaign = |from: usize| (from..=end).find(|&it| sends(&events[it], false) > latest.and_then(|row| row.term));
+    let campaign =
+        |from: usize| (from..=end).find(|&it| request_term(&events[it], false) > latest.and_then(|row| row.term));
     let (from, cause) = match latest {
-        Some(row) => support::loss(trace, calls, row.leader?, row.term?, row.event)?,
+        Some(row) => support::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
         None => {
             // Another program may print its votes but not its appends.
             let mut messages = events.iter().filter_map(stage);
             let has_only_votes =
                 calls.is_recording() && messages.all(|(_, it)| matches!(it.kind, Kind::Vote | Kind::PreVote));
             has_only_votes
-                .then_some((0, if events[0].what == What::Start { Cause::Startup } else { Cause::Unknown }))?
+                .then_some((0, if events[0].what == EventKind::Start { Cause::Startup } else { Cause::Unknown }))?
         }
     };
     Some(Election {
@@ -122,7 +123,7 @@ fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<E
 pub(super) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let (mut rows, mut seen) = (Vec::<Election>::new(), BTreeSet::new());
     for (position, event) in trace.events.iter().enumerate() {
-        if let Some(term) = sends(event, true).filter(|&term| seen.insert((term, event.node))) {
+        if let Some(term) = request_term(event, true).filter(|&term| seen.insert((term, event.node))) {
             rows.push(row(trace, rows.last(), (event.node, term), position));
         }
     }

@@ -23,15 +23,20 @@ mod waiting;
 
 use super::calls::Calls;
 use super::import::Trace;
-use super::line::{Note, What};
+use super::line::{EventKind, Note};
 use bounds::Outage;
 use cause::Explanation;
 pub use election::{Cause, Election, Interval};
 use history::History;
-use signs::{Observer, Signs};
+use signs::{ElectionEvidence, Observer};
 use victories::{Victory, victories};
 
-fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory: Option<Victory>) -> Election {
+fn row(
+    history: &History<'_>,
+    signs: &ElectionEvidence,
+    explanation: &Explanation,
+    victory: Option<Victory>,
+) -> Election {
     let outage = Outage::new(history, signs, explanation, victory);
     let shortest = outage.shortest();
     // The proven part of an outage is a sign of it, too.
@@ -58,7 +63,7 @@ fn row(history: &History<'_>, signs: &Signs, explanation: &Explanation, victory:
     }
     // The signs explain the end of the previous row's leadership, but not this election. Only its own campaign does.
     let campaign = row.on_one_node.map(|it| it.from);
-    let is_timeout = |&event: &usize| matches!(history.events[event].what, What::Note(Note::Timeout { .. }));
+    let is_timeout = |&event: &usize| matches!(history.events[event].what, EventKind::Note(Note::Timeout { .. }));
     Election {
         previous: None,
         cause: campaign.filter(is_timeout).map_or(Cause::Unknown, |_| Cause::Timeout),

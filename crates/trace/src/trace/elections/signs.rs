@@ -5,7 +5,7 @@ use super::history::{Electorate, History, TIMEOUT_MAX_US, blocking, is_start};
 use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
-use crate::trace::line::{Event, Note, What};
+use crate::trace::line::{Event, EventKind, Note};
 
 /// How many events a node may log between stepping down and its first vote request.
 const CAMPAIGN_EVENTS: usize = 100;
@@ -40,7 +40,7 @@ impl Witness {
 
 /// The signs between one election and the next.
 #[derive(Default)]
-pub(super) struct Signs {
+pub(super) struct ElectionEvidence {
     /// The first event that concerns this leadership.
     pub start: usize,
     pub leader: Option<ReplicaId>,
@@ -71,7 +71,7 @@ pub(super) struct Signs {
     pub leader_timeouts: u32,
 }
 
-impl Signs {
+impl ElectionEvidence {
     pub(super) fn term(&self) -> Option<u32> {
         self.elected?.term
     }
@@ -112,10 +112,11 @@ impl<'a> Observer<'a> {
     }
 
     /// Reads the events from one victory to the next, or from the start or to the end of the log.
-    pub(super) fn collect(&mut self, previous: Option<Victory>, next: Option<Victory>) -> Signs {
+    pub(super) fn collect(&mut self, previous: Option<Victory>, next: Option<Victory>) -> ElectionEvidence {
         let events = self.history.events;
         let start = previous.map_or(0, |it| it.event);
-        let mut signs = Signs { leader: previous.map(|it| it.leader), elected: previous, ..self.no_signs(start) };
+        let mut signs =
+            ElectionEvidence { leader: previous.map(|it| it.leader), elected: previous, ..self.empty_signs(start) };
         let before = previous.map(|it| self.electorate(Some(it)));
         for (place, event) in (start..).zip(&events[start..next.map_or(events.len(), |it| it.event)]) {
             self.track_peers(event);
@@ -129,8 +130,8 @@ impl<'a> Observer<'a> {
         signs
     }
 
-    fn no_signs(&self, start: usize) -> Signs {
-        Signs { start, witnesses: vec![Witness::default(); self.peers.len()], ..Signs::default() }
+    fn empty_signs(&self, start: usize) -> ElectionEvidence {
+        ElectionEvidence { start, witnesses: vec![Witness::default(); self.peers.len()], ..ElectionEvidence::default() }
     }
 
     fn electorate(&self, victory: Option<Victory>) -> Electorate {
@@ -154,18 +155,20 @@ impl<'a> Observer<'a> {
         let peers = &mut self.peers[event.node.index()];
         peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
         match event.what {
-            What::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
+            EventKind::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
                 peers.unreachable.insert(peer);
                 peers.connected.remove(peer);
             }
-            What::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => peers.unreachable.insert(peer),
-            What::Note(Note::Reachable(peer)) => {
+            EventKind::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => {
+                peers.unreachable.insert(peer)
+            }
+            EventKind::Note(Note::Reachable(peer)) => {
                 peers.unreachable.remove(peer);
                 peers.connected.insert(peer);
             }
-            What::Receive(ref message) => peers.unreachable.remove(message.from),
-            What::Note(Note::Tally(votes)) => peers.tally = votes,
-            What::Start | What::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
+            EventKind::Receive(ref message) => peers.unreachable.remove(message.from),
+            EventKind::Note(Note::Tally(votes)) => peers.tally = votes,
+            EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
                 (peers.unreachable, peers.connected, peers.tally) = Default::default();
             }
             // Only etcd logs that a peer is reachable again.
@@ -179,7 +182,7 @@ impl<'a> Observer<'a> {
     }
 
     /// Follows a line that shows who was leader without being a victory. A change of leader voids all earlier signs.
-    fn notice_leader(&self, signs: &mut Signs, place: usize, next: Option<Victory>) {
+    fn notice_leader(&self, signs: &mut ElectionEvidence, place: usize, next: Option<Victory>) {
         let history = self.history;
         let event = &history.events[place];
         let witness = signs.witnesses[event.node.index()];
@@ -195,19 +198,19 @@ impl<'a> Observer<'a> {
             && signs.abdication.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
         let (named, is_another) = match event.what {
             _ if is_prompted => (None, has_outlived || witness.gave_up.is_some() && signs.transfer.is_none()),
-            What::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
+            EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
                 let others_noticed = || signs.witnesses.iter().filter_map(Witness::first_sign);
                 let is_lagging = Some(leader) == self.predecessor
                     && witness.last_event.is_none()
                     && others_noticed().any(|sign| history.is_near(sign, place));
                 (Some(leader), has_outlived || signs.leader.is_some_and(|it| it != leader) && !is_lagging)
             }
-            What::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
-            What::Note(Note::LostLeader(leader) | Note::TimeoutNow(leader)) => (Some(leader), false),
-            What::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
+            EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
+            EventKind::Note(Note::LostLeader(leader) | Note::TimeoutNow(leader)) => (Some(leader), false),
+            EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
                 (Some(event.node), false)
             }
-            What::Note(Note::SteppedDown) => {
+            EventKind::Note(Note::SteppedDown) => {
                 if signs.leader.is_none() {
                     signs.abdication = witness.shut_down.map(|first| (first, Cause::Shutdown));
                 }
@@ -215,16 +218,24 @@ impl<'a> Observer<'a> {
             }
             _ => return,
         };
-        if is_another && self.has_room(signs, named, place, next) {
+        if is_another && self.may_have_unlisted_leader(signs, named, place, next) {
             let first_signs = signs.witnesses.iter().filter_map(Witness::first_sign);
             let end = first_signs.chain(signs.abdication.map(|it| it.0)).min().unwrap_or(place);
             let listed_end = signs.listed_end.or(Some(end));
             let transfer = Some(place).filter(|_| is_prompted);
-            *signs = Signs { leader: named, is_after_unlisted: true, listed_end, transfer, ..self.no_signs(place) };
-        } else if signs.leader.is_none() && matches!(event.what, What::Note(Note::Timeout { .. } | Note::Follows)) {
+            *signs = ElectionEvidence {
+                leader: named,
+                is_after_unlisted: true,
+                listed_end,
+                transfer,
+                ..self.empty_signs(place)
+            };
+        } else if signs.leader.is_none() && matches!(event.what, EventKind::Note(Note::Timeout { .. } | Note::Follows))
+        {
             let is_after_unlisted = signs.is_after_unlisted || witness.gave_up.is_some() || signs.has_startup;
             if is_after_unlisted && witness.last_event.is_some() {
-                *signs = Signs { is_after_unlisted, listed_end: signs.listed_end, ..self.no_signs(place) };
+                *signs =
+                    ElectionEvidence { is_after_unlisted, listed_end: signs.listed_end, ..self.empty_signs(place) };
             }
             (signs.leader, signs.has_startup) = (named, false);
         } else {
@@ -234,7 +245,13 @@ impl<'a> Observer<'a> {
 
     /// Whether a leader without a row can have been in office. A follower that was frozen handles old heartbeats when
     /// it resumes, and so names a leader that has stepped down.
-    fn has_room(&self, signs: &Signs, named: Option<ReplicaId>, place: usize, next: Option<Victory>) -> bool {
+    fn may_have_unlisted_leader(
+        &self,
+        signs: &ElectionEvidence,
+        named: Option<ReplicaId>,
+        place: usize,
+        next: Option<Victory>,
+    ) -> bool {
         let Some((left, Cause::QuorumLost)) = signs.abdication else { return true };
         let next_term = next.filter(|it| it.is_exact).and_then(|it| it.term);
         let is_next_term = signs.term().zip(next_term).is_some_and(|(old, new)| old.checked_add(1) == Some(new));
@@ -248,44 +265,46 @@ impl<'a> Observer<'a> {
         !is_next_term && !is_excluded
     }
 
-    fn read(&mut self, signs: &mut Signs, place: usize) {
+    fn read(&mut self, signs: &mut ElectionEvidence, place: usize) {
         let history = self.history;
         let event = &history.events[place];
         let Event { node, what, now, .. } = event;
-        signs.has_startup |= matches!(what, What::Start | What::Note(Note::NewServer)) || now.term == Some(0);
-        if *what == What::Note(Note::ForcedNewCluster) {
+        signs.has_startup |= matches!(what, EventKind::Start | EventKind::Note(Note::NewServer)) || now.term == Some(0);
+        if *what == EventKind::Note(Note::ForcedNewCluster) {
             signs.forced.get_or_insert(place);
         }
         // A lagging node may still be reacting to the leadership before this one.
-        if now.term.is_some() && now.term < signs.term() && *what != What::Start {
+        if now.term.is_some() && now.term < signs.term() && *what != EventKind::Start {
             return;
         }
         match *what {
-            What::Note(Note::TimeoutNow(leader)) if signs.leader == Some(leader) => self.start_transfer(signs, place),
+            EventKind::Note(Note::TimeoutNow(leader)) if signs.leader == Some(leader) => {
+                self.start_transfer(signs, place)
+            }
             _ if signs.leader == Some(*node) => self.read_leader(signs, place),
             _ => self.read_follower(signs, place),
         }
-        match now.role.or((*what == What::Note(Note::SteppedDown)).then_some(RoleKind::Follower)) {
+        match now.role.or((*what == EventKind::Note(Note::SteppedDown)).then_some(RoleKind::Follower)) {
             Some(RoleKind::Follower) if history.format == Format::Hashicorp => signs.quiet.insert(*node),
             Some(_) => signs.quiet.remove(*node),
-            None if matches!(what, What::Note(Note::Timeout { .. })) => signs.quiet.remove(*node),
+            None if matches!(what, EventKind::Note(Note::Timeout { .. })) => signs.quiet.remove(*node),
             None => {}
         }
     }
 
-    fn start_transfer(&self, signs: &mut Signs, place: usize) {
+    fn start_transfer(&self, signs: &mut ElectionEvidence, place: usize) {
         signs.transfer = signs.transfer.filter(|&first| self.history.is_near(first, place)).or(Some(place));
     }
 
     /// Whether a leader's line has the term that it led. In an excerpt, that is the term of its last entry.
-    fn is_in_own_term(&self, signs: &Signs, place: usize) -> bool {
+    fn is_in_own_term(&self, signs: &ElectionEvidence, place: usize) -> bool {
         let Event { node, now, .. } = &self.history.events[place];
         let later = self.history.events_from(*node, place).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
         let last_term = || later.take_while(|it| it.leader.is_none()).find_map(|it| it.last_term);
         now.term.is_some() && now.term == signs.term().or_else(last_term)
     }
 
-    fn read_leader(&self, signs: &mut Signs, place: usize) {
+    fn read_leader(&self, signs: &mut ElectionEvidence, place: usize) {
         let event = &self.history.events[place];
         let is_in_office = signs.abdication.is_none();
         if is_in_office && signs.transfer.is_none() {
@@ -294,24 +313,24 @@ impl<'a> Observer<'a> {
             signs.was_cut_off = unreachable.intersection(voters).len() as usize >= blocking(voters);
         }
         match event.what {
-            What::Note(Note::Transfer) => self.start_transfer(signs, place),
-            What::Note(Note::Transferred) => {
+            EventKind::Note(Note::Transfer) => self.start_transfer(signs, place),
+            EventKind::Note(Note::Transferred) => {
                 self.start_transfer(signs, place);
                 signs.is_transferred = true;
             }
-            What::Note(Note::TransferFailed) => (signs.transfer, signs.is_transferred) = (None, false),
-            What::Note(Note::Pause { .. }) if is_in_office && !signs.was_cut_off => {
+            EventKind::Note(Note::TransferFailed) => (signs.transfer, signs.is_transferred) = (None, false),
+            EventKind::Note(Note::Pause { .. }) if is_in_office && !signs.was_cut_off => {
                 signs.pause = signs.pause.or(Some(place).filter(|_| self.history.starts_next(event.node, place)));
             }
             // Without a later term, only the lack of a quorum makes a leader step down.
-            What::Note(Note::LostLeader(lost)) if lost == event.node && self.is_in_own_term(signs, place) => {
+            EventKind::Note(Note::LostLeader(lost)) if lost == event.node && self.is_in_own_term(signs, place) => {
                 let (first, cause) = signs.abdication.unwrap_or((place, Cause::Unknown));
                 signs.abdication = Some((first, if cause == Cause::Unknown { Cause::QuorumLost } else { cause }));
             }
-            _ => signs.abdication = signs.abdication.or_else(|| Some((place, abdication(event)?))),
+            _ => signs.abdication = signs.abdication.or_else(|| Some((place, step_down_cause(event)?))),
         }
         if let (Format::Etcd, Some((_, Cause::QuorumLost))) = (self.history.format, signs.abdication) {
-            signs.leader_timeouts += u32::from(matches!(event.what, What::Note(Note::Timeout { .. })));
+            signs.leader_timeouts += u32::from(matches!(event.what, EventKind::Note(Note::Timeout { .. })));
             let missing = self.peers[event.node.index()].missing_quorum(self.history);
             signs.missing_quorum = missing.filter(|_| signs.leader_timeouts > 1).or(signs.missing_quorum);
         }
@@ -320,7 +339,7 @@ impl<'a> Observer<'a> {
         }
     }
 
-    fn read_follower(&mut self, signs: &mut Signs, place: usize) {
+    fn read_follower(&mut self, signs: &mut ElectionEvidence, place: usize) {
         let history = self.history;
         let event = &history.events[place];
         let (Event { node, what, now, .. }, term) = (event, signs.term());
@@ -333,33 +352,33 @@ impl<'a> Observer<'a> {
             && witness.last_event.is_some_and(|last| history.elapsed_us(last, place) > TIMEOUT_MAX_US)
             && witness.shut_down.is_none_or(|it| Some(it) < witness.started)
             && !history.starts_next(*node, place);
-        if was_quiet || matches!(what, What::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
+        if was_quiet || matches!(what, EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
             (*witness, signs.missing_quorum) = (Witness::default(), None);
         }
         let gives_up = match *what {
-            What::Note(Note::Unreachable(peer)) if is_leader(peer) => {
+            EventKind::Note(Note::Unreachable(peer)) if is_leader(peer) => {
                 witness.disconnected.get_or_insert(place);
                 false
             }
-            What::Note(Note::Reachable(peer)) if is_leader(peer) && witness.gave_up.is_none() => {
+            EventKind::Note(Note::Reachable(peer)) if is_leader(peer) && witness.gave_up.is_none() => {
                 witness.disconnected = witness.disconnected.filter(|_| signs.abdication.is_some());
                 false
             }
-            What::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
+            EventKind::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
                 let is_prompt = witness.last_event.is_some_and(|last| history.is_near(last, place));
                 *witness = peers.before_return.take().filter(|_| is_prompt).unwrap_or(*witness);
                 false
             }
-            What::Stop | What::Note(Note::ShuttingDown) => {
+            EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
                 witness.shut_down = witness.shut_down.filter(|&it| Some(it) > witness.started).or(Some(place));
                 false
             }
-            What::Note(Note::Timeout { .. }) => {
+            EventKind::Note(Note::Timeout { .. }) => {
                 witness.timeouts += 1;
                 true
             }
-            What::Note(Note::LostLeader(leader)) => is_leader(leader) && (is_later_term || witness.timeouts > 0),
-            What::Note(Note::Announced) => now.leader.is_none() && is_later_term,
+            EventKind::Note(Note::LostLeader(leader)) => is_leader(leader) && (is_later_term || witness.timeouts > 0),
+            EventKind::Note(Note::Announced) => now.leader.is_none() && is_later_term,
             _ => now.role == Some(RoleKind::Prospective) || now.role == Some(RoleKind::Candidate) && is_later_term,
         };
         if gives_up {
@@ -378,7 +397,7 @@ impl<'a> Observer<'a> {
             witness.started = witness.started.filter(|&it| history.is_near(it, place)).or(Some(place));
         }
         let is_failure =
-            matches!(what, What::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
+            matches!(what, EventKind::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
         if (witness.rounds() > 1 || witness.candidacies > 0) && (is_failure || gives_up && witness.candidacies > 0) {
             signs.missing_quorum = peers.missing_quorum(history).or(signs.missing_quorum);
         } else if is_failure && witness.timeouts > 0 && history.format == Format::Kafka {
@@ -390,13 +409,13 @@ impl<'a> Observer<'a> {
 }
 
 /// The reason, if a leader's line shows that it steps down.
-pub(super) fn abdication(event: &Event) -> Option<Cause> {
+pub(super) fn step_down_cause(event: &Event) -> Option<Cause> {
     match event.what {
         _ if is_start(event) => Some(Cause::Restart),
-        What::Stop | What::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
-        What::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
-        What::Note(Note::SteppedDown) => Some(Cause::SteppedDown),
-        What::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
+        EventKind::Stop | EventKind::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
+        EventKind::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
+        EventKind::Note(Note::SteppedDown) => Some(Cause::SteppedDown),
+        EventKind::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
         _ => event.now.role.filter(|&role| role != RoleKind::Leader).map(|_| Cause::Unknown),
     }
 }

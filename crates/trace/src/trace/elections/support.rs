@@ -4,14 +4,14 @@ use super::election::Cause;
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::import::Trace;
-use crate::trace::line::{Kind, What};
+use crate::trace::line::{EventKind, Kind};
 
 /// A request that has not arrived after this time is lost.
 const LOST_US: u64 = 1_000_000;
 
 /// The event and the reason, if the leader that was first seen at `elected` stops, is deposed or loses its majority
 /// for the rest of the trace.
-pub(super) fn loss(
+pub(super) fn leadership_end(
     trace: &Trace,
     calls: &Calls,
     leader: ReplicaId,
@@ -20,7 +20,7 @@ pub(super) fn loss(
 ) -> Option<(usize, Cause)> {
     let events = &trace.events;
     let shows_arrivals =
-        events.iter().any(|it| matches!(&it.what, What::Receive(it) if it.kind == Kind::Append && !it.is_answer));
+        events.iter().any(|it| matches!(&it.what, EventKind::Receive(it) if it.kind == Kind::Append && !it.is_answer));
     // For each node: since when the leader has not reached it, and since when it has a later term.
     let mut nodes = vec![[None; 2]; trace.names.len()];
     let mut own_end = None;
@@ -28,20 +28,22 @@ pub(super) fn loss(
         let (is_leader, is_in_office) = (event.node == leader, position >= elected);
         let [unreached, moved_on] = &mut nodes[event.node.index()];
         match (&event.what, stage(event).filter(|(_, it)| it.kind != Kind::PreVote)) {
-            (What::Stop, _) if is_leader && is_in_office => {
+            (EventKind::Stop, _) if is_leader && is_in_office => {
                 let is_last_moment = position + 1 == events.len() && calls.is_teardown(events, position);
                 own_end = own_end.or((!is_last_moment).then_some((position, Cause::Shutdown)));
             }
-            (What::Start, _) if is_leader && is_in_office => own_end = own_end.or(Some((position, Cause::Restart))),
-            (What::Stop, _) if !is_leader && !calls.is_teardown(events, position) => {
+            (EventKind::Start, _) if is_leader && is_in_office => {
+                own_end = own_end.or(Some((position, Cause::Restart)))
+            }
+            (EventKind::Stop, _) if !is_leader && !calls.is_teardown(events, position) => {
                 unreached.get_or_insert((position, Cause::QuorumLost));
             }
             (what, Some((_, message))) if message.term > Some(term) => match what {
-                What::Receive(_) if is_leader => {
+                EventKind::Receive(_) if is_leader => {
                     own_end = own_end.or(Some((position, Cause::HigherTerm(message.from))));
                 }
                 _ if is_leader => own_end = own_end.or(Some((position, Cause::Unknown))),
-                What::Send(_) => _ = moved_on.get_or_insert((position, Cause::Timeout)),
+                EventKind::Send(_) => _ = moved_on.get_or_insert((position, Cause::Timeout)),
                 _ => {}
             },
             (_, Some((Stage::HandlerStart, request))) if request.from == leader => *unreached = None,

@@ -3,7 +3,7 @@
 use super::history::History;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::{Format, Trace};
-use crate::trace::line::{Event, Note, What};
+use crate::trace::line::{Event, EventKind, Note};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy)]
@@ -33,10 +33,10 @@ pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
                 && (now.term.is_none() || now.term >= highest)
         };
         // A server that joins the cluster again is told of the current leader.
-        if *what == What::Start && !informed.is_empty() {
+        if *what == EventKind::Start && !informed.is_empty() {
             informed.retain(|&(_, other): &(usize, ReplicaId)| other != *node);
         }
-        if let (Format::Hashicorp, What::Note(Note::Announced), Some(leader)) = (trace.format, what, now.leader) {
+        if let (Format::Hashicorp, EventKind::Note(Note::Announced), Some(leader)) = (trace.format, what, now.leader) {
             // Gossip repeats the leader's own line on each server, with a delay.
             let is_recent = |it: &&Victory| history.is_near(it.event, event);
             let is_known = all.last().into_iter().chain(all.iter().rev().take_while(is_recent)).any(|it| {
@@ -57,7 +57,7 @@ pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
         };
         if is_new {
             highest = highest.max(now.term);
-            let is_exact = claims && *what != What::Note(Note::Announced);
+            let is_exact = claims && *what != EventKind::Note(Note::Announced);
             all.push(Victory { leader, term: now.term, event, is_exact });
         }
     }

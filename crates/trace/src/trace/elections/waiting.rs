@@ -2,15 +2,15 @@
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
-use super::signs::Signs;
+use super::signs::ElectionEvidence;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::activity::{Activity, activities};
 use crate::trace::calls::Calls;
 use crate::trace::import::Trace;
-use crate::trace::line::{Note, What};
+use crate::trace::line::{EventKind, Note};
 
 /// The explanation, and the longest time without a leader on one server. `None` if the cluster may have a leader.
-pub(super) fn explain(trace: &Trace, signs: &Signs) -> Option<(Explanation, Interval)> {
+pub(super) fn explain(trace: &Trace, signs: &ElectionEvidence) -> Option<(Explanation, Interval)> {
     let all = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
     let nodes = || (0..).map(ReplicaId).zip(&all).filter(|(_, it)| it.has_lines);
     // A single line is part of any election or start.
@@ -21,7 +21,7 @@ pub(super) fn explain(trace: &Trace, signs: &Signs) -> Option<(Explanation, Inte
     let [from, to] =
         nodes().filter_map(|(_, it)| Some(wait(it)?.events)).min().filter(|_| is_unanimous || is_blocking)?;
     let cause = |node: ReplicaId| match all[node.index()].aborted.map(|event| &trace.events[event].what) {
-        Some(&What::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
+        Some(&EventKind::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
         _ => Some(Cause::RejectedCandidate(all[node.index()].rejected_candidate()?.0)),
     };
     let fallback = if signs.has_startup && signs.leader.is_none() { Cause::Startup } else { Cause::Unknown };

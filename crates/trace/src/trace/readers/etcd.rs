@@ -5,7 +5,7 @@ use crate::raft::RoleKind;
 use crate::trace::draft::{Alias, Draft, Identity};
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
-use crate::trace::line::{Message, Note, What};
+use crate::trace::line::{EventKind, Message, Note};
 
 pub(super) static SYSTEM: System = System { format: Format::Etcd, statements: STATEMENTS, node, group };
 
@@ -16,7 +16,7 @@ const STATEMENTS: &[Statement] = &[
     (
         r"<node> \[logterm: #last_term#, index: #last#\] sent Msg(?<pre>Pre)?Vote request to <peer> at term #term#",
         |it| {
-            it.event(What::Send(Message {
+            it.event(EventKind::Send(Message {
                 is_answer: false,
                 ok: None,
                 index: it.get("last"),
@@ -32,11 +32,11 @@ const STATEMENTS: &[Statement] = &[
         ),
         |it| match it.text("ignored") {
             Some(_) => it.note(Note::IgnoredVote(it.get("peer")?)),
-            None => it.event(What::Send(vote(it)?)),
+            None => it.event(EventKind::Send(vote(it)?)),
         },
     ),
     (r"<node> received Msg(?<pre>Pre)?VoteResp (?<no>rejection )?from <peer> at term #term#", |it| {
-        it.event(What::Receive(vote(it)?.reversed()))
+        it.event(EventKind::Receive(vote(it)?.reversed()))
     }),
     (r"<node> (?:\[quorum:\d+\] )?has received #votes# Msg(?<pre>Pre)?VoteResp votes", |it| {
         it.note(if it.text("pre").is_some() { Note::PreVoteTally } else { Note::Tally }(it.get("votes")?))
@@ -61,7 +61,7 @@ const STATEMENTS: &[Statement] = &[
     // `peers` is not used: before 3.4, the library does not log later changes to it.
     (
         r"newRaft <node> \[peers: \[[^\]]*\], term: #term#, commit: #commit#, applied: \d+, lastindex: #last#, lastterm: #last_term#\]",
-        |it| Some(Draft { what: What::Start, role: Some(RoleKind::Follower), ..it.state() }),
+        |it| Some(Draft { what: EventKind::Start, role: Some(RoleKind::Follower), ..it.state() }),
     ),
     (r"tocommit\(#wanted#\) is out of range \[lastIndex\(#has#\)\]", |it| {
         it.note(Note::LogLost { commit: it.get("wanted")?, last: it.get("has")? })
@@ -74,7 +74,7 @@ const STATEMENTS: &[Statement] = &[
     (r"received (?:signal;|\w+ signal,) shutting down", |it| it.note(Note::ShuttingDown)),
     (r"leadership transfer failed|<node> failed to transfer leadership \(", |it| it.note(Note::TransferFailed)),
     (r"forcing restart (?:member|of member <node>)", |it| it.note(Note::ForcedNewCluster)),
-    (r"closed etcd server|data-dir used by this member must be removed", |it| it.event(What::Stop)),
+    (r"closed etcd server|data-dir used by this member must be removed", |it| it.event(EventKind::Stop)),
     (r"published (?:local member to cluster through raft[^N]*)?\{Name:(?<name>\S+) ClientURLs", |it| it.alias(false)),
     (r"(?:embed|etcdserver): name = (?<name>\S+)", |it| it.alias(true)),
     (r"starting (?:local member|member <node> in cluster <cluster>)", |it| {

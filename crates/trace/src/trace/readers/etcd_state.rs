@@ -2,7 +2,7 @@
 
 use super::statement;
 use crate::trace::draft::Draft;
-use crate::trace::line::{Kind, Message, What};
+use crate::trace::line::{EventKind, Kind, Message};
 use crate::trace::timestamp::{self, Stamp};
 use serde::Deserialize;
 
@@ -64,10 +64,10 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
     let Event { name, nid, state, role, log, conf, msg } = event;
     let is_sent = name.starts_with("Send");
     let what = match msg.and_then(message) {
-        _ if name == "InitState" => What::Start,
-        Some(message) if is_sent => What::Send(message),
-        Some(message) if name.starts_with("Receive") => What::Receive(message),
-        _ => What::State,
+        _ if name == "InitState" => EventKind::Start,
+        Some(message) if is_sent => EventKind::Send(message),
+        Some(message) if name.starts_with("Receive") => EventKind::Receive(message),
+        _ => EventKind::State,
     };
     // During joint consensus the voters count as unknown, because a majority of one set alone proves nothing.
     let voters = match conf.as_slice() {

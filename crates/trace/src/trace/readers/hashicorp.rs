@@ -6,7 +6,7 @@ use super::statement::{Match, Statement, System, field};
 use crate::trace::draft::{Draft, Identity};
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
-use crate::trace::line::{Note, What};
+use crate::trace::line::{EventKind, Note};
 
 pub(super) static SYSTEM: System = System { format: Format::Hashicorp, statements: STATEMENTS, node, group };
 
@@ -37,7 +37,7 @@ const STATEMENTS: &[Statement] = &[
     }),
     (r"[Rr]ejecting (?<pre>pre-)?vote request (?:from (?<peer>\S+) )?since", |it| {
         let candidate = it.get("peer").or_else(|| address(it, &["from", "candidate"]))?;
-        it.event(What::Send(it.vote(candidate, it.text("pre").is_some(), false)))
+        it.event(EventKind::Send(it.vote(candidate, it.text("pre").is_some(), false)))
     }),
     (r"[Ff]ailed to make [Rr]equestVote RPC", |it| it.note(Note::RequestFailed(server(it)?))),
     (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |it| it.note(Note::NewerTerm(server(it)?))),
@@ -58,8 +58,8 @@ const STATEMENTS: &[Statement] = &[
         it.note(Note::ShuttingDown).filter(|_| stops)
     }),
     (r#"(?:core: |"@message":")marked as sealed"#, |it| it.note(Note::ShuttingDown)),
-    (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(What::Stop)),
-    (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(What::Stop)),
+    (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(EventKind::Stop)),
+    (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(EventKind::Stop)),
     (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+) *$)?"#, |it| {
         let leader = it.get("name").or_else(|| it.field("payload")).filter(|_| !it.line.contains("agent.client"))?;
         Some(Draft { leader: Some(leader), ..it.note(Note::Announced)? })
@@ -105,6 +105,6 @@ fn address(found: &Match<'_>, keys: &[&str]) -> Option<String> {
 fn start(found: &Match<'_>) -> Option<Draft> {
     static VOTER: Expression = Expression::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
     let voters = VOTER.captures_iter(found.line).map(|voter| voter[1].to_owned()).collect();
-    let what = if found.field::<u64>("index")? == 0 { What::Note(Note::NewServer) } else { What::Start };
+    let what = if found.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
     Some(Draft { what, voters: Some(voters), ..found.state() })
 }

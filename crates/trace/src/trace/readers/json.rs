@@ -6,7 +6,7 @@ use super::statement::role;
 use crate::trace::calls::Tag;
 use crate::trace::draft::{Draft, node_or_none};
 use crate::trace::expression::Expression;
-use crate::trace::line::{Kind, Message, What};
+use crate::trace::line::{EventKind, Kind, Message};
 use crate::trace::timestamp::{self, Stamp};
 use regex::Captures;
 use serde_json::{Deserializer, Map, Value};
@@ -161,7 +161,7 @@ impl Object<'_> {
         }
         let what = self.what()?;
         let state = self.get("state").and_then(|state| role(state.as_str()?));
-        if what == What::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
+        if what == EventKind::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
             self.check_spelling()?;
             if !self.fields.keys().all(|key| matches!(key.as_str(), "node" | "time" | "text" | "index")) {
                 return Ok(None);
@@ -173,7 +173,7 @@ impl Object<'_> {
             alias: None,
             identity: None,
             time: self.optional("time", "seconds or an ISO 8601 time", time)?,
-            call: self.tag().filter(|_| matches!(what, What::Send(_) | What::Receive(_))),
+            call: self.tag().filter(|_| matches!(what, EventKind::Send(_) | EventKind::Receive(_))),
             what,
             role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
             term: self.number("term")?,
@@ -205,22 +205,24 @@ impl Object<'_> {
         Ok(())
     }
 
-    fn what(&self) -> Result<What<String>, String> {
+    fn what(&self) -> Result<EventKind<String>, String> {
         // A `message` that is text belongs to the logging library.
         let message = self.get("message").and_then(Value::as_object).map(|fields| Object { fields, path: "message." });
         Ok(match (self.get("event").and_then(keyword).as_deref(), message) {
-            (Some("send"), Some(message)) => What::Send(message.message(self.node("node")?, message.node("to")?)?),
+            (Some("send"), Some(message)) => EventKind::Send(message.message(self.node("node")?, message.node("to")?)?),
             (Some("receive" | "recv"), Some(message)) => {
-                What::Receive(message.message(message.node("from")?, self.node("node")?)?)
+                EventKind::Receive(message.message(message.node("from")?, self.node("node")?)?)
             }
             (Some("send" | "receive"), None) => {
                 return Err("`message` is missing; print an object with a `type`".into());
             }
             (_, Some(_)) => return Err(r#"a `message` needs an `event`; print "send" or "receive""#.into()),
-            (Some("start" | "restart"), _) => What::Start,
-            (Some("stop" | "crash"), _) => What::Stop,
-            (Some("apply"), _) => What::Apply(self.required("index", "the index of the applied entry", integer)?),
-            _ => What::State,
+            (Some("start" | "restart"), _) => EventKind::Start,
+            (Some("stop" | "crash"), _) => EventKind::Stop,
+            (Some("apply"), _) => {
+                EventKind::Apply(self.required("index", "the index of the applied entry", integer)?)
+            }
+            _ => EventKind::State,
         })
     }
 

@@ -5,7 +5,7 @@ use crate::raft::RoleKind;
 use crate::trace::draft::Draft;
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
-use crate::trace::line::{Message, Note, What};
+use crate::trace::line::{EventKind, Message, Note};
 
 pub(super) static SYSTEM: System = System { format: Format::Kafka, statements: STATEMENTS, node, group: |_| None };
 
@@ -26,7 +26,7 @@ const STATEMENTS: &[Statement] = &[
     }),
     (r"Did not receive fetch request from the majority", |it| it.note(Note::QuorumLost)),
     (r"Beginning graceful shutdown", |it| it.note(Note::ShuttingDown)),
-    (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |it| it.event(What::Stop)),
+    (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |it| it.event(EventKind::Stop)),
     (r"(?:Starting voters are|Latest set of voters is) VoterSet\(", |it| {
         Some(Draft { voters: voters(it.rest()), ..it.state() })
     }),
@@ -79,9 +79,9 @@ fn transition(found: &Match<'_>) -> Option<Draft> {
     let has_led = ["Leader", "Resigned"].iter().any(|state| before.starts_with(state));
     Some(Draft {
         what: match role {
-            _ if before.starts_with("null") => What::Start,
-            RoleKind::Resigned | RoleKind::Unattached if has_led => What::Note(Note::SteppedDown),
-            _ => What::State,
+            _ if before.starts_with("null") => EventKind::Start,
+            RoleKind::Resigned | RoleKind::Unattached if has_led => EventKind::Note(Note::SteppedDown),
+            _ => EventKind::State,
         },
         role: Some(role),
         term: Some(EPOCH.group(state)?.parse().ok()?),
@@ -98,7 +98,7 @@ fn transition(found: &Match<'_>) -> Option<Draft> {
 fn vote(found: &Match<'_>) -> Option<Draft> {
     static RESULT: Expression = Expression::new(r" with epoch \d+ is (granted|rejected)");
     let candidate = found.field("replicaId").or_else(|| found.field("candidateId"))?;
-    found.event(What::Send(Message {
+    found.event(EventKind::Send(Message {
         term: found.field("replicaEpoch").or_else(|| found.field("candidateEpoch")),
         index: found.field("lastOffset"),
         log_term: found.field("lastOffsetEpoch"),

@@ -5,7 +5,7 @@
 use super::statement::role;
 use crate::trace::draft::{Draft, node_or_none};
 use crate::trace::expression::{Expression, ascii};
-use crate::trace::line::{Message, What};
+use crate::trace::line::{EventKind, Message};
 use crate::trace::timestamp;
 use regex::{Captures, Regex};
 use std::str::FromStr;
@@ -145,13 +145,13 @@ impl Pattern {
             node: node("node"),
             time,
             what: match self.meaning {
-                "start" => What::Start,
-                "stop" => What::Stop,
-                "grants" => What::Send(vote("node", "to", true)),
-                "refuses" => What::Send(vote("node", "to", false)),
-                "got vote" => What::Receive(vote("from", "node", true)),
-                "applies" => index.map_or(What::State, What::Apply),
-                _ => What::State,
+                "start" => EventKind::Start,
+                "stop" => EventKind::Stop,
+                "grants" => EventKind::Send(vote("node", "to", true)),
+                "refuses" => EventKind::Send(vote("node", "to", false)),
+                "got vote" => EventKind::Receive(vote("from", "node", true)),
+                "applies" => index.map_or(EventKind::State, EventKind::Apply),
+                _ => EventKind::State,
             },
             role: role(self.meaning).or_else(|| role(text("role")?)),
             term,

@@ -5,7 +5,7 @@ use crate::raft::RoleKind;
 use crate::trace::draft::Draft;
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
-use crate::trace::line::{Message, Note, What};
+use crate::trace::line::{EventKind, Message, Note};
 
 pub(super) static SYSTEM: System = System { format: Format::RaftRs, statements: STATEMENTS, node, group };
 
@@ -20,13 +20,13 @@ const STATEMENTS: &[Statement] = &[
             r"\[logterm: #last_term#, index: #last#, vote: \d+\] (?:cast vote for|(?<no>rejected) vote from) ",
             r"<peer> \[logterm: #log_term#, index: #index#\] at term #term#"
         ),
-        |it| it.event(What::Send(it.vote(it.get("peer")?, is_pre_vote(it)?, it.text("no").is_none()))),
+        |it| it.event(EventKind::Send(it.vote(it.get("peer")?, is_pre_vote(it)?, it.text("no").is_none()))),
     ),
     (r"ignored vote from <peer> \[", |it| it.note(Note::IgnoredVote(it.get("peer")?))),
     (r"received votes response", |it| {
         let vote = it.vote(it.field("from")?, is_pre_vote(it)?, it.field("vote")?).reversed();
         let state = state(it);
-        Some(Draft { what: What::Receive(Message { term: state.term, ..vote }), ..state })
+        Some(Draft { what: EventKind::Receive(Message { term: state.term, ..vote }), ..state })
     }),
     (r"received a message with higher term from <peer>", |it| {
         Some(state(it).with_note(Note::HigherTerm { from: it.get("peer")?, term: it.field("message_term")? }))
@@ -40,7 +40,7 @@ const STATEMENTS: &[Statement] = &[
     }),
     (r"newRaft", |it| {
         let (commit, last, last_term) = (it.field("commit"), it.field("last index"), it.field("last term"));
-        Some(Draft { what: What::Start, role: Some(RoleKind::Follower), commit, last, last_term, ..state(it) })
+        Some(Draft { what: EventKind::Start, role: Some(RoleKind::Follower), commit, last, last_term, ..state(it) })
     }),
     (r"to_commit #wanted# is out of range \[last_index #has#\]", |it| {
         it.note(Note::LogLost { commit: it.get("wanted")?, last: it.get("has")? })

@@ -4,7 +4,7 @@
 use crate::trace::calls::Tag;
 use crate::trace::draft::Draft;
 use crate::trace::expression::Expression;
-use crate::trace::line::{self, Kind, What, wire};
+use crate::trace::line::{self, EventKind, Kind, wire};
 use crate::trace::timestamp::Stamp;
 use serde::Deserialize;
 
@@ -83,8 +83,8 @@ pub(super) fn read(text: &str) -> Option<(String, Draft)> {
         ok,
     };
     let what = match event {
-        wire::Event::Send => What::Send(message(node, to?)),
-        wire::Event::Receive => What::Receive(message(from?, node)),
+        wire::Event::Send => EventKind::Send(message(node, to?)),
+        wire::Event::Receive => EventKind::Receive(message(from?, node)),
         _ => return None,
     };
     let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag::new(id, cut)));

@@ -4,7 +4,7 @@ use crate::raft::RoleKind;
 use crate::trace::draft::{Alias, Draft};
 use crate::trace::expression::{Expression, ascii};
 use crate::trace::import::Format;
-use crate::trace::line::{Kind, Message, Note, What};
+use crate::trace::line::{EventKind, Kind, Message, Note};
 use regex::{Captures, Regex, RegexSet};
 use std::str::FromStr;
 use std::sync::OnceLock;
@@ -94,7 +94,7 @@ impl<'a> Match<'a> {
         }
     }
 
-    pub(super) fn event(&self, what: What<String>) -> Option<Draft> {
+    pub(super) fn event(&self, what: EventKind<String>) -> Option<Draft> {
         Some(Draft { what, ..self.state() })
     }
 

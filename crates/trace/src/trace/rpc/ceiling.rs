@@ -3,11 +3,11 @@
 //! A node may increment its term long before its vote request appears, so the bounds use the whole trace.
 
 use crate::trace::calls::{Calls, Stage, stage};
-use crate::trace::line::{Event, Kind, Message, What};
+use crate::trace::line::{Event, EventKind, Kind, Message};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Default)]
-pub(super) struct Ceiling {
+pub(super) struct TermUpperBound {
     /// By term, the start of the last handler that accepted a request.
     accepted: BTreeMap<u32, usize>,
     /// The highest term of its own requests and of their responses. A response without a term may have had any.
@@ -16,14 +16,15 @@ pub(super) struct Ceiling {
     has_crashed: bool,
 }
 
-impl Ceiling {
+impl TermUpperBound {
     pub(super) fn of_all(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Self> {
         let (mut all, mut has_run) = (vec![Self::default(); nodes], vec![false; nodes]);
         let highest = events.iter().filter_map(|event| stage(event)?.1.term).max().unwrap_or(0);
         for (position, event) in events.iter().enumerate() {
             let own = &mut all[event.node.index()];
-            let is_restart = std::mem::replace(&mut has_run[event.node.index()], true) && event.what == What::Start;
-            own.has_crashed |= is_restart || event.what == What::Stop && !calls.is_teardown(events, position);
+            let is_restart =
+                std::mem::replace(&mut has_run[event.node.index()], true) && event.what == EventKind::Start;
+            own.has_crashed |= is_restart || event.what == EventKind::Stop && !calls.is_teardown(events, position);
             match stage(event) {
                 Some((Stage::Request, request)) => own.possible = own.possible.max(request.term.unwrap_or(u32::MAX)),
                 Some((Stage::Response, response)) => {

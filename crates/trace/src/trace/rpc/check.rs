@@ -1,6 +1,6 @@
 //! Checks the rules whose violation can be proved from messages alone.
 
-use super::ceiling::Ceiling;
+use super::ceiling::TermUpperBound;
 use super::hints::accepts_heartbeats;
 use super::log::{Conflict, Slice};
 use super::node::Node;
@@ -8,7 +8,7 @@ use super::observer::Observer;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::detail::{Detail, Entry};
-use crate::trace::judge::{Fault, Wrong};
+use crate::trace::judge::{Fault, FaultKind};
 use crate::trace::line::{Event, Kind, Message};
 use crate::trace::violation::{Hint, Stall, Suspect, Violation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,7 +63,7 @@ struct Checker<'a> {
     /// For each node and term, its last response to a request of that term.
     responses: BTreeMap<(ReplicaId, u32), usize>,
     /// For each node. They are computed on demand.
-    ceilings: Option<Vec<Ceiling>>,
+    ceilings: Option<Vec<TermUpperBound>>,
     counted_elections: usize,
     /// Whether any heartbeat of the trace is accepted. It is computed on demand.
     accepts_heartbeats: Option<bool>,
@@ -195,14 +195,14 @@ impl Checker<'_> {
         }
     }
 
-    fn violation(&mut self, term: u32, wrong: Wrong, detail: Detail, evidence: &[Option<usize>]) {
+    fn violation(&mut self, term: u32, wrong: FaultKind, detail: Detail, evidence: &[Option<usize>]) {
         self.attributed_violation(term, wrong, detail, None, evidence);
     }
 
     fn attributed_violation(
         &mut self,
         term: u32,
-        wrong: Wrong,
+        wrong: FaultKind,
         detail: Detail,
         suspect: Option<Suspect>,
         evidence: &[Option<usize>],
@@ -230,18 +230,18 @@ impl Checker<'_> {
         let (first, event) = *self.votes.entry((self.id(), term)).or_insert((second, self.position));
         if first != second {
             let evidence = [Some(event), self.restart_since(Some(event))];
-            self.violation(term, Wrong::VotedTwice { term, first, second }, Detail::None, &evidence);
+            self.violation(term, FaultKind::VotedTwice { term, first, second }, Detail::None, &evidence);
         }
     }
 
     /// Reports that the node lacks an entry that it had.
-    fn lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, start: Option<usize>) {
+    fn report_lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, start: Option<usize>) {
         let node = self.node();
         let (known, success, extended) = (node.log.last().index, node.last_success, node.log.extended_by);
         let restart = self.restart_since(success.max(extended));
         let wrong = match restart {
-            Some(_) => Wrong::ForgotLog { from: known, to: remaining },
-            None => Wrong::CutLog { from: known, to: remaining },
+            Some(_) => FaultKind::ForgotLog { from: known, to: remaining },
+            None => FaultKind::CutLog { from: known, to: remaining },
         };
         let last = match detail {
             Detail::Advertised { sent, .. } => sent,
@@ -260,7 +260,7 @@ impl Checker<'_> {
         // A disconnected request may come from an instance that has been killed and can no longer persist its vote.
         if !self.calls.is_cut(self.position) {
             if let Some((restart, floor)) = self.node().restart.filter(|(_, floor)| term <= floor.term) {
-                let wrong = Wrong::ForgotTerm { from: floor.term, to: term };
+                let wrong = FaultKind::ForgotTerm { from: floor.term, to: term };
                 self.violation(term, wrong, Detail::Request(Kind::Vote), &[floor.event, Some(restart)]);
             }
             self.check_vote(term, request.from);
@@ -269,7 +269,7 @@ impl Checker<'_> {
         if let Some(sent) = Entry::named_by(request).filter(|&sent| sent < known)
             && self.node().is_unchanged_since_campaign(term)
         {
-            self.lost_entries(term, sent.index, Detail::Advertised { sent, known }, None);
+            self.report_lost_entries(term, sent.index, Detail::Advertised { sent, known }, None);
         }
     }
 
@@ -280,12 +280,12 @@ impl Checker<'_> {
         let node = self.node();
         let Some(&handler) = node.handlers.get(&start) else { return };
         if response.ok == Some(true) && term < handler.floor.term {
-            let wrong = Wrong::ObeyedOldLeader { old: term, term: handler.floor.term };
+            let wrong = FaultKind::ObeyedOldLeader { old: term, term: handler.floor.term };
             let evidence = [handler.floor.event, self.restart_since(handler.floor.event), Some(start)];
             return self.violation(term, wrong, Detail::request(request), &evidence);
         }
-        let Some(named) =
-            Entry::named_by(request).filter(|_| node.is_quiet(&handler) && self.position < self.observer.intact)
+        let Some(named) = Entry::named_by(request)
+            .filter(|_| node.is_only_log_writer(&handler) && self.position < self.observer.intact)
         else {
             return;
         };
@@ -298,17 +298,17 @@ impl Checker<'_> {
                 let truncation = node.truncation(named);
                 let evidence =
                     [handler.extended_by, self.request_of(truncation), truncation, success, restart, Some(start)];
-                let wrong = Wrong::VotedForOlderLog { to: request.from };
+                let wrong = FaultKind::VotedForOlderLog { to: request.from };
                 self.attributed_violation(term, wrong, detail, truncation.map(|_| Suspect::Truncation), &evidence);
             }
             (Kind::Append, Some(true)) => {
                 let Some(instead) = node.log.lacks(named) else { return };
                 let detail = Detail::mismatch(request, instead);
                 let evidence = [success, node.log.bounded_by, Some(start)];
-                self.violation(term, Wrong::TookWithoutMatch { index: named.index }, detail, &evidence);
+                self.violation(term, FaultKind::TookWithoutMatch { index: named.index }, detail, &evidence);
                 // This success does not show that the node has the entries.
                 let id = self.id();
-                self.observer.nodes[id.index()].distrust(start);
+                self.observer.nodes[id.index()].mark_outcome_unknown(start);
             }
             (Kind::Append, Some(false)) => {
                 let states_term = response.term == Some(term);
@@ -341,7 +341,7 @@ impl Checker<'_> {
             Conflict::At(index) => Stall::RejectedConflict { index },
             Conflict::None if request.entries == Some(0) && !self.accepts_heartbeats() => Stall::RejectedHeartbeats,
             Conflict::None => {
-                return self.lost_entries(term, previous.index - 1, Detail::Rejected(previous), Some(start));
+                return self.report_lost_entries(term, previous.index - 1, Detail::Rejected(previous), Some(start));
             }
         };
         self.hint(start, stall);
@@ -350,7 +350,8 @@ impl Checker<'_> {
     fn has_no_higher_term(&mut self, term: u32) -> bool {
         let node = self.id().index();
         let heard = self.observer.is_complete.then_some(self.heard[node]);
-        let ceilings = self.ceilings.get_or_insert_with(|| Ceiling::of_all(self.heard.len(), self.events, self.calls));
+        let ceilings =
+            self.ceilings.get_or_insert_with(|| TermUpperBound::of_all(self.heard.len(), self.events, self.calls));
         ceilings[node].is_at_most(term, self.position, heard)
     }
 
@@ -366,7 +367,7 @@ impl Checker<'_> {
     }
 
     /// The message from which a node adopted a term, if it never campaigned in it.
-    fn deposition(&self, node: ReplicaId, term: u32) -> Option<(Suspect, usize)> {
+    fn term_adoption(&self, node: ReplicaId, term: u32) -> Option<(Suspect, usize)> {
         let candidacy = self.candidacies.get(&(node, term)).filter(|it| it.campaign.is_none())?;
         Some((Suspect::DeposedLeader(node), candidacy.first_heard.filter(|_| self.observer.is_complete)?))
     }
@@ -374,8 +375,9 @@ impl Checker<'_> {
     fn check_leader(&mut self, request: &Message, term: u32) {
         let (first, event) = *self.leaders.entry(term).or_insert((request.from, self.position));
         if first != request.from {
-            let (suspect, adoption) = self.deposition(request.from, term).or(self.deposition(first, term)).unzip();
-            let (wrong, detail) = (Wrong::SecondLeader { term, first }, Detail::Request(request.kind));
+            let (suspect, adoption) =
+                self.term_adoption(request.from, term).or(self.term_adoption(first, term)).unzip();
+            let (wrong, detail) = (FaultKind::SecondLeader { term, first }, Detail::Request(request.kind));
             self.attributed_violation(term, wrong, detail, suspect, &[Some(event), adoption]);
         }
         if self.observer.is_complete && term > self.node().leadership.0 {
@@ -395,12 +397,12 @@ impl Checker<'_> {
         if have >= need {
             return;
         }
-        let (deposed, adoption) = self.deposition(id, term).unzip();
+        let (deposed, adoption) = self.term_adoption(id, term).unzip();
         let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, it)| &it.grants);
         let late: Vec<_> = earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
         let suspect = deposed.or((!late.is_empty()).then_some(Suspect::EarlierGrants));
         let evidence: Vec<_> = grants.iter().chain(late).map(|&it| Some(it)).chain([*campaign, adoption]).collect();
-        let wrong = Wrong::LedWithoutMajority { term, have, need };
+        let wrong = FaultKind::LedWithoutMajority { term, have, need };
         self.attributed_violation(term, wrong, Detail::Request(request.kind), suspect, &evidence);
     }
 
@@ -420,8 +422,8 @@ impl Checker<'_> {
         let acknowledged = || acknowledgements.iter().filter(|_| node.leadership.0 == term);
         let have = acknowledged().filter(|(_, it)| it.index >= index).fold(1, |count, _| count + 1);
         let wrong = match self.majority() {
-            need if have < need && is_too_high => Wrong::CommittedWithoutMajority { index, have, need },
-            _ => Wrong::CommittedOldTerm { index },
+            need if have < need && is_too_high => FaultKind::CommittedWithoutMajority { index, have, need },
+            _ => FaultKind::CommittedOldTerm { index },
         };
         let detail = Detail::Acknowledged {
             indexes: acknowledged().map(|(&follower, it)| (follower, it.index)).collect(),
@@ -449,7 +451,7 @@ impl Checker<'_> {
         });
         if let Some((index, sent, committed)) = replaced {
             let detail = Detail::Replaced { committed: committed.term, sent };
-            self.violation(leader_term, Wrong::CommittedOther { index }, detail, &committed.events.map(Some));
+            self.violation(leader_term, FaultKind::CommittedOther { index }, detail, &committed.events.map(Some));
         }
         let (term, uncommitted) = &mut self.uncommitted[request.from.index()];
         if leader_term > *term {

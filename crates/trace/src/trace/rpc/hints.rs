@@ -2,12 +2,12 @@
 
 use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::calls::{Calls, Stage, stage};
-use crate::trace::line::{Event, Kind, Message, What};
+use crate::trace::line::{Event, EventKind, Kind, Message};
 use crate::trace::violation::{Hint, Stall};
 
 const SECOND_US: u64 = 1_000_000;
 /// The shortest streaks that give a hint, as a count and a duration.
-const REFUSALS_MIN: (u32, u64) = (10, 2 * SECOND_US);
+const REJECTIONS_MIN: (u32, u64) = (10, 2 * SECOND_US);
 const PASSIVE_TERMS_MIN: (u32, u64) = (5, 3 * SECOND_US);
 
 /// Consecutive rejections by one node.
@@ -34,18 +34,18 @@ impl Streak {
 }
 
 #[derive(Clone, Copy, Default)]
-struct Watch {
+struct HintDetector {
     appends: Option<Streak>,
     votes: Option<Streak>,
     longest_votes: Option<Streak>,
 }
 
 fn campaigns(event: &Event) -> bool {
-    matches!(event.now.role, Some(RoleKind::Candidate | RoleKind::Prospective)) && event.what == What::State
+    matches!(event.now.role, Some(RoleKind::Candidate | RoleKind::Prospective)) && event.what == EventKind::State
         || matches!(stage(event), Some((Stage::Request, request)) if matches!(request.kind, Kind::Vote | Kind::PreVote))
 }
 
-impl Watch {
+impl HintDetector {
     fn respond(&mut self, events: &[Event], position: usize, request: &Message, response: &Message) {
         // The rejection of a stale request says nothing about the log or the timer.
         let Some(term) = request.term.filter(|&term| response.term.is_none_or(|own| own <= term)) else { return };
@@ -79,13 +79,13 @@ pub(super) fn accepts_heartbeats(events: &[Event], calls: &Calls) -> bool {
 
 /// At most one hint of each kind per node. The events must have real times.
 pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
-    let mut watches = vec![Watch::default(); nodes];
+    let mut watches = vec![HintDetector::default(); nodes];
     let counts_heartbeats = calls.is_empty() || accepts_heartbeats(events, calls);
     // Without ids, a response belongs to the last request that its node has received from that peer.
     let mut received: Vec<Option<&Message>> = vec![None; nodes * nodes];
     for (position, event) in events.iter().enumerate() {
         let watch = &mut watches[event.node.index()];
-        if campaigns(event) || matches!(event.what, What::Start | What::Stop) {
+        if campaigns(event) || matches!(event.what, EventKind::Start | EventKind::Stop) {
             watch.votes = None;
         }
         match stage(event) {
@@ -113,7 +113,7 @@ pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> 
         |streak: Streak, stall| Hint { node: events[streak.first].node, events: [streak.first, streak.last], stall };
     let refusals = watches.iter().filter_map(|watch| watch.appends).filter_map(|streak| {
         let Streak { term, peer: leader, count, index, .. } = streak;
-        let lasts = streak.reaches(events, REFUSALS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
+        let lasts = streak.reaches(events, REJECTIONS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
         lasts.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
     });
     let passive = watches.iter().filter_map(|watch| watch.longest_votes).filter(|_| shows_campaigns);

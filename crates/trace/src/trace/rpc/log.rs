@@ -1,6 +1,6 @@
 //! Tracks the facts that messages prove about one node's log: a range of entries that it has, and bounds on the rest.
 
-use crate::trace::detail::{Entry, Instead};
+use crate::trace::detail::{ActualContent, Entry};
 use crate::trace::line::Message;
 
 /// The entries that an append request names: the one before the new ones, and the new ones.
@@ -80,17 +80,17 @@ impl KnownLog {
     }
 
     /// Whether the last known entry is the last entry of the log.
-    pub(super) fn is_whole(&self) -> bool {
+    pub(super) fn knows_last_entry(&self) -> bool {
         self.max_index.max(self.snapshot) == self.last().index
     }
 
     /// Returns the evidence that the log lacks an entry, if it certainly does.
-    pub(super) fn lacks(&self, entry: Entry) -> Option<Instead> {
+    pub(super) fn lacks(&self, entry: Entry) -> Option<ActualContent> {
         match self.term_at(entry.index) {
             _ if entry.index <= self.snapshot => None,
-            _ if entry.index > self.max_index => Some(Instead::Ends(self.max_index.max(self.snapshot))),
-            Some(term) => (term != entry.term).then_some(Instead::Term(term)),
-            None => (entry.term > self.max_term).then_some(Instead::TermsUpTo(self.max_term)),
+            _ if entry.index > self.max_index => Some(ActualContent::Ends(self.max_index.max(self.snapshot))),
+            Some(term) => (term != entry.term).then_some(ActualContent::Term(term)),
+            None => (entry.term > self.max_term).then_some(ActualContent::TermsUpTo(self.max_term)),
         }
     }
 

@@ -5,7 +5,7 @@ use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::calls::stage;
 use crate::trace::detail::Entry;
 use crate::trace::line::{Event, Kind, Message};
-use crate::trace::mind::{ENTRIES, Mind};
+use crate::trace::mind::{InferredNode, TRACKED_ENTRIES_MAX};
 use std::collections::BTreeMap;
 
 /// The maximum number of unfinished handlers that are tracked per node. A trace without responses would otherwise keep
@@ -14,7 +14,7 @@ const HANDLERS_MAX: usize = 1_000;
 
 /// A term that a node has reached, and the event that proves it.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Floor {
+pub(super) struct TermLowerBound {
     pub term: u32,
     pub event: Option<usize>,
 }
@@ -22,7 +22,7 @@ pub(super) struct Floor {
 /// The node's known state when a handler started.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Handler {
-    pub floor: Floor,
+    pub floor: TermLowerBound,
     pub allowed_commit: u64,
     pub last_entry: Entry,
     pub extended_by: Option<usize>,
@@ -52,9 +52,9 @@ fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, n
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     /// A lower bound on the node's term.
-    pub floor: Floor,
+    pub floor: TermLowerBound,
     /// The highest term of a request that it has accepted, which it must have persisted.
-    durable_floor: Floor,
+    durable_floor: TermLowerBound,
     pub log: KnownLog,
     /// The latest term whose leader has changed `log`.
     log_term: u32,
@@ -72,7 +72,7 @@ pub(super) struct Node {
     /// The accepted request that ends furthest before the end of its log: its response, and its last entry.
     shortest_append: Option<(usize, Entry)>,
     /// Its last restart, and its durable floor then.
-    pub restart: Option<(usize, Floor)>,
+    pub restart: Option<(usize, TermLowerBound)>,
     /// The voters whose votes it has received in its latest election.
     election: (u32, ReplicaSet),
     /// Its latest term as leader, and each follower's highest acknowledgement in it.
@@ -84,12 +84,12 @@ pub(super) struct Node {
     /// Whether a request of unknown extent may have been acknowledged, which allows any commit index.
     pub has_unbounded_acknowledgement: bool,
     pub has_run: bool,
-    shown: Shown,
+    shown: DisplayedState,
 }
 
 /// The state as of a node's last message. It is displayed, and proves nothing.
 #[derive(Clone, Copy, Debug, Default)]
-struct Shown {
+struct DisplayedState {
     is_down: bool,
     /// The term before its last crash, which a correct node has persisted.
     stored_term: u32,
@@ -106,8 +106,8 @@ const fn writes_log(message: &Message) -> bool {
 impl Node {
     pub(super) fn new(log: KnownLog) -> Self {
         Self {
-            floor: Floor::default(),
-            durable_floor: Floor::default(),
+            floor: TermLowerBound::default(),
+            durable_floor: TermLowerBound::default(),
             log,
             log_term: 0,
             leader_term: 0,
@@ -124,7 +124,7 @@ impl Node {
             inherited_commit: 0,
             has_unbounded_acknowledgement: false,
             has_run: false,
-            shown: Shown::default(),
+            shown: DisplayedState::default(),
         }
     }
 
@@ -135,7 +135,7 @@ impl Node {
     }
 
     /// Whether no other handler that can change the log has overlapped this one.
-    pub(super) fn is_quiet(&self, handler: &Handler) -> bool {
+    pub(super) fn is_only_log_writer(&self, handler: &Handler) -> bool {
         handler.alone_at == Some(self.log_writers)
     }
 
@@ -146,12 +146,12 @@ impl Node {
 
     fn raise_floor(&mut self, term: u32, event: usize) {
         if term > self.floor.term {
-            (self.floor, self.shown.role) = (Floor { term, event: Some(event) }, None);
+            (self.floor, self.shown.role) = (TermLowerBound { term, event: Some(event) }, None);
         }
     }
 
     /// Records that the node may lead this term, and may therefore append entries of its own.
-    fn may_lead(&mut self, term: u32) {
+    fn record_possible_leadership(&mut self, term: u32) {
         if term >= self.log_term {
             self.log.allow_term(term);
             (self.log_term, self.leader_term) = (term, self.leader_term.max(term));
@@ -159,7 +159,7 @@ impl Node {
     }
 
     /// Records that the log has changed in an unknown way.
-    fn lose_track(&mut self, term: u32) {
+    fn record_unknown_log_change(&mut self, term: u32) {
         self.log.forget_from(0);
         self.log_term = self.log_term.max(term);
         self.leader_term = self.leader_term.max(self.log_term);
@@ -167,7 +167,7 @@ impl Node {
     }
 
     /// Treats the outcome of an unfinished append handler as unknown.
-    pub(super) fn distrust(&mut self, start: usize) {
+    pub(super) fn mark_outcome_unknown(&mut self, start: usize) {
         self.open_writers -= u64::from(self.handlers.remove(&start).is_some());
     }
 
@@ -182,7 +182,7 @@ impl Node {
                     self.log.allow(slice.last());
                 }
             }
-            _ => self.lose_track(term),
+            _ => self.record_unknown_log_change(term),
         }
     }
 
@@ -194,12 +194,13 @@ impl Node {
             finished += 1;
         }
         if std::mem::take(&mut self.open_writers) > finished {
-            self.lose_track(self.leader_term);
+            self.record_unknown_log_change(self.leader_term);
         }
         self.log.crash();
         let stored_term = self.shown.stored_term.max(self.floor.term);
         self.floor = self.durable_floor;
-        self.shown = Shown { is_down: true, stored_term, voted: self.shown.voted, ..Shown::default() };
+        self.shown =
+            DisplayedState { is_down: true, stored_term, voted: self.shown.voted, ..DisplayedState::default() };
     }
 
     pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
@@ -211,14 +212,14 @@ impl Node {
             }
             if !is_complete {
                 // The responses may be missing, so it may win unnoticed.
-                self.may_lead(term);
+                self.record_possible_leadership(term);
             }
             if is_current && self.shown.role.is_none() {
                 (self.shown.role, self.shown.voted) = (Some(RoleKind::Candidate), Some((term, request.from)));
             }
             return;
         }
-        self.may_lead(term);
+        self.record_possible_leadership(term);
         if term > self.leadership.0 {
             self.leadership = (term, BTreeMap::new());
             (self.delivered, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
@@ -248,10 +249,10 @@ impl Node {
         if self.handlers.len() < HANDLERS_MAX {
             self.handlers.insert(event, handler);
         }
-        self.hear(request);
+        self.record_leader_request(request);
     }
 
-    fn hear(&mut self, request: &Message) {
+    fn record_leader_request(&mut self, request: &Message) {
         if writes_log(request) {
             let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
             self.leader_term = self.leader_term.max(request.term.unwrap_or(u32::MAX));
@@ -264,7 +265,7 @@ impl Node {
     pub(super) fn may_have_handled(&mut self, request: &Message) {
         if writes_log(request) && request.term >= Some(self.durable_floor.term) {
             self.log_writers += 1;
-            self.hear(request);
+            self.record_leader_request(request);
             self.may_have_applied(request);
         }
     }
@@ -274,17 +275,19 @@ impl Node {
         self.raise_floor(response.term.unwrap_or(0), event);
         let (Some(handler), Some((_, request @ &Message { term: Some(term), .. }))) = (handler, request) else {
             if writes_log(response) {
-                self.lose_track(self.leader_term.max(response.term.filter(|&term| term > 0).unwrap_or(u32::MAX)));
+                self.record_unknown_log_change(
+                    self.leader_term.max(response.term.filter(|&term| term > 0).unwrap_or(u32::MAX)),
+                );
             }
             return;
         };
-        let is_quiet = self.is_quiet(&handler);
+        let is_quiet = self.is_only_log_writer(&handler);
         self.open_writers -= u64::from(writes_log(request));
         // The term in a response may be unset, or the one from before the handler adopted the request's.
         if response.ok == Some(true) {
             self.raise_floor(term, event);
             if term > self.durable_floor.term {
-                self.durable_floor = Floor { term, event: Some(event) };
+                self.durable_floor = TermLowerBound { term, event: Some(event) };
             }
         }
         let is_obeyed = response.ok == Some(true) || writes_log(request) && response.term == Some(term);
@@ -315,7 +318,7 @@ impl Node {
                     self.log.forget_from(request.index.unwrap_or(0) + u64::from(is_kept));
                 }
             }
-            (Kind::Append, Some(true), _) => self.lose_track(term),
+            (Kind::Append, Some(true), _) => self.record_unknown_log_change(term),
             _ => self.may_have_applied(request),
         }
     }
@@ -329,7 +332,7 @@ impl Node {
             if term == self.election.0 {
                 self.election.1.insert(response.from);
                 if self.election.1.len() as usize > nodes / 2 && term > self.log_term {
-                    self.may_lead(term);
+                    self.record_possible_leadership(term);
                     self.log.bounded_by = Some(event);
                 }
             }
@@ -341,7 +344,7 @@ impl Node {
     /// Its request or the response was lost, or their lines are missing.
     pub(super) fn may_have_succeeded(&mut self, request: &Message, event: usize, nodes: usize) {
         match request.term {
-            Some(term) if request.kind == Kind::Vote => self.may_lead(term),
+            Some(term) if request.kind == Kind::Vote => self.record_possible_leadership(term),
             _ => self.acknowledge(request, None, event, nodes),
         }
     }
@@ -393,19 +396,19 @@ impl Node {
     }
 
     /// Copies its role, term, vote and commit index for display.
-    pub(super) fn show(&self, mind: &mut Mind, is_complete: bool) {
-        let Shown { is_down, stored_term, role, voted, leader, commit } = self.shown;
+    pub(super) fn show(&self, mind: &mut InferredNode, is_complete: bool) {
+        let DisplayedState { is_down, stored_term, role, voted, leader, commit } = self.shown;
         (mind.is_down, mind.role, mind.voted, mind.leader, mind.commit) = (is_down, role, voted, leader, commit);
         mind.term = Some(self.floor.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
         mind.granted = if self.election.0 == self.floor.term { self.election.1 } else { ReplicaSet::default() };
     }
 
     /// Copies the end of its known log for display.
-    pub(super) fn show_log(&self, mind: &mut Mind) {
+    pub(super) fn show_log(&self, mind: &mut InferredNode) {
         let last = self.log.last().index;
-        mind.may_have_more = !self.log.is_whole() || self.open_writers > 0;
+        mind.may_have_more = !self.log.knows_last_entry() || self.open_writers > 0;
         mind.last = (last > 0 || !mind.may_have_more).then_some(last);
-        let indexes = last.saturating_sub(ENTRIES) + 1..=last;
+        let indexes = last.saturating_sub(TRACKED_ENTRIES_MAX) + 1..=last;
         mind.log = indexes.filter_map(|index| Some((index, self.log.term_at(index)?))).collect();
     }
 }

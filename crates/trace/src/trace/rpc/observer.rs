@@ -4,8 +4,8 @@ use super::log::KnownLog;
 use super::node::Node;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
-use crate::trace::line::{Event, Kind, Message, Note, What};
-use crate::trace::mind::Mind;
+use crate::trace::line::{Event, EventKind, Kind, Message, Note};
+use crate::trace::mind::InferredNode;
 
 /// Far longer than the lab's network delays a request.
 const IN_FLIGHT_US: u64 = 500_000;
@@ -34,7 +34,7 @@ fn starts_at_beginning(events: &[Event]) -> bool {
     let is_first_election = matches!(message.kind, Kind::Vote | Kind::PreVote)
         && message.index == Some(0)
         && message.term.is_some_and(|term| term <= 2);
-    is_first_election && before.iter().any(|event| event.what == What::Start)
+    is_first_election && before.iter().any(|event| event.what == EventKind::Start)
 }
 
 fn intact(events: &[Event], calls: &Calls) -> usize {
@@ -54,7 +54,7 @@ impl Observer {
         let mut visible_from = vec![events.iter().position(is_request).filter(|_| lacks_start).unwrap_or(0); nodes];
         for (position, event) in events[..intact].iter().enumerate() {
             authors.insert(event.node);
-            has_all_lines &= event.what != What::Note(Note::Gap) && event.now.voters.is_none();
+            has_all_lines &= event.what != EventKind::Note(Note::Gap) && event.now.voters.is_none();
             let Some((own, _)) = stage(event) else { continue };
             let previous = calls.previous(position).and_then(|previous| stage(&events[previous])).map(|it| it.0);
             lines_by_stage[own as usize] += 1;
@@ -115,9 +115,9 @@ impl Observer {
         let (event, nodes) = (&events[position], self.nodes.len());
         let node = &mut self.nodes[event.node.index()];
         match &event.what {
-            What::Start => node.start(events, position),
-            What::Stop => node.crash(events),
-            What::Note(Note::Gap) => *node = Node::new(KnownLog::UNKNOWN),
+            EventKind::Start => node.start(events, position),
+            EventKind::Stop => node.crash(events),
+            EventKind::Note(Note::Gap) => *node = Node::new(KnownLog::UNKNOWN),
             _ => {}
         }
         node.has_run = true;
@@ -143,11 +143,11 @@ impl Observer {
         }
     }
 
-    pub(in crate::trace) fn show(&self, id: ReplicaId, mind: &mut Mind) {
+    pub(in crate::trace) fn show(&self, id: ReplicaId, mind: &mut InferredNode) {
         self.nodes[id.index()].show(mind, self.is_complete);
     }
 
-    pub(in crate::trace) fn show_log(&self, id: ReplicaId, mind: &mut Mind) {
+    pub(in crate::trace) fn show_log(&self, id: ReplicaId, mind: &mut InferredNode) {
         self.nodes[id.index()].show_log(mind);
     }
 }

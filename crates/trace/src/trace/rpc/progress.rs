@@ -2,7 +2,7 @@
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
-use crate::trace::line::{Event, Kind, Message, What};
+use crate::trace::line::{Event, EventKind, Kind, Message};
 use crate::trace::violation::{Hint, Stall};
 
 /// Twice the usual interval between heartbeats.
@@ -57,7 +57,7 @@ impl Series {
     }
 }
 
-struct Watch<'a> {
+struct ProgressMonitor<'a> {
     events: &'a [Event],
     calls: &'a Calls,
     leader: Option<Leader>,
@@ -77,10 +77,10 @@ fn elapsed_us(events: &[Event], [from, to]: [usize; 2]) -> u64 {
     events[to].at_us.saturating_sub(events[from].at_us)
 }
 
-impl Watch<'_> {
+impl ProgressMonitor<'_> {
     fn read(&mut self, position: usize) {
         let event = &self.events[position];
-        if matches!(event.what, What::Start | What::Stop) {
+        if matches!(event.what, EventKind::Start | EventKind::Stop) {
             self.blocked[event.node.index()] = None;
             self.leader.take_if(|leader| leader.node == event.node);
         }
@@ -92,13 +92,13 @@ impl Watch<'_> {
                     *election = Election { term, ..Election::default() };
                 }
             }
-            (Stage::Request, _) => self.lead(message, position),
+            (Stage::Request, _) => self.record_leader_request(message, position),
             (Stage::HandlerStart, kind) => {
                 if !self.calls.is_continued(position) {
                     self.blocked[event.node.index()].get_or_insert((position, kind));
                 }
                 if kind == Kind::Vote {
-                    self.challenge(message, position);
+                    self.check_silent_leader(message, position);
                 }
             }
             (Stage::Response, Kind::Vote) => self.count_vote(message, position),
@@ -108,7 +108,7 @@ impl Watch<'_> {
         self.leader.take_if(|leader| leader.node == event.node && message.term > Some(leader.term));
     }
 
-    fn lead(&mut self, request: &Message, position: usize) {
+    fn record_leader_request(&mut self, request: &Message, position: usize) {
         let (node, term) = (request.from, request.term.unwrap_or(0));
         if term > self.highest_leader_term {
             let followers = vec![Follower::default(); self.elections.len()];
@@ -152,7 +152,7 @@ impl Watch<'_> {
     }
 
     /// A vote request arrives. If it reaches the leader, the leader could have reached the candidate too.
-    fn challenge(&mut self, request: &Message, position: usize) {
+    fn check_silent_leader(&mut self, request: &Message, position: usize) {
         let is_deposed = |leader: &&Leader| leader.node == request.to && Some(leader.term) < request.term;
         let Some(leader) = self.leader.as_ref().filter(is_deposed) else { return };
         let (since, is_answered) = leader.followers[request.from.index()].request.unwrap_or((leader.elected, true));
@@ -193,7 +193,7 @@ impl Watch<'_> {
 
 /// At most one hint of each kind. `is_explained` says that another hint already accounts for lost elections.
 pub(in crate::trace) fn stalls(nodes: usize, events: &[Event], calls: &Calls, is_explained: bool) -> Vec<Hint> {
-    let mut watch = Watch {
+    let mut watch = ProgressMonitor {
         events,
         calls,
         leader: None,

@@ -3,7 +3,7 @@
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::detail::Entry;
-use crate::trace::line::{Event, Kind, What};
+use crate::trace::line::{Event, EventKind, Kind};
 use crate::trace::violation::{Hint, Stall};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,7 +45,7 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
     let (mut voters, mut leader_term) = (vec![Voter::default(); nodes], 0);
     for (position, event) in events.iter().enumerate() {
         let voter = &mut voters[event.node.index()];
-        voter.advertised.take_if(|_| event.what == What::Start);
+        voter.advertised.take_if(|_| event.what == EventKind::Start);
         let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote) else { continue };
         let term = message.term.unwrap_or(0);
         voter.term = voter.term.max(term);

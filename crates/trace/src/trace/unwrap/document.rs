@@ -45,11 +45,11 @@ impl Document {
         }
         // An array with one record per line needs no collecting.
         let is_record = self.lines.len() == 2 && line.trim_start().starts_with("{\"");
-        Some(if is_last || is_record || self.bytes > BYTES_MAX { self.give_up() } else { Unwrapped::Incomplete })
+        Some(if is_last || is_record || self.bytes > BYTES_MAX { self.flush_as_lines() } else { Unwrapped::Incomplete })
     }
 
     /// The collected lines, each on its own.
-    pub(super) fn give_up(&mut self) -> Unwrapped<'static> {
+    pub(super) fn flush_as_lines(&mut self) -> Unwrapped<'static> {
         self.is_plain = true;
         let unwrap = |line: String| match of_export(line.trim_start()) {
             Some(Unwrapped::Line(inner)) => inner.into_owned(),

@@ -49,6 +49,6 @@ impl Unwrapper {
     /// The lines of a document or a test's output that the file ended in.
     pub(super) fn finish(mut self) -> Unwrapped<'static> {
         let rest = self.test.take();
-        if rest.is_empty() { self.document.give_up() } else { Unwrapped::Batch(vec![rest]) }
+        if rest.is_empty() { self.document.flush_as_lines() } else { Unwrapped::Batch(vec![rest]) }
     }
 }

@@ -5,7 +5,7 @@ use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::branches::ui::comparison::headings;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::label;
 use crate::session::Session;
 use yew::prelude::*;
@@ -60,7 +60,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
         })
     };
     let sum = |run: &Column| run.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
-    let count_from = |us: u64| send.reform(move |_| Effect::Look(LookMsg::CountFrom(us)));
+    let count_from = |us: u64| send.reform(move |_| Effect::Look(ViewMsg::CountFrom(us)));
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("statistics-title")}>
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>

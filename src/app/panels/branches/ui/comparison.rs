@@ -1,15 +1,15 @@
 //! The cluster view of the run that is being compared.
 
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::drawing::Stage;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::comparison::Which;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
@@ -20,7 +20,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The name of a branch, or its default name if it has none.
-pub fn name_of(session: &Session, id: u32) -> String {
+pub fn branch_name(session: &Session, id: u32) -> String {
     let branch = session.branches().into_iter().find(|branch| branch.id == id);
     branch.map(|branch| branch.name).filter(|name| !name.is_empty()).unwrap_or_else(|| language().future(id))
 }
@@ -31,19 +31,19 @@ pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
     let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
     Some(match beside.which() {
         _ if beside.is_pair() => (label!("viewpoint-left"), label!("viewpoint-right")),
-        Which::Future(id) => (name_of(session, session.branch()), name_of(session, id)),
-        Which::Protocol => (protocol(session), protocol(beside.session())),
+        ComparisonTarget::Future(id) => (branch_name(session, session.branch()), branch_name(session, id)),
+        ComparisonTarget::Protocol => (protocol(session), protocol(beside.session())),
     })
 }
 
 /// The heading above the current run during a comparison.
-pub fn here(run: RunContext<'_>) -> Html {
+pub fn current_heading(run: RunContext<'_>) -> Html {
     let name = headings(run).map(|(here, _)| here);
     html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }
 }
 
 /// The compared run's cluster view and node table.
-pub fn beside(
+pub fn compared_run_view(
     run: RunContext<'_>,
     picture: &Viewport,
     table: Option<NodeTable>,
@@ -53,14 +53,14 @@ pub fn beside(
 ) -> Html {
     let (Some(beside), Some(session)) = (run.beside, run.session) else { return html! {} };
     let heading = headings(run).map_or_else(String::new, |(_, there)| there);
-    let put_away = tell.reform(|_: MouseEvent| Effect::Branches(FuturesMsg::Compare(None)));
-    let difference = session
-        .first_difference(beside.session())
-        .filter(|_| matches!(beside.which(), Which::Future(_)) && !beside.is_pair() && controls.has_first_difference);
+    let put_away = tell.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
+    let difference = session.first_difference(beside.session()).filter(|_| {
+        matches!(beside.which(), ComparisonTarget::Future(_)) && !beside.is_pair() && controls.has_first_difference
+    });
     let stage = match &picture.floor {
         Some(floor) => html! {
             <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} badges={picture.badges.clone()} floor={floor.clone()} motion={picture.motion.clone()}
-                chosen={None::<Chosen>} pointed={pointed} on_press={Callback::noop()} />
+                chosen={None::<Selected>} pointed={pointed} on_press={Callback::noop()} />
         },
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
     };

@@ -1,27 +1,27 @@
 //! The *Branches* panel.
 
-use super::comparison::name_of;
+use super::comparison::branch_name;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::comparison::Which;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::ComparisonTarget;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::session::BranchView;
 use yew::prelude::*;
-fn button(text: String, branch: &str, msg: FuturesMsg, send: &Callback<Effect>) -> Html {
+fn button(text: String, branch: &str, msg: BranchMsg, send: &Callback<Effect>) -> Html {
     let onclick = send.reform(move |_| Effect::Branches(msg.clone()));
     html! { <button class="button" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
 }
 
 fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
-    let (id, name) = (branch.id, name_of(session, branch.id));
+    let (id, name) = (branch.id, branch_name(session, branch.id));
     let origin = session.fork_of(id).map(|fork| {
         let action = wording::action_sentence(session, &fork.command);
-        wording::phrases(session).branch_origin(&name_of(session, fork.from), fork.at_us, action, branch.length)
+        wording::phrases(session).branch_origin(&branch_name(session, fork.from), fork.at_us, action, branch.length)
     });
-    let rename = send.reform(move |name| Effect::Branches(FuturesMsg::Name(id, name)));
+    let rename = send.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
             <Text label={format!("{}: {name}", label!("panel-name"))} most=80 text={name.clone()} on_change={rename} />
@@ -30,13 +30,13 @@ fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelCon
                 if branch.is_current {
                     <span class="note">{ label!("panel-you-are-here") }</span>
                 } else {
-                    { button(label!("page-go-there"), &name, FuturesMsg::Switch(id), send) }
-                    if run.beside.is_some_and(|other| other.which() == Which::Future(id)) {
-                        { button(label!("panel-close"), &name, FuturesMsg::Compare(None), send) }
+                    { button(label!("page-go-there"), &name, BranchMsg::Switch(id), send) }
+                    if run.beside.is_some_and(|other| other.which() == ComparisonTarget::Future(id)) {
+                        { button(label!("panel-close"), &name, BranchMsg::Compare(None), send) }
                     } else {
-                        { button(label!("panel-compare"), &name, FuturesMsg::Compare(Some(Which::Future(id))), send) }
+                        { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(ComparisonTarget::Future(id))), send) }
                     }
-                    { button(label!("panel-remove"), &name, FuturesMsg::Remove(id), send) }
+                    { button(label!("panel-remove"), &name, BranchMsg::Remove(id), send) }
                 }
             </p>
         </li>
@@ -46,7 +46,7 @@ fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelCon
 pub fn panel(context: &PanelContext<'_>) -> Html {
     let PanelContext { session, send, .. } = *context;
     let other = wording::language().words(session.base().protocol.family().other()).protocol;
-    let compare = send.reform(|_| Effect::Branches(FuturesMsg::Compare(Some(Which::Protocol))));
+    let compare = send.reform(|_| Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
     html! {
         <section aria-label={label!("panel-branches")}>
             { back(send) }
@@ -54,7 +54,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| item(branch, context)) }</ol>
             if session.to_redo().is_some() {
-                <p class="do">{ button(label!("panel-redo"), "", FuturesMsg::Redo, send) }</p>
+                <p class="do">{ button(label!("panel-redo"), "", BranchMsg::Redo, send) }</p>
             }
             <p class="do"><button class="button" type="button" onclick={compare}>{ label!("menu-compare-with", protocol = other) }</button></p>
         </section>

@@ -1,5 +1,5 @@
 use super::{DiskAct, actions, damageable};
-use crate::app::common::view::message_filter::Kinds;
+use crate::app::common::view::message_filter::TrafficKinds;
 use crate::app::panels::executor::view::other_mode::Mirror;
 use crate::app::panels::executor::view::queues::Mode;
 use crate::app::panels::sequence::view::activity::Activity;
@@ -50,7 +50,7 @@ fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() 
     assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));
     let waiting: Vec<_> = executor.queues.ready.iter().map(|task| task.name.as_str()).collect();
     assert!(waiting.len() == 4 && waiting.contains(&"heartbeat"), "{waiting:?}");
-    let activity = Activity::of(&session, &sequence(&session, 12, Kinds::default()));
+    let activity = Activity::of(&session, &sequence(&session, 12, TrafficKinds::default()));
     assert_eq!(
         activity.timers.iter().map(|it| (it.node, it.text.as_str())).collect::<Vec<_>>(),
         [(leader, "heartbeat due, waiting")]
@@ -70,7 +70,7 @@ fn the_diagram_has_a_bar_exactly_while_a_node_works() {
                 14 => act(&mut session, Some(ReplicaId((leader.0 + 1) % 5)), DiskAct::FailPower),
                 _ => assert!(session.step()),
             }
-            let diagram = sequence(&session, 12, Kinds::default());
+            let diagram = sequence(&session, 12, TrafficKinds::default());
             let activity = Activity::of(&session, &diagram);
             for step in diagram.events.iter().map(|event| event.step).filter(|step| step % 3 == 0) {
                 let sim = session.after_step(step).unwrap();

@@ -7,7 +7,7 @@
 use super::history::{Direction, History};
 use super::storage::{Keys, set_tab_item};
 use super::typing::Keystroke;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -46,23 +46,23 @@ struct State {
 }
 
 impl State {
-    fn read(key: &str, outside: &dyn Outside) -> Option<Self> {
+    fn read(key: &str, outside: &dyn PageEnvironment) -> Option<Self> {
         serde_json::from_str(&outside.tab_item(key)?).ok()
     }
 
     /// Leaves out the history if there is no room for it.
-    fn write(&self, key: &str, outside: &mut dyn Outside) -> bool {
+    fn write(&self, key: &str, outside: &mut dyn PageEnvironment) -> bool {
         let mut write = |state: &Self| serde_json::to_string(state).is_ok_and(|it| set_tab_item(key, &it, outside));
         write(self) || write(&Self { history: History::new(self.history.present().to_owned()), ..self.clone() })
     }
 
     /// The id, unless another tab has changed or deleted the entry.
-    fn own_id(&self, keys: Keys, outside: &dyn Outside) -> Option<u64> {
+    fn own_id(&self, keys: Keys, outside: &dyn PageEnvironment) -> Option<u64> {
         self.id.filter(|&id| outside.item(&keys.draft(id)) == self.seen)
     }
 
     /// Makes the entry hold `text`.
-    fn save(&mut self, text: Option<String>, keys: Keys, outside: &mut dyn Outside) {
+    fn save(&mut self, text: Option<String>, keys: Keys, outside: &mut dyn PageEnvironment) {
         self.is_unsaved = false;
         if text != self.seen {
             let id = self.own_id(keys, outside).unwrap_or_else(|| keys.new_id(outside));
@@ -106,12 +106,12 @@ impl<D: Document> Draft<D> {
     }
 
     /// The draft that this tab had open before a reload.
-    pub fn restore(outside: &dyn Outside) -> Option<Self> {
+    pub fn restore(outside: &dyn PageEnvironment) -> Option<Self> {
         Self::resume(State::read(&Self::KEYS.open(), outside)?, outside)
     }
 
     /// A stored draft, with the history that it has in this tab.
-    pub fn load(id: u64, outside: &dyn Outside) -> Option<Self> {
+    pub fn load(id: u64, outside: &dyn PageEnvironment) -> Option<Self> {
         let text = outside.item(&Self::KEYS.draft(id))?;
         let mut draft = Self::new(D::read(&text)?);
         (draft.state.id, draft.state.seen) = (Some(id), Some(text));
@@ -120,7 +120,7 @@ impl<D: Document> Draft<D> {
     }
 
     /// What another tab has changed in the meantime becomes an edit that can be undone.
-    fn resume(mut state: State, outside: &dyn Outside) -> Option<Self> {
+    fn resume(mut state: State, outside: &dyn PageEnvironment) -> Option<Self> {
         let id = state.id.filter(|_| state.seen.is_some() && !state.is_unsaved);
         if let Some(text) = id.and_then(|id| outside.item(&Self::KEYS.draft(id)))
             && Some(&text) != state.seen.as_ref()
@@ -151,7 +151,7 @@ impl<D: Document> Draft<D> {
     }
 
     /// Replaces the content as one undo step, which a keystroke may share with those before it.
-    pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, outside: &mut dyn Outside) {
+    pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, outside: &mut dyn PageEnvironment) {
         if keystroke.is_none() {
             self.note_deletion(&content, outside);
         }
@@ -161,7 +161,7 @@ impl<D: Document> Draft<D> {
     }
 
     /// Replaces the content without an undo step.
-    pub fn amend(&mut self, content: D, outside: &mut dyn Outside) {
+    pub fn amend(&mut self, content: D, outside: &mut dyn PageEnvironment) {
         self.state.history.amend(content.write());
         self.content = content;
         self.save(outside);
@@ -172,7 +172,7 @@ impl<D: Document> Draft<D> {
     }
 
     /// Undoes or redoes one step, if there is one.
-    pub fn travel(&mut self, direction: Direction, outside: &mut dyn Outside) {
+    pub fn travel(&mut self, direction: Direction, outside: &mut dyn PageEnvironment) {
         self.end_typing();
         let Some(content) = self.state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
         if direction == Direction::Redo {
@@ -184,14 +184,14 @@ impl<D: Document> Draft<D> {
     }
 
     /// A draft that becomes blank disappears from the list, so the tab keeps it.
-    fn note_deletion(&self, next: &D, outside: &mut dyn Outside) {
+    fn note_deletion(&self, next: &D, outside: &mut dyn PageEnvironment) {
         if next.is_blank() && !self.content.is_blank() {
             Self::KEYS.set_deleted(self.state.history.present(), true, outside);
         }
     }
 
     /// Opens another draft. Returns false if the user prefers to stay with edits that could not be stored.
-    pub fn switch(&mut self, target: Target<D>, outside: &mut dyn Outside) -> bool {
+    pub fn switch(&mut self, target: Target<D>, outside: &mut dyn PageEnvironment) -> bool {
         self.end_typing();
         self.save(outside);
         let is_restored = matches!(target, Target::Deleted(_));
@@ -223,14 +223,14 @@ impl<D: Document> Draft<D> {
     }
 
     /// Stores the draft, or removes a blank one.
-    pub fn save(&mut self, outside: &mut dyn Outside) {
+    pub fn save(&mut self, outside: &mut dyn PageEnvironment) {
         let text = (!self.content.is_blank()).then(|| self.state.history.present().to_owned());
         self.state.save(text, Self::KEYS, outside);
         self.survives_reload = self.state.write(&Self::KEYS.open(), outside);
     }
 
     /// Saves content that may have been among the deleted drafts.
-    fn save_restored(&mut self, outside: &mut dyn Outside) {
+    fn save_restored(&mut self, outside: &mut dyn PageEnvironment) {
         self.save(outside);
         if !self.state.is_unsaved {
             Self::KEYS.set_deleted(self.state.history.present(), false, outside);
@@ -238,14 +238,14 @@ impl<D: Document> Draft<D> {
     }
 
     /// The other readable drafts by id, newest first. They include what another tab has made of this one.
-    pub fn others(&self, outside: &dyn Outside) -> Vec<(u64, D)> {
+    pub fn others(&self, outside: &dyn PageEnvironment) -> Vec<(u64, D)> {
         let own = self.state.own_id(Self::KEYS, outside);
         let others = Self::KEYS.drafts(outside).into_iter().filter(|(id, _)| Some(*id) != own);
         others.filter_map(|(id, text)| Some((id, D::read(&text)?))).collect()
     }
 
     /// The drafts that were deleted in this tab by index, latest first.
-    pub fn deleted(outside: &dyn Outside) -> Vec<(usize, D)> {
+    pub fn deleted(outside: &dyn PageEnvironment) -> Vec<(usize, D)> {
         Self::KEYS.deleted(outside).iter().enumerate().filter_map(|(at, text)| Some((at, D::read(text)?))).collect()
     }
 }

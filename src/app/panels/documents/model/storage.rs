@@ -1,13 +1,13 @@
 //! The storage keys of documents; `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Histories and
 //! deleted drafts belong to one tab.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 
 /// How many deleted drafts of each kind a tab can restore.
 const DELETED_MAX: usize = 10;
 
 /// Stores an item for this tab. If it does not fit, the outdated value is removed and the result is false.
-pub fn set_tab_item(key: &str, value: &str, outside: &mut dyn Outside) -> bool {
+pub fn set_tab_item(key: &str, value: &str, outside: &mut dyn PageEnvironment) -> bool {
     outside.set_tab_item(key, value);
     let is_stored = outside.tab_item(key).is_some_and(|stored| stored == value);
     if !is_stored {
@@ -40,7 +40,7 @@ impl Keys {
     }
 
     /// The stored drafts by id, newest first.
-    pub fn drafts(self, outside: &dyn Outside) -> Vec<(u64, String)> {
+    pub fn drafts(self, outside: &dyn PageEnvironment) -> Vec<(u64, String)> {
         let prefix = format!("{}.1.", self.0);
         let draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
         let mut all: Vec<(u64, String)> = outside.items().into_iter().filter_map(draft).collect();
@@ -49,19 +49,19 @@ impl Keys {
     }
 
     /// Ids follow the clock, so that a new draft does not get the id of a deleted one that another tab still shows.
-    pub fn new_id(self, outside: &dyn Outside) -> u64 {
+    pub fn new_id(self, outside: &dyn PageEnvironment) -> u64 {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a date in whole milliseconds")]
         let now_ms = outside.date_ms().unwrap_or(0.0) as u64;
         self.drafts(outside).first().map_or(0, |(id, _)| *id).saturating_add(1).max(now_ms)
     }
 
     /// The drafts that were deleted in this tab, latest first.
-    pub fn deleted(self, outside: &dyn Outside) -> Vec<String> {
+    pub fn deleted(self, outside: &dyn PageEnvironment) -> Vec<String> {
         outside.tab_item(&self.deleted_key()).unwrap_or_default().lines().map(str::to_owned).collect()
     }
 
     /// Adds a draft to the deleted ones, or takes it out.
-    pub fn set_deleted(self, text: &str, is_deleted: bool, outside: &mut dyn Outside) {
+    pub fn set_deleted(self, text: &str, is_deleted: bool, outside: &mut dyn PageEnvironment) {
         let others = self.deleted(outside).into_iter().filter(|other| other != text);
         let mut all: Vec<_> = is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
         while !set_tab_item(&self.deleted_key(), &all.join("\n"), outside) && all.pop().is_some() {}

@@ -1,16 +1,16 @@
 //! The event list, which is divided at the present: the past is above the line, and the next events are below it.
 
 use crate::app::common::ui::controls::send;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::message_filter::Sieve;
+use crate::app::common::view::message_filter::EventFilter;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::history::{EventLine, events};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Tab};
+use crate::app::stage::run::model::look::{Tab, ViewMsg};
 use crate::app::stage::timeline::view::events::last_event;
 use crate::label;
 use crate::session::Session;
@@ -20,12 +20,13 @@ use yew::prelude::*;
 const PAST_ROWS: usize = 60;
 const FUTURE_ROWS: usize = 20;
 
-fn filter(session: &Session, sieve: &Sieve, on: &Callback<Effect>) -> Html {
+fn filter(session: &Session, sieve: &EventFilter, on: &Callback<Effect>) -> Html {
     let current = sieve.clone();
-    let on_change = on.reform(|sieve| Effect::Look(LookMsg::Sieve(sieve)));
-    let on_search = on_change.reform(move |event: InputEvent| Sieve { search: typed(&event), ..current.clone() });
+    let on_change = on.reform(|sieve| Effect::Look(ViewMsg::Sieve(sieve)));
+    let on_search =
+        on_change.reform(move |event: InputEvent| EventFilter { search: input_value(&event), ..current.clone() });
     let current = sieve.clone();
-    let on_kind = on_change.reform(move |kind| Sieve { kind, ..current.clone() });
+    let on_kind = on_change.reform(move |kind| EventFilter { kind, ..current.clone() });
     let kinds: Rc<[String]> = language().event_kinds().into_iter().map(str::to_owned).collect();
 
     let nodes: Vec<_> = [None].into_iter().chain(session.sim().ids().map(Some)).collect();
@@ -35,7 +36,7 @@ fn filter(session: &Session, sieve: &Sieve, on: &Callback<Effect>) -> Html {
         .collect();
     let selected = nodes.iter().position(|&node| node == sieve.replica).unwrap_or(0);
     let current = sieve.clone();
-    let on_node = on_change.reform(move |index: usize| Sieve { replica: nodes[index], ..current.clone() });
+    let on_node = on_change.reform(move |index: usize| EventFilter { replica: nodes[index], ..current.clone() });
     html! {
         <p class="sieve">
             <input type="search" aria-label={label!("list-find-events")} placeholder={label!("list-find-events")} value={sieve.search.clone()} oninput={on_search} />
@@ -76,7 +77,7 @@ fn folded(session: &Session) -> Html {
 
 /// The unfolded past. While a filter is set, it comes with the matching events of the known future.
 fn history(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> (Html, Option<Html>) {
-    let is_filtered = run.look.sieve != Sieve::default();
+    let is_filtered = run.look.sieve != EventFilter::default();
     let future_rows = if is_filtered && !run.is_asking() { FUTURE_ROWS } else { 0 };
     let lines = events(session, &run.look.sieve, PAST_ROWS, future_rows);
     let (future, past) = lines.split_at(lines.partition_point(|line| line.is_ahead));
@@ -102,7 +103,7 @@ pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on: &Callb
         (_, true) => (filter(session, &run.look.sieve, on), history(run, session, on)),
         (_, false) => (folded(session), Default::default()),
     };
-    let toggle = send(Effect::Look(LookMsg::Tab(if is_open { Tab::Next } else { Tab::Events })), on);
+    let toggle = send(Effect::Look(ViewMsg::Tab(if is_open { Tab::Next } else { Tab::Events })), on);
     html! {
         <div class={classes!("event-list", is_open.then_some("with-history"))}>
             <div class="history-bar">

@@ -1,6 +1,6 @@
 //! The event list: one line for each step around the current position, newest first.
 
-use crate::app::common::view::message_filter::Sieve;
+use crate::app::common::view::message_filter::EventFilter;
 use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::raft::{NoteCategory, Traffic, Verdict};
@@ -21,8 +21,8 @@ pub struct EventLine {
     pub is_ahead: bool,
 }
 
-impl Sieve {
-    fn lets_through(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
+impl EventFilter {
+    fn accepts(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
         let trace = step.events;
         let has = |wanted: &[NoteCategory]| {
             trace
@@ -58,14 +58,14 @@ impl Sieve {
 
 /// The event list, with at most `limit` lines up to the current position and at most `ahead` lines after it.
 #[must_use]
-pub fn events(session: &Session, sieve: &Sieve, limit: usize, ahead: usize) -> Vec<EventLine> {
+pub fn events(session: &Session, sieve: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
     let here = session.begun();
     let search = sieve.search.trim().to_lowercase();
     let line = |(step, trace): (u64, StepTrace<'_>)| {
         let is_open = session.is_open() && step == here;
         let explanation = explain_step(trace, is_open);
         let at_us = trace.at_us()?;
-        if !sieve.lets_through(&explanation, trace) {
+        if !sieve.accepts(&explanation, trace) {
             return None;
         }
         let text = wording::plain(session, &wording::describe(session, trace, is_open));

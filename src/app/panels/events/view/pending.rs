@@ -2,7 +2,7 @@
 
 use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
-use crate::raft::{AnyKind, Form, MessageSummary, ReplicaId, TaskKind, Timer};
+use crate::raft::{AnyKind, ExecutorMode, MessageSummary, ReplicaId, TaskKind, Timer};
 use crate::session::Session;
 use crate::sim::{EventName, Sim};
 use crate::text::Sentence;
@@ -48,7 +48,7 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
             says.map_or_else(Sentence::default, |says| language().pending_task(replica, says))
         }
         EventName::Timer { replica, timer, .. }
-            if sim.raft_client(replica).is_some_and(|client| client.settings().form == Form::OnePoll) =>
+            if sim.raft_client(replica).is_some_and(|client| client.settings().form == ExecutorMode::OnePoll) =>
         {
             language().pending_task(replica, language().poll_finds(&[timer], 0))
         }

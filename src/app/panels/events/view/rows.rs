@@ -92,12 +92,17 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
         && let Some(rest) = next.description.strip_prefix(&wording::node(session, replica))
     {
         // Like a message, the row starts with the bare name of its node.
-        next.title = format!("{}{rest}", wording::short(session, replica));
+        next.title = format!("{}{rest}", wording::short_node_name(session, replica));
     }
     if let Some(name @ (from, to, number, is_copy)) = message_of(event) {
         let Some(flight) = find(sim, name) else { return next };
-        let rpc = namer.mail((from, to, number), &flight.message);
-        next.title = format!("{}→{} {}", wording::short(session, from), wording::short(session, to), rpc.title);
+        let rpc = namer.name_message((from, to, number), &flight.message);
+        next.title = format!(
+            "{}→{} {}",
+            wording::short_node_name(session, from),
+            wording::short_node_name(session, to),
+            rpc.title
+        );
         next.description = describe(session, &rpc, from, to);
         next.outcome = rpc.outcome;
         next.arguments = arguments(session, name);

@@ -35,7 +35,7 @@ pub struct ExecutorProps {
 
 /// The buttons that run a task and advance the clock. They are enabled in turn, so the disabled one must be able to
 /// keep the focus.
-fn moves(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> Html {
+fn step_buttons(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> Html {
     let button = |name: String, needs_due_task: bool, effect: Effect| {
         let is_enabled = *can_run && picture.next_us.is_some_and(|at_us| (at_us <= picture.now_us) == needs_due_task);
         let onclick = is_enabled.then(|| send(effect, on));
@@ -115,7 +115,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     html! {
         <>
             <div class="buttons small executor-tools">
-                if !is_thread { { moves(props) } }
+                if !is_thread { { step_buttons(props) } }
                 if !is_lesson {
                     <button type="button" aria-pressed={fails.to_string()} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</button>
                     { tab(label!("executor-compare"), compares, if compares { Pane::Executor } else { Pane::Modes }, on) }

@@ -7,7 +7,7 @@ use crate::app::common::view::disk_work::duration;
 use crate::app::common::view::rpc::{MessageId, Namer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{AnyKind, Fault, Form, MessageSummary, ReplicaId, RoleKind, ShutdownOutcome, TaskKind};
+use crate::raft::{AnyKind, ExecutorMode, Fault, MessageSummary, ReplicaId, RoleKind, ShutdownOutcome, TaskKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
@@ -112,7 +112,7 @@ impl<'a> LaneReader<'a> {
             _ => rpc.name,
         };
         let (caption, peer) = if is_received { ("executor-received", id.0) } else { ("executor-sent", id.1) };
-        let caption = label!(caption, message = name.clone(), node = wording::short(self.session, peer));
+        let caption = label!(caption, message = name.clone(), node = wording::short_node_name(self.session, peer));
         Message { id, name, caption, term: summary.epoch, is_response }
     }
 
@@ -169,7 +169,7 @@ impl<'a> LaneReader<'a> {
             (State::Due, label!("executor-waited", time = duration(now_us - task.due_us)))
         } else if task.due_us == now_us {
             (State::Due, label!("executor-due"))
-        } else if self.mode.form == Form::OnePoll {
+        } else if self.mode.form == ExecutorMode::OnePoll {
             (State::Scheduled, label!("executor-waits-until", time = time))
         } else if node.queues.cancelled.iter().any(|it| it.name == task.name) {
             (State::Rescheduled, label!("executor-moved", time = time))
@@ -189,7 +189,7 @@ impl<'a> LaneReader<'a> {
             }
         }
         // The end of a poll's wait is a task only in virtual time, so moving it is not shown as a cancellation.
-        if node.is_stopped || self.mode.form == Form::SeparateEvents {
+        if node.is_stopped || self.mode.form == ExecutorMode::SeparateEvents {
             let detail = label!(if node.is_stopped { "executor-dropped" } else { "executor-cancelled" });
             let card = |task: &Task| Card::new(task.name.clone(), detail.clone(), State::Cancelled, task.due_us);
             cards.extend(queues.cancelled.iter().map(card));
@@ -206,7 +206,7 @@ impl<'a> LaneReader<'a> {
                 label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
             }),
         };
-        let has_message_queue = self.mode.form == Form::OnePoll && !node.is_stopped;
+        let has_message_queue = self.mode.form == ExecutorMode::OnePoll && !node.is_stopped;
         let notes = [
             end,
             has_message_queue.then(|| label!("executor-messages", count = node.queued_messages)),

@@ -4,7 +4,7 @@
 //! therefore follows the run's events by time, node and name, not by position.
 
 use super::queues::{Executors, Mode};
-use crate::raft::Form;
+use crate::raft::ExecutorMode;
 use crate::session::Session;
 use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, TraceEventKind};
 
@@ -91,8 +91,8 @@ impl Mirror {
         let mut settings = session.sim().settings().clone();
         settings.replicas = session.base().replicas;
         settings.client.form = match settings.client.form {
-            Form::SeparateEvents => Form::OnePoll,
-            Form::OnePoll => Form::SeparateEvents,
+            ExecutorMode::SeparateEvents => ExecutorMode::OnePoll,
+            ExecutorMode::OnePoll => ExecutorMode::SeparateEvents,
         };
         Self { sim: Sim::with_extensions(settings, session.sim().extensions().clone()), origin: (0, None) }
     }

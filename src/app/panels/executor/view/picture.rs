@@ -6,7 +6,7 @@ use super::queues::{Mode, NodeExecutor, task_name};
 use crate::executor::NEVER;
 use crate::label;
 use crate::lesson::beat::TaskMark;
-use crate::raft::{Form, ReplicaSet, TaskKind, Timer, TimerKind};
+use crate::raft::{ExecutorMode, ReplicaSet, TaskKind, Timer, TimerKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
@@ -41,8 +41,8 @@ pub struct Picture {
     pub warning: Option<String>,
 }
 
-fn design_name(form: Form) -> String {
-    label!(if form == Form::OnePoll { "executor-poll" } else { "executor-separate" })
+fn design_name(form: ExecutorMode) -> String {
+    label!(if form == ExecutorMode::OnePoll { "executor-poll" } else { "executor-separate" })
 }
 
 /// The nodes and the task that a lesson's text or the selection refers to.
@@ -85,11 +85,13 @@ fn mark(session: &Session, lane: &mut Lane, task: TaskMark) {
 /// The lanes of one node under the designs, in the order in which each would replace the previous one.
 fn designs(session: &Session, modes: &[Mode], index: usize) -> Vec<Lane> {
     let mut lanes = Vec::new();
-    for mode in [Form::OnePoll, Form::SeparateEvents].iter().filter_map(|&form| modes.iter().find(|it| it.form == form))
+    for mode in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents]
+        .iter()
+        .filter_map(|&form| modes.iter().find(|it| it.form == form))
     {
         let (node, is_own) = (&mode.nodes[index], mode.form == modes[0].form);
         let lane = LaneReader::new(session, mode).lane(node, &[&mode.trace]);
-        if mode.form == Form::OnePoll {
+        if mode.form == ExecutorMode::OnePoll {
             lanes.push(Lane {
                 name: label!("executor-thread"),
                 subtitle: label!("executor-no-tasks"),

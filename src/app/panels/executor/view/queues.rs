@@ -2,7 +2,7 @@
 
 use crate::app::common::view::disk_work::Progress;
 use crate::app::common::view::wording::{self, language};
-use crate::raft::{Form, ReplicaId, TaskKind};
+use crate::raft::{ExecutorMode, ReplicaId, TaskKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
 use crate::tr;
@@ -48,7 +48,7 @@ pub(crate) struct NodeExecutor {
 /// The executors of all nodes in one executor mode.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Mode {
-    pub form: Form,
+    pub form: ExecutorMode,
     /// The time of the picture, in global microseconds.
     pub now_us: u64,
     pub nodes: Vec<NodeExecutor>,
@@ -166,7 +166,7 @@ impl Mode {
 /// The executors of the running nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Executors {
-    pub form: Form,
+    pub form: ExecutorMode,
     /// Each node with its name; a node that is down has no executor.
     pub nodes: Vec<(ReplicaId, String, Option<Queues>)>,
 }

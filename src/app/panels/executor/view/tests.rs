@@ -4,14 +4,14 @@ use super::other_mode::Mirror;
 use super::picture::{Focus, Picture, Subject};
 use super::queues::Mode;
 use crate::app::common::view::replay::Transition;
-use crate::raft::{Family, Form, ProtocolSettings, ReplicaId, ReplicaSet};
+use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Action, Command, Stream, TraceEventKind, scale};
 
 const STAGE: (f64, f64) = (60.0, 24.0);
 
-fn cluster(family: Family, form: Form, seed: u8) -> Session {
+fn cluster(family: Family, form: ExecutorMode, seed: u8) -> Session {
     let mut run = Run::new(ProtocolSettings::of(family), 3 + seed % 3, seed.into());
     run.client.form = form;
     Session::from_run(run).unwrap()
@@ -29,7 +29,8 @@ fn picture(session: &Session, subject: Subject) -> Picture {
 /// Calls `check` after each action of seeded random runs, in both protocols and both executor modes.
 fn random_runs(check: impl Fn(&Session, &Picture, &str)) {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..6).map(move |seed| (family, seed))) {
-        let mut session = cluster(family, if seed % 2 == 0 { Form::SeparateEvents } else { Form::OnePoll }, seed);
+        let mut session =
+            cluster(family, if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll }, seed);
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
         for turn in 0..200 {
             let replica = session.sim().ids().nth(scale(stream.draw(), 3) as usize).unwrap();
@@ -95,7 +96,7 @@ fn replicate(session: &mut Session) -> usize {
 
 #[test]
 fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
-    let mut session = cluster(Family::PAPER, Form::SeparateEvents, 0);
+    let mut session = cluster(Family::PAPER, ExecutorMode::SeparateEvents, 0);
     let follower = replicate(&mut session);
     let picture = picture(&session, Subject::Executors);
     assert_eq!(picture.followed, follower);
@@ -123,7 +124,7 @@ fn a_completed_shutdown_shows_that_its_timeout_never_ran() {
 
 #[test]
 fn the_comparison_shows_one_message_under_all_three_designs() {
-    for form in [Form::OnePoll, Form::SeparateEvents] {
+    for form in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents] {
         let mut session = cluster(Family::PAPER, form, 0);
         let follower = replicate(&mut session);
         let lanes = picture(&session, Subject::Designs).details.remove(follower);
@@ -132,7 +133,7 @@ fn the_comparison_shows_one_message_under_all_three_designs() {
         assert_eq!(receivers, ["handle message", "poll", "AppendEntries"]);
         assert!(lanes[0].name.contains("illustration"));
         let can_cancel: Vec<_> = lanes.iter().map(|lane| lane.can_cancel).collect();
-        assert_eq!(can_cancel, [false, form == Form::OnePoll, form == Form::SeparateEvents]);
+        assert_eq!(can_cancel, [false, form == ExecutorMode::OnePoll, form == ExecutorMode::SeparateEvents]);
     }
 }
 

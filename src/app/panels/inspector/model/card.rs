@@ -1,6 +1,6 @@
 //! The content of the inspector for the current selection.
 
-use super::details::{Deed, Details, details};
+use super::details::{ButtonAction, Details, details};
 use crate::app::common::view::flights::{find, message_of};
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::table_parts::Withheld;
@@ -10,10 +10,10 @@ use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
 use crate::app::panels::inspector::view::event::{EventView, When, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Overlay, Viewpoint};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg, Viewpoint};
 use crate::app::stage::run::model::offer::Offer;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
@@ -112,7 +112,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
         (When::Pending, Some(message)) => {
             // Outside a challenge, holding and duplicating are under *More*.
             let is_shown = |offer: &Offer| run.attempt().is_some() || !holds_or_duplicates(offer);
-            let mut offers = run.actions_on(Chosen::Message(message)).into_iter().filter(is_shown);
+            let mut offers = run.actions_on(Selected::Message(message)).into_iter().filter(is_shown);
             (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
             if sim.is_paused(message.1) {
                 (card.primary, card.text) = (None, tr!("inspector-receiver-paused"));
@@ -136,8 +136,8 @@ pub fn see_as(node: ReplicaId) -> Offer {
     Offer::new(label!("viewpoint-enter"), Effect::SeeAs(Some(Viewpoint::of(node))))
 }
 
-fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Chosen) -> Option<Offer> {
-    let Chosen::Node(id) = subject else { return None };
+fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
+    let Selected::Node(id) = subject else { return None };
     let name = sim.campaign(id).filter(|_| !run.is_asking())?;
     let due = sim.pending().into_iter().find(|event| event.name == name && event.at_us != NEVER)?;
     Some(Offer::new(label!("inspector-times-out", time = language().time(due.at_us)), Effect::Inspect(name)))
@@ -152,16 +152,16 @@ fn covers(offer: &Offer, commands: &[Command]) -> bool {
 
 impl Inspection {
     /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
-    fn with_details(mut self, run: RunContext<'_>, subject: Chosen, mut details: Details) -> Self {
+    fn with_details(mut self, run: RunContext<'_>, subject: Selected, mut details: Details) -> Self {
         let is_unfolded = run.look.overlay() == Overlay::Details(subject);
-        let is_whole = matches!(subject, Chosen::Link(..) | Chosen::Water);
+        let is_whole = matches!(subject, Selected::Link(..) | Selected::PARTITION);
         let toggle = if is_unfolded {
-            Effect::Look(LookMsg::Choose(Some(subject)))
+            Effect::Look(ViewMsg::Choose(Some(subject)))
         } else {
             Effect::Toggle(Overlay::Details(subject))
         };
         details.acts.retain(|button| {
-            let Deed::Do(commands) = &button.does else { return true };
+            let ButtonAction::Do(commands) = &button.does else { return true };
             run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
         });
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
@@ -178,16 +178,16 @@ impl Inspection {
             return card;
         };
         // The card of an entry says whether it is committed, and whether it can survive.
-        if matches!(subject, Chosen::Entry(_) | Chosen::EntryOn(..)) && run.withheld() != Withheld::Nothing {
+        if matches!(subject, Selected::Entry(_) | Selected::EntryOn(..)) && run.withheld() != Withheld::Nothing {
             return Some(Self { title: details.title, text: tr!("lessons-hidden-until-answer"), ..Self::default() });
         }
         let card = card.unwrap_or_else(|| Self {
-            title: if subject == Chosen::Water { label!("toolbar-partition") } else { details.title.clone() },
+            title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
             text: details.reason.clone(),
             actions: run.actions_on(subject),
             timer: election_timer(run, session.sim(), subject),
             view: match subject {
-                Chosen::Node(id) if !run.school.has_task() => Some(see_as(id)),
+                Selected::Node(id) if !run.school.has_task() => Some(see_as(id)),
                 _ => None,
             },
             ..Self::default()

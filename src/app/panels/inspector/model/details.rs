@@ -8,7 +8,7 @@ use crate::app::panels::events::view::pending::tasks;
 use crate::app::panels::events::view::rows::message_actions;
 use crate::app::panels::inspector::view::causes::Thread;
 use crate::app::panels::inspector::view::fields::{self, Row};
-use crate::app::stage::cluster::model::actions::{Chosen, shutdown};
+use crate::app::stage::cluster::model::actions::{Selected, shutdown};
 use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::cluster::view::scene::next_value;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -41,12 +41,12 @@ pub struct List {
 
 /// The effect of a button.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
+pub enum ButtonAction {
     /// Applies commands as one action.
     Do(Vec<Command>),
     Time(TimeMsg),
     /// Opens the details of another subject.
-    Look(Chosen),
+    Look(Selected),
 }
 
 /// A button in the inspector.
@@ -55,7 +55,7 @@ pub struct Button {
     /// The label.
     pub text: String,
     /// The effect of selecting the button.
-    pub does: Deed,
+    pub does: ButtonAction,
 }
 
 /// The parameter that a numeric field sets.
@@ -125,21 +125,21 @@ pub struct Details {
 }
 
 fn button(text: String, command: Command) -> Button {
-    Button { text, does: Deed::Do(vec![command]) }
+    Button { text, does: ButtonAction::Do(vec![command]) }
 }
 
 /// The details of a subject; `None` if it does not exist.
 #[must_use]
-pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
+pub fn details(session: &Session, chosen: Selected) -> Option<Details> {
     match chosen {
-        Chosen::Node(id) => node(session, id),
-        Chosen::Message(name) => message(session, name),
-        Chosen::Link(from, to) => session.sim().has_link(from, to).then(|| link(session, from, to)),
-        Chosen::Client(number) => client(session, number),
-        Chosen::Entry(offset) => Some(entry(session, None, offset)),
-        Chosen::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
-        Chosen::Water => {
-            let description = describe(session, Chosen::Water)?;
+        Selected::Node(id) => node(session, id),
+        Selected::Message(name) => message(session, name),
+        Selected::Link(from, to) => session.sim().has_link(from, to).then(|| link(session, from, to)),
+        Selected::Client(number) => client(session, number),
+        Selected::Entry(offset) => Some(entry(session, None, offset)),
+        Selected::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
+        Selected::PARTITION => {
+            let description = describe(session, Selected::PARTITION)?;
             Some(Details { title: description.name, reason: description.reason, ..Details::default() })
         }
     }
@@ -147,21 +147,23 @@ pub fn details(session: &Session, chosen: Chosen) -> Option<Details> {
 
 fn node(session: &Session, id: ReplicaId) -> Option<Details> {
     let sim = session.sim();
-    let description = describe(session, Chosen::Node(id))?;
+    let description = describe(session, Selected::Node(id))?;
     let now = fields::replica(session, sim, id);
     let rows = match session.before() {
-        Some(before) => fields::marked(now, &fields::replica(session, before, id)),
+        Some(before) => fields::mark_changes(now, &fields::replica(session, before, id)),
         None => now,
     };
     let others = sim.ids().filter(|&other| other != id);
-    let links = others
-        .map(|to| Button { text: wording::plain(session, &language().to(to)), does: Deed::Look(Chosen::Link(id, to)) });
+    let links = others.map(|to| Button {
+        text: wording::plain(session, &language().to(to)),
+        does: ButtonAction::Look(Selected::Link(id, to)),
+    });
     Some(Details {
         title: description.name,
         reason: description.reason,
         rows,
         tables: peers(session, id).into_iter().collect(),
-        acts: node_acts(session, id),
+        acts: node_actions(session, id),
         numbers: vec![Purpose::Clock(id)],
         list: executor(session, id),
         links: links.collect(),
@@ -169,7 +171,7 @@ fn node(session: &Session, id: ReplicaId) -> Option<Details> {
     })
 }
 
-fn node_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
+fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let replica = id;
     let Some(running) = sim.replica(id) else {
@@ -188,21 +190,21 @@ fn node_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
     }
     acts.push(button(label!("details-pause"), Command::Pause { replica }));
     if let Some(vote) = last_vote(session, id) {
-        acts.push(Button { text: label!("details-explain-vote"), does: Deed::Look(Chosen::Message(vote)) });
+        acts.push(Button { text: label!("details-explain-vote"), does: ButtonAction::Look(Selected::Message(vote)) });
     }
     acts.push(button(label!("details-shut-down"), shutdown(replica)));
     if running.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
         acts.push(button(label!("details-resign"), Command::Resign { replica }));
     }
-    acts.extend(log_acts(session, id));
+    acts.extend(log_actions(session, id));
     if sim.next_event().is_some_and(|event| event.replica == id) || sim.open_on() == Some(id) {
-        acts.push(Button { text: label!("details-run-one-task"), does: Deed::Time(TimeMsg::Task) });
+        acts.push(Button { text: label!("details-run-one-task"), does: ButtonAction::Time(TimeMsg::Task) });
     }
     acts
 }
 
 /// The actions that take a snapshot and upgrade to a dynamic quorum.
-fn log_acts(session: &Session, id: ReplicaId) -> Vec<Button> {
+fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let settings = &sim.settings().protocol;
     let mut acts = vec![button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
@@ -233,7 +235,7 @@ fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
     let node = label!("details-node");
     let heads = [node.as_str(), matched].into_iter().chain(pushes.then_some(next)).chain([heard]);
     let row = |line: &fields::PeerLine| {
-        let first = [wording::short(session, line.id), line.matched.clone()];
+        let first = [wording::short_node_name(session, line.id), line.matched.clone()];
         let next = line.next.clone().filter(|_| pushes);
         first.into_iter().chain(next).chain([line.heard.clone()]).collect()
     };
@@ -253,7 +255,7 @@ fn executor(session: &Session, id: ReplicaId) -> Option<List> {
         let number = u32::try_from(task.number).ok()?;
         let event = EventName::Task { replica: id, number };
         let text = language().task_at(&wording::plain(session, &task.says), task.due_us);
-        Some(Button { text, does: Deed::Do(vec![Command::RunNow { event }]) })
+        Some(Button { text, does: ButtonAction::Do(vec![Command::RunNow { event }]) })
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
     let all: Vec<String> = says.collect();
@@ -267,11 +269,11 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
     let thread = Thread::of(session, (from, to, number));
     let cause = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
-        let does = Deed::Time(TimeMsg::GoToStep(step));
+        let does = ButtonAction::Time(TimeMsg::GoToStep(step));
         Some(Button { text, does })
     };
     let causes = thread.cause_steps.iter().take(6).filter_map(cause).collect();
-    let flies = describe(session, Chosen::Message(name));
+    let flies = describe(session, Selected::Message(name));
     let (mut acts, mut numbers) = (Vec::new(), Vec::new());
     if flies.is_some() {
         numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
@@ -306,7 +308,7 @@ fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
 
     let both = |is_cut: bool| {
         let command = |(from, to)| Command::SetCut { from, to, is_cut };
-        Deed::Do([(from, to), (to, from)].map(command).to_vec())
+        ButtonAction::Do([(from, to), (to, from)].map(command).to_vec())
     };
     let text = if is_cut { label!("details-restore-one-way") } else { label!("details-block-one-way") };
     Details {
@@ -322,7 +324,7 @@ fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
         conditions: Some((from, to, sim.link(from, to))),
         links: vec![Button {
             text: capital(&wording::plain(session, &language().link(to, from))),
-            does: Deed::Look(Chosen::Link(to, from)),
+            does: ButtonAction::Look(Selected::Link(to, from)),
         }],
         ..Details::default()
     }
@@ -337,7 +339,7 @@ const REQUESTS: usize = 12;
 
 fn client(session: &Session, client: u8) -> Option<Details> {
     let (sim, words) = (session.sim(), wording::words(session));
-    let description = describe(session, Chosen::Client(client))?;
+    let description = describe(session, Selected::Client(client))?;
     let state = sim.clients().get(usize::from(client));
     let request = |request: &crate::sim::ClientRequest| {
         let truth = request
@@ -367,7 +369,7 @@ fn client(session: &Session, client: u8) -> Option<Details> {
     let stop = steady.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
     let links = state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
         text: wording::plain(session, &language().to(to)),
-        does: Deed::Look(Chosen::Link(client_id(client), to)),
+        does: ButtonAction::Look(Selected::Link(client_id(client), to)),
     });
     Some(Details {
         title: capital(&wording::plain(session, &language().who(client_id(client)))),
@@ -390,7 +392,7 @@ fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
         let entry = log(id).and_then(|log| log.get(offset));
         let says = entry.map(|entry| wording::plain(session, &language().payload(entry.payload)));
         let term = entry.map_or_else(String::new, |entry| entry.epoch.to_string());
-        vec![wording::short(session, id), term, says.unwrap_or_else(|| label!("details-none"))]
+        vec![wording::short_node_name(session, id), term, says.unwrap_or_else(|| label!("details-none"))]
     };
     let heads = vec![label!("details-node"), words.epoch.to_owned(), label!("details-content")];
     let meant = on.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));

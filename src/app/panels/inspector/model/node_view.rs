@@ -3,14 +3,14 @@
 use super::card::{Inspection, see_as};
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::event::{EventView, past_event};
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::model::NodeView;
 
 /// What the viewing node knows of the selected node, or else the message that it has just handled.
 pub fn known_card(run: RunContext<'_>, view: &NodeView) -> Option<Inspection> {
     let session = run.session?;
-    if let Some(Chosen::Node(id)) = run.look.subject() {
+    if let Some(Selected::Node(id)) = run.look.subject() {
         let text = view.picture.scene.nodes.get(id.index())?.name.clone().into();
         let view = (id != view.seen.node).then(|| see_as(id));
         return Some(Inspection {

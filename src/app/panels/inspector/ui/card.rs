@@ -3,14 +3,14 @@
 use super::details::details;
 use super::event::{comparison, effect};
 use crate::app::common::ui::controls::send;
-use crate::app::common::ui::sentence::says;
+use crate::app::common::ui::sentence::render_sentence;
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::model::card::{Inspection, Pager};
 use crate::app::panels::inspector::view::event::When;
 use crate::app::panels::rules::ui::statement;
 use crate::app::panels::rules::view::AppliedRule;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
@@ -81,14 +81,14 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
                     }
                     if card.is_selected {
                         <button class="button quiet small" type="button" aria-label={label!("panel-close")}
-                            onclick={send(Effect::Look(LookMsg::Choose(None)), on)}>{ "✕" }</button>
+                            onclick={send(Effect::Look(ViewMsg::Choose(None)), on)}>{ "✕" }</button>
                     }
                 </div>
                 { card.event.as_ref().map(comparison).unwrap_or_default() }
                 if card.is_selected {
                     <p class="effect" aria-live={if run.is_moving { "off" } else { "polite" }}>
                         { card.event.as_ref().map(|event| effect(event, session.names())).unwrap_or_default() }
-                        { says(&card.text, session.names(), on_sentence) }{ " " }<cite>{ card.text.reference }</cite>{ " " }
+                        { render_sentence(&card.text, session.names(), on_sentence) }{ " " }<cite>{ card.text.reference }</cite>{ " " }
                         if let Some(timer) = &card.timer {
                             { button(timer, "text-button", on) }
                         }

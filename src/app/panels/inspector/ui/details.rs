@@ -2,7 +2,7 @@
 
 use super::link_conditions::conditions;
 use crate::app::common::ui::number_field::Number;
-use crate::app::panels::inspector::model::details::{Button, Deed, Details, Purpose, Table};
+use crate::app::panels::inspector::model::details::{Button, ButtonAction, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::label;
@@ -29,9 +29,9 @@ pub fn number(purpose: Purpose, send: &Callback<Effect>) -> Html {
 
 fn button(button: &Button, send: &Callback<Effect>) -> Html {
     let msg = match button.does.clone() {
-        Deed::Do(commands) => Effect::perform(commands),
-        Deed::Time(msg) => Effect::Time(msg),
-        Deed::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
+        ButtonAction::Do(commands) => Effect::perform(commands),
+        ButtonAction::Time(msg) => Effect::Time(msg),
+        ButtonAction::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
     let press = send.reform(move |_| msg.clone());
     html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }

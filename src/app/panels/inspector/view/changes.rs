@@ -22,7 +22,7 @@ fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(Str
         (commit, language().offset(status.committed)),
     ];
     for peer in replica.peers().into_iter().flatten().filter(|peer| peer.id != id) {
-        let name = |variable| format!("{variable}[{}]", wording::short(session, peer.id));
+        let name = |variable| format!("{variable}[{}]", wording::short_node_name(session, peer.id));
         all.push((name(words.peers[0]), language().offset(peer.matched)));
         all.extend(peer.next.map(|next| (name("nextIndex"), words.number(next).to_string())));
     }

@@ -158,7 +158,7 @@ impl Arrival<'_> {
     }
 
     fn vote(&self) -> Comparison {
-        let name = |id| wording::short(self.session, id);
+        let name = |id| wording::short_node_name(self.session, id);
         let own = self.status().map(|status| match status.voted {
             None => label!("inspector-no-vote"),
             Some(_) if status.epoch < self.summary.epoch => {

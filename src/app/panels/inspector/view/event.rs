@@ -64,7 +64,7 @@ impl EventView {
         else {
             return Self { title: event_text(session, sim, &name, None), ..view };
         };
-        let rpc = Namer::since(session, flight.sent_us).mail((from, to, number), &flight.message);
+        let rpc = Namer::since(session, flight.sent_us).name_message((from, to, number), &flight.message);
         let (title, heading) = match rpc.outcome {
             Some(_) if client_number(to).is_some() => ("inspector-client-response-title", "inspector-response"),
             Some(_) => ("inspector-response-title", "inspector-response"),
@@ -159,7 +159,7 @@ pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
 pub fn event_view(session: &Session, name: EventName, hides_effect: bool) -> Option<EventView> {
     if is_pending(session.sim(), name) {
         let view = EventView::new(session, session.sim(), name, When::Pending);
-        return Some(match (!hides_effect).then(|| Replay::ahead(session, name)).flatten() {
+        return Some(match (!hides_effect).then(|| Replay::of_pending_event(session, name)).flatten() {
             Some(replay) => view.with_reaction(session, &replay),
             None => view,
         });

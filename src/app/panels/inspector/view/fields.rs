@@ -22,13 +22,13 @@ fn row(name: &'static str, value: impl Into<String>) -> Row {
 }
 
 /// A field that the simulation adds to those of the protocol.
-fn own(field: Field, value: impl Into<String>) -> Row {
+fn simulator_row(field: Field, value: impl Into<String>) -> Row {
     row(language().field(field), value)
 }
 
 /// Marks the fields whose values have changed.
 #[must_use]
-pub fn marked(mut now: Vec<Row>, before: &[Row]) -> Vec<Row> {
+pub fn mark_changes(mut now: Vec<Row>, before: &[Row]) -> Vec<Row> {
     for row in &mut now {
         row.is_changed = !before.iter().any(|old| old.name == row.name && old.value == row.value);
     }
@@ -44,13 +44,13 @@ pub fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Vec<Row> {
     let percent = |ppm: u32| format!("{}.{:02} %", ppm / 10_000, ppm % 10_000 / 100);
     let flying = sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to)).count();
     vec![
-        own(Field::State, language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to))),
-        own(Field::InFlight, flying.to_string()),
-        own(Field::ShortestLatency, ms(c.latency_min_us)),
-        own(Field::LongestLatency, ms(c.latency_max_us)),
-        own(Field::Lost, percent(c.loss_ppm)),
-        own(Field::Doubled, percent(c.duplicate_ppm)),
-        own(Field::Reordered, percent(c.reorder_ppm)),
+        simulator_row(Field::State, language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to))),
+        simulator_row(Field::InFlight, flying.to_string()),
+        simulator_row(Field::ShortestLatency, ms(c.latency_min_us)),
+        simulator_row(Field::LongestLatency, ms(c.latency_max_us)),
+        simulator_row(Field::Lost, percent(c.loss_ppm)),
+        simulator_row(Field::Doubled, percent(c.duplicate_ppm)),
+        simulator_row(Field::Reordered, percent(c.reorder_ppm)),
     ]
 }
 
@@ -160,7 +160,10 @@ pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
                 TraceEventKind::Sent { summary, .. } => Some(MessageView {
                     line: wording::plain(session, &language().pending(name, Some(&summary))),
                     is_refusal: summary.verdict == Verdict::Refused,
-                    rows: vec![own(Field::Fate, language().lost()), own(Field::Name, name.to_string())],
+                    rows: vec![
+                        simulator_row(Field::Fate, language().lost()),
+                        simulator_row(Field::Name, name.to_string()),
+                    ],
                 }),
                 _ => None,
             })

@@ -6,9 +6,9 @@ use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::Purpose;
 use crate::app::panels::inspector::ui::details::number;
 use crate::app::panels::inspector::ui::link_conditions::conditions;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::explain::Question;
 use crate::label;
@@ -26,7 +26,7 @@ const CLIENTS: [(Writes, &str); 3] = [
 pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
     let answer = run.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
     let client = |number: u8| {
-        let onclick = send.reform(move |_| Effect::Toggle(Overlay::Details(Chosen::Client(number))));
+        let onclick = send.reform(move |_| Effect::Toggle(Overlay::Details(Selected::Client(number))));
         html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
     };
     let usual = ClientOptions::default();
@@ -53,7 +53,7 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
             <h2>{ label!("panel-election-timers") }</h2>
             { number(Purpose::Apart, send) }
             <p class="buttons">
-                <button type="button" onclick={send.reform(|_| Effect::Look(LookMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
+                <button type="button" onclick={send.reform(|_| Effect::Look(ViewMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
             </p>
             if let Some(answer) = answer {
                 <p class="note" role="status">{ wording::plain(session, &answer) }</p>

@@ -5,11 +5,11 @@
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the released fields are those of a record")]
 
-use crate::app::common::model::fields::{read, shown};
+use crate::app::common::model::fields::{format_number, read};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
-use crate::raft::{Family, Form, ProtocolSettings, ReplicaSet};
+use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
 use crate::scenario::{Code, InputError, Record, Run, validate};
 use crate::sim::{LinkConditions, Property};
 
@@ -33,7 +33,7 @@ pub enum Kind {
 }
 
 /// The getter and the setter of a setting.
-type Part<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
+type Accessors<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
 
 /// The getter and the setter of a protocol-specific setting.
 macro_rules! part {
@@ -52,16 +52,16 @@ macro_rules! part {
     };
 }
 
-const fn number(path: &'static str, (get, set): Part<u32>) -> Field {
+const fn number(path: &'static str, (get, set): Accessors<u32>) -> Field {
     Field { path, kind: Kind::Number(1, get, set) }
 }
 
-const fn tick(path: &'static str, (get, set): Part<bool>) -> Field {
+const fn checkbox(path: &'static str, (get, set): Accessors<bool>) -> Field {
     Field { path, kind: Kind::Tick(get, set) }
 }
 
 /// The fields that precede the protocol's own.
-const FIRST: [Field; 2] = [
+const LEADING_FIELDS: [Field; 2] = [
     Field {
         path: "replicas",
         kind: Kind::Number(
@@ -74,7 +74,7 @@ const FIRST: [Field; 2] = [
 ];
 
 /// The fields that follow the protocol's own.
-const LAST: [Field; 5] = [
+const TRAILING_FIELDS: [Field; 5] = [
     Field {
         path: "links.latency_min_us",
         kind: Kind::Number(
@@ -125,7 +125,7 @@ const KRAFT: [Field; 8] = [
                 ProtocolSettings::Classic(_) => None,
             },
             |record, count| {
-                let observers = last_of(record.replicas, count);
+                let observers = last_nodes(record.replicas, count);
                 if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
                     kraft.observers = observers;
                 }
@@ -163,7 +163,7 @@ const KRAFT: [Field; 8] = [
             },
         ),
     },
-    tick("protocol.kraft.auto_join", part!(KRaft, kraft => kraft.auto_join)),
+    checkbox("protocol.kraft.auto_join", part!(KRaft, kraft => kraft.auto_join)),
     number("protocol.kraft.snapshot_every", part!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
@@ -223,7 +223,7 @@ const CLASSIC: [Field; 13] = [
                 ProtocolSettings::KRaft(_) => None,
             },
             |record, count| {
-                let newcomers = last_of(record.replicas, count);
+                let newcomers = last_nodes(record.replicas, count);
                 if let ProtocolSettings::Classic(raft) = &mut record.protocol {
                     raft.newcomers = newcomers;
                 }
@@ -245,9 +245,9 @@ const CLASSIC: [Field; 13] = [
             },
         ),
     },
-    tick("protocol.classic.rules.no_op", part!(Classic, raft => raft.rules.no_op)),
-    tick("protocol.classic.rules.pre_vote", part!(Classic, raft => raft.rules.pre_vote)),
-    tick("protocol.classic.rules.check_quorum", part!(Classic, raft => raft.rules.check_quorum)),
+    checkbox("protocol.classic.rules.no_op", part!(Classic, raft => raft.rules.no_op)),
+    checkbox("protocol.classic.rules.pre_vote", part!(Classic, raft => raft.rules.pre_vote)),
+    checkbox("protocol.classic.rules.check_quorum", part!(Classic, raft => raft.rules.check_quorum)),
     Field {
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
@@ -264,13 +264,13 @@ const CLASSIC: [Field; 13] = [
     },
 ];
 
-const FORMS: [Form; 2] = [Form::SeparateEvents, Form::OnePoll];
+const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
 const BACKTRACKING: [Backtracking; 3] = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint];
 
 const READS: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
 
 /// The last `count` nodes of a cluster of `replicas` nodes.
-fn last_of(replicas: u8, count: u32) -> ReplicaSet {
+fn last_nodes(replicas: u8, count: u32) -> ReplicaSet {
     let replicas = replicas.min(NODES_MAX);
     let count = u8::try_from(count).unwrap_or(u8::MAX).min(replicas);
     ReplicaSet::first(replicas).without(ReplicaSet::first(replicas - count))
@@ -278,7 +278,7 @@ fn last_of(replicas: u8, count: u32) -> ReplicaSet {
 
 /// The path of the file with a stored run for each rule that can be disabled.
 #[must_use]
-pub const fn broken_runs(family: Family) -> &'static str {
+pub const fn counterexamples_path(family: Family) -> &'static str {
     match family {
         Family::KRaft => "lessons/rules/kraft.json",
         Family::Classic => "lessons/rules/raft.json",
@@ -288,7 +288,7 @@ pub const fn broken_runs(family: Family) -> &'static str {
 /// The safety property that a rule protects, given the rule's name in scenario files. `None` if disabling the rule
 /// affects only liveness.
 #[must_use]
-pub fn keeps(rule: &str) -> Option<Property> {
+pub fn protected_property(rule: &str) -> Option<Property> {
     Some(match rule {
         "one_vote" | "vote_on_disk" | "joint" => Property::ElectionSafety,
         "check_prev" => Property::LogMatching,
@@ -311,7 +311,7 @@ pub fn fields(family: Family) -> impl Iterator<Item = &'static Field> {
         Family::KRaft => &KRAFT,
         Family::Classic => &CLASSIC,
     };
-    FIRST.iter().chain(own).chain(&LAST)
+    LEADING_FIELDS.iter().chain(own).chain(&TRAILING_FIELDS)
 }
 
 /// The unvalidated content of the form.
@@ -333,7 +333,7 @@ impl Draft {
     pub fn of(record: &Record) -> Self {
         let family = record.protocol.family();
         let text = |field: &Field| match field.kind {
-            Kind::Number(scale, get, _) => get(record).map_or_else(String::new, |number| shown(number, scale)),
+            Kind::Number(scale, get, _) => get(record).map_or_else(String::new, |number| format_number(number, scale)),
             Kind::Seed => record.seed.to_string(),
             Kind::Tick(get, _) => get(record).unwrap_or(false).to_string(),
             Kind::Choice(get, _) => get(record).unwrap_or(0).to_string(),
@@ -439,7 +439,7 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record
 
 /// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
 /// no node could be added.
-pub(crate) fn switched(start: &Run, family: Family) -> Run {
+pub(crate) fn with_protocol(start: &Run, family: Family) -> Run {
     let mut run = start.under(family).into_new_run();
     if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
         && run.starts.is_empty()

@@ -2,7 +2,7 @@
 
 use super::settings::settings;
 use crate::app::common::ui::controls::switch;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
 use crate::app::panels::new_cluster::model::settings::{Draft, Network, cluster};
@@ -42,7 +42,7 @@ pub fn heading(is_custom: bool, on: &Callback<Effect>) -> Html {
 }
 
 /// The basic settings: the protocol, the number of nodes and the network.
-fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
+fn basic_settings(record: &Run, on: &Callback<Run>) -> Html {
     let family = record.protocol.family();
     let network = Network::ALL.into_iter().find(|network| network.links() == record.links);
     let on_family = {
@@ -68,7 +68,7 @@ fn first_choices(record: &Run, on: &Callback<Run>) -> Html {
     let other_nodes = {
         let on_nodes = on_nodes.clone();
         Callback::from(move |event: InputEvent| {
-            if let Some(nodes) = typed(&event).parse::<u8>().ok().filter(|nodes| (1..=25).contains(nodes)) {
+            if let Some(nodes) = input_value(&event).parse::<u8>().ok().filter(|nodes| (1..=25).contains(nodes)) {
                 on_nodes.emit(nodes);
             }
         })
@@ -111,7 +111,7 @@ pub fn panel(form: &NewCluster, send: &Callback<Effect>, on: &Callback<NewCluste
                     <p class="do"><button class="button primary" type="submit">{ label!("panel-start") }</button></p>
                 </form>
             } else {
-                { first_choices(chosen, &on.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
+                { basic_settings(chosen, &on.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
                     <button class="button primary" type="button" onclick={on.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</button>
                     <button class="button" type="button" onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</button>

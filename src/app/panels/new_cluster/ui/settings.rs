@@ -1,6 +1,6 @@
 //! The form fields for a cluster's settings.
 
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
@@ -23,7 +23,7 @@ pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) ->
         let is_number = matches!(field.kind, Kind::Number(..));
         let input = match field.kind {
             Kind::Number(..) | Kind::Seed => html! {
-                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={put.reform(|event| typed(&event))}
+                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={put.reform(|event| input_value(&event))}
                     aria-invalid={error.is_some().to_string()} />
             },
             Kind::Tick(..) => {

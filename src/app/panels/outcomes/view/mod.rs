@@ -12,7 +12,7 @@ use crate::explain::durability::{
     Segment, committed_end, has_guarantees, is_protected, is_provable, restarted, segments,
 };
 use crate::explain::{
-    Because, committed_entry, entry_on, holders, is_superseded, is_timer_cancelled, prospect, stored_log,
+    QuestionAnswer, committed_entry, entry_on, holders, is_superseded, is_timer_cancelled, prospect, stored_log,
 };
 use crate::raft::{Log, ReplicaSet};
 use crate::session::{Demonstration, Session};
@@ -55,14 +55,14 @@ pub struct EntryOutlook {
 pub fn elections(session: &Session) -> Vec<Forecast> {
     let forecast = |Candidacy { id, can_win, says }| {
         let because = prospect(session.sim(), session.playhead_us(), id).because;
-        let can_run = (session.sim().campaign(id).is_some() || because == Because::Nothing)
+        let can_run = (session.sim().campaign(id).is_some() || because == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
-            && !matches!(because, Because::IsPaused | Because::VotesAreGone { .. });
+            && !matches!(because, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
         // After a violation, nodes can be in states that the prediction does not cover. A win must then be played, and
         // votes from before a node lost its term can still be in flight.
         let is_unproven = || match because {
-            Because::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
-            Because::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
+            QuestionAnswer::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
+            QuestionAnswer::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
             _ => false,
         };
         if !session.sim().violations().is_empty() && is_unproven() {
@@ -71,7 +71,7 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         }
         // Nor does it cover the messages that wait for a node's work.
         let has_work = session.sim().ids().any(|id| session.sim().has_unfinished_work(id));
-        if has_work && because == Because::Nothing && is_unproven() {
+        if has_work && because == QuestionAnswer::Nothing && is_unproven() {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-during-work"), demonstration: None };
         }

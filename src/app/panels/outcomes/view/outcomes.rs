@@ -3,7 +3,7 @@
 use super::percent::percentages;
 use super::reasons::Reasons;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::Because;
+use crate::explain::QuestionAnswer;
 use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, wait_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
@@ -77,7 +77,7 @@ fn excluded(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Ve
         let nodes: ReplicaSet = alike.map(|it| it.0).collect();
         nodes.iter().next().filter(|&first| first == id)?;
         let title = match obstacle {
-            Obstacle::Now(Because::Leads) => tr!("outcome-leads", node = language().who(id)),
+            Obstacle::Now(QuestionAnswer::Leads) => tr!("outcome-leads", node = language().who(id)),
             Obstacle::Now(_) => say.about("outcome-cannot-win-now", nodes),
             Obstacle::NotFound => say.about("outcome-undetermined", nodes),
             _ => say.about("outcome-cannot-win", nodes),

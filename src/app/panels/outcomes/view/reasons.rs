@@ -3,7 +3,7 @@
 use super::percent::percentages;
 use super::{Forecast, elections};
 use crate::app::common::view::wording::{self, language};
-use crate::explain::{Because, prospect};
+use crate::explain::{QuestionAnswer, prospect};
 use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, wait_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
@@ -91,8 +91,8 @@ impl<'a> Reasons<'a> {
     /// The message for a node that would lose an election now, but can win one.
     fn precondition(&self, id: ReplicaId) -> &'static str {
         match prospect(self.session.sim(), self.session.playhead_us(), id).because {
-            Because::OthersFollow { .. } | Because::LeaseActive { .. } => "outcome-votes-after-timeouts",
-            Because::LogBehind { .. } => "outcome-votes-after-catching-up",
+            QuestionAnswer::OthersFollow { .. } | QuestionAnswer::LeaseActive { .. } => "outcome-votes-after-timeouts",
+            QuestionAnswer::LogBehind { .. } => "outcome-votes-after-catching-up",
             _ => "outcome-votes-other-timing",
         }
     }

@@ -16,8 +16,8 @@ use crate::app::panels::rules::view::states::{StateDiagram, state_diagram};
 use crate::app::panels::rules::view::{Rules, applied_rules};
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{Sequence, sequence};
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -36,7 +36,7 @@ const NEXT_ROWS: [usize; 2] = [100, 14];
 /// The space of the node table, and the width of the sequence diagram in rem.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Widths {
-    pub table: Room,
+    pub table: LogSpace,
     pub diagram: f64,
 }
 
@@ -92,7 +92,7 @@ fn executor_picture(
         Subject::Executors
     };
     let nodes = match run.protocol.selected() {
-        Some(Chosen::Node(id)) if references.nodes.is_empty() => ReplicaSet::only(id),
+        Some(Selected::Node(id)) if references.nodes.is_empty() => ReplicaSet::only(id),
         _ => references.nodes,
     };
     let focus = Focus { nodes, task: references.task };
@@ -166,13 +166,13 @@ pub fn run_table(
     run: RunContext<'_>,
     session: &Session,
     before: Option<&Sim>,
-    room: Room,
+    room: LogSpace,
     has_votes: bool,
 ) -> NodeTable {
     let references = run.references().unwrap_or_default();
     let (message, entry) = match run.protocol.selected() {
-        Some(Chosen::Message(name)) => (Some(name), None),
-        Some(Chosen::Entry(offset) | Chosen::EntryOn(_, offset)) => (None, Some(offset)),
+        Some(Selected::Message(name)) => (Some(name), None),
+        Some(Selected::Entry(offset) | Selected::EntryOn(_, offset)) => (None, Some(offset)),
         _ => (None, None),
     };
     let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();

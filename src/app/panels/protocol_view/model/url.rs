@@ -4,9 +4,9 @@ use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::details;
 use crate::app::panels::why::model::parse_question;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::look::{Look, LookMsg, Overlay, Tab};
+use crate::app::stage::run::model::look::{Overlay, Tab, ViewMsg, ViewState};
 use crate::app::stage::run::model::panes::{PANE_NAMES, ProtocolView};
 use crate::app::stage::run::model::passage::BeatLink;
 use crate::raft::ReplicaId;
@@ -15,21 +15,21 @@ use crate::sim::client_id;
 
 const DETAILS: &str = "-details";
 
-fn write(session: &Session, chosen: Chosen) -> String {
+fn write(session: &Session, chosen: Selected) -> String {
     let words = wording::words(session);
     match chosen {
-        Chosen::Node(id) => format!("node-{id}"),
-        Chosen::Message((from, to, number, false)) => format!("message-{from}-{to}-{number}"),
-        Chosen::Message((from, to, number, true)) => format!("duplicate-{from}-{to}-{number}"),
-        Chosen::Entry(offset) => format!("entry-{}", words.number(offset)),
-        Chosen::EntryOn(id, offset) => format!("entry-{}-on-{id}", words.number(offset)),
-        Chosen::Link(from, to) => format!("link-{from}-{to}"),
-        Chosen::Client(client) => format!("client-{}", client + 1),
-        Chosen::Water => "partition".to_owned(),
+        Selected::Node(id) => format!("node-{id}"),
+        Selected::Message((from, to, number, false)) => format!("message-{from}-{to}-{number}"),
+        Selected::Message((from, to, number, true)) => format!("duplicate-{from}-{to}-{number}"),
+        Selected::Entry(offset) => format!("entry-{}", words.number(offset)),
+        Selected::EntryOn(id, offset) => format!("entry-{}-on-{id}", words.number(offset)),
+        Selected::Link(from, to) => format!("link-{from}-{to}"),
+        Selected::Client(client) => format!("client-{}", client + 1),
+        Selected::PARTITION => "partition".to_owned(),
     }
 }
 
-fn read(session: &Session, text: &str) -> Option<Chosen> {
+fn read(session: &Session, text: &str) -> Option<Selected> {
     let sim = session.sim();
     let node = |text: &str| sim.ids().find(|id| id.to_string() == text);
     let clients = || (0..).take(sim.clients().len().max(1));
@@ -38,15 +38,15 @@ fn read(session: &Session, text: &str) -> Option<Chosen> {
     };
     let offset = |text: &str| u64::from(text.parse::<u32>().ok()?).checked_sub(wording::words(session).first);
     let chosen = match *text.split('-').collect::<Vec<_>>() {
-        ["node", id] => Chosen::Node(node(id)?),
+        ["node", id] => Selected::Node(node(id)?),
         [kind @ ("message" | "duplicate"), from, to, number] => {
-            Chosen::Message((end(from)?, end(to)?, number.parse().ok()?, kind == "duplicate"))
+            Selected::Message((end(from)?, end(to)?, number.parse().ok()?, kind == "duplicate"))
         }
-        ["entry", index] => Chosen::Entry(offset(index)?),
-        ["entry", index, "on", id] => Chosen::EntryOn(node(id)?, offset(index)?),
-        ["link", from, to] => Chosen::Link(end(from)?, end(to)?),
-        ["client", number] => Chosen::Client(clients().find(|client| (client + 1).to_string() == number)?),
-        ["partition"] => Chosen::Water,
+        ["entry", index] => Selected::Entry(offset(index)?),
+        ["entry", index, "on", id] => Selected::EntryOn(node(id)?, offset(index)?),
+        ["link", from, to] => Selected::Link(end(from)?, end(to)?),
+        ["client", number] => Selected::Client(clients().find(|client| (client + 1).to_string() == number)?),
+        ["partition"] => Selected::PARTITION,
         _ => return None,
     };
     details(session, chosen).map(|_| chosen)
@@ -99,16 +99,16 @@ pub fn selection_parameter(run: RunContext<'_>) -> Option<String> {
 }
 
 /// Selects the subject that a value of `select` names.
-pub fn read_selection(look: &mut Look, session: &Session, text: &str) {
+pub fn read_selection(look: &mut ViewState, session: &Session, text: &str) {
     match read(session, text.trim_end_matches(DETAILS)) {
         Some(chosen) if text.ends_with(DETAILS) => look.toggle(Overlay::Details(chosen)),
-        chosen => look.update(LookMsg::Choose(chosen)),
+        chosen => look.update(ViewMsg::Choose(chosen)),
     }
 }
 
 /// A shared run that names no view was shared from the simple view, so it overrides the stored preference.
 pub fn read_view(
-    look: &mut Look,
+    look: &mut ViewState,
     protocol: &mut ProtocolView,
     is_shared_run: bool,
     parameter: impl Fn(&str) -> Option<String>,

@@ -18,7 +18,7 @@ use crate::app::panels::{analysis, outcomes, sequence};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::{Highlights, Table};
-use crate::app::stage::playback::ui::transport::sign;
+use crate::app::stage::playback::ui::transport::button_icon;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
@@ -122,7 +122,7 @@ impl Panels<'_> {
                     <div class="panel-bar">
                         { self.tabs(pane) }
                         <button class="maximise" type="button" aria-label={name.clone()} title={name}
-                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ sign(shape) }</button>
+                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ button_icon(shape) }</button>
                     </div>
                     <div class="panel-body">{ self.body(pane) }</div>
                 </section>
@@ -197,7 +197,7 @@ impl Panels<'_> {
         let (run, Some(session), Some(events)) = (self.run, self.run.session, &self.contents.next) else {
             return Html::default();
         };
-        let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short(session, id))).collect();
+        let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short_node_name(session, id))).collect();
         let next = html! {
             <>
                 <BulkActions {nodes} on={self.on.bulk.clone()} />

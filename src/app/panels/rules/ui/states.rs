@@ -2,7 +2,7 @@
 
 use crate::app::panels::rules::view::states::{ANY_STATE, Edge, SIZE, State, StateDiagram};
 use crate::app::stage::cluster::view::placement::{Point, distance};
-use crate::app::stage::cluster::view::shapes::{moved, point};
+use crate::app::stage::cluster::view::shapes::{point, translation};
 use crate::label;
 use yew::prelude::*;
 
@@ -40,7 +40,7 @@ fn state(State { name, at, nodes, .. }: &State) -> Html {
     let class = classes!("state", (!nodes.is_empty()).then_some("occupied"));
     let separator = if nodes.len() > 4 { "" } else { " " };
     html! {
-        <g {class} transform={moved(*at)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
+        <g {class} transform={translation(*at)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
             <rect x={(-width).to_string()} y={(-height).to_string()} width={(2.0 * width).to_string()} height={(2.0 * height).to_string()} rx="10" />
             <text y="-5">{ *name }</text>
             <text class="members" y="18">{ nodes.join(separator) }</text>
@@ -76,7 +76,7 @@ pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
             <svg viewBox={format!("0 0 {} {}", SIZE.0, SIZE.1)} role="group" aria-label={label!("states-diagram")}>
                 { for edges.iter().filter_map(edge) }
                 if edges.iter().any(|edge| edge.from.is_none()) {
-                    <text transform={moved(ANY_STATE)} y="5">{ label!("states-any") }</text>
+                    <text transform={translation(ANY_STATE)} y="5">{ label!("states-any") }</text>
                 }
                 { for states.iter().map(state) }
             </svg>

@@ -25,7 +25,7 @@ const fn edge(from: RoleKind, to: RoleKind, condition: &'static str) -> Edge {
     Edge { from: Some(from), to, condition }
 }
 
-const PUSHING: [Edge; 9] = [
+const RAFT_EDGES: [Edge; 9] = [
     edge(Candidate, Prospective, "states-election-timeout"),
     edge(Follower, Candidate, "states-timeout-or-transfer"),
     edge(Candidate, Candidate, "states-election-timeout"),
@@ -38,7 +38,7 @@ const PUSHING: [Edge; 9] = [
 ];
 
 /// Without PreVote, a node of this protocol passes through `Prospective` within one event.
-const PULLING: [Edge; 11] = [
+const KRAFT_EDGES: [Edge; 11] = [
     edge(Follower, Prospective, "states-fetch-timeout"),
     edge(Unattached, Prospective, "states-election-timeout"),
     edge(Prospective, Candidate, "states-pre-votes"),
@@ -56,9 +56,9 @@ fn edges(session: &Session) -> Vec<Edge> {
     let has_pre_vote = session.base().protocol.has_pre_vote();
     if wording::words(session).pulls {
         let is_failed_pre_vote = |edge: &Edge| edge.from == Some(Prospective) && edge.to != Candidate;
-        return PULLING.into_iter().filter(|edge| has_pre_vote || !is_failed_pre_vote(edge)).collect();
+        return KRAFT_EDGES.into_iter().filter(|edge| has_pre_vote || !is_failed_pre_vote(edge)).collect();
     }
-    PUSHING
+    RAFT_EDGES
         .into_iter()
         .filter(|edge| has_pre_vote || edge.to != Prospective && edge.from != Some(Prospective))
         .collect()
@@ -116,7 +116,7 @@ pub fn state_diagram(session: &Session) -> StateDiagram {
     let (sim, words, edges) = (session.sim(), wording::words(session), edges(session));
     let state = |role| {
         let nodes = sim.ids().filter(|&id| sim.replica(id).is_some_and(|node| node.status().role == role));
-        let nodes = nodes.map(|id| wording::short(session, id)).collect();
+        let nodes = nodes.map(|id| wording::short_node_name(session, id)).collect();
         State { role, name: words.role(role), at: place(role, words.pulls), nodes }
     };
     let roles = [Unattached, Follower, Prospective, Candidate, Leader, Resigned];

@@ -1,7 +1,7 @@
 //! The content of the sequence diagram. It is read from the traces of events, not from the times at which messages
 //! were scheduled to arrive, so it shows the order in which things happened.
 
-use crate::app::common::view::message_filter::{Kinds, is_quiet, kind};
+use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::common::view::rpc::{Namer, Rpc, describe};
 use crate::app::common::view::wording::{self, language};
@@ -89,7 +89,11 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
     let clients = (0..).take(session.sim().clients().len()).map(client_id);
     let lifeline = |id: ReplicaId| {
         let term = session.base().starts.get(id.index()).map_or(0, |start| start.epoch);
-        Lifeline { id, name: wording::short(session, id), phases: vec![(0, (Some(RoleKind::Follower), term))] }
+        Lifeline {
+            id,
+            name: wording::short_node_name(session, id),
+            phases: vec![(0, (Some(RoleKind::Follower), term))],
+        }
     };
     let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
     for mark in session.marks().iter().take_while(|mark| mark.step <= last) {
@@ -108,7 +112,7 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
 }
 
 /// Up to `count` events around the current one. Events that involve only hidden kinds of messages are skipped.
-fn window(session: &Session, count: usize, hidden: Kinds) -> Vec<(u64, &[TraceEvent])> {
+fn window(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
     let here = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
         let mut kinds = trace.iter().filter_map(|event| match &event.what {
@@ -128,7 +132,7 @@ fn window(session: &Session, count: usize, hidden: Kinds) -> Vec<(u64, &[TraceEv
 
 /// The diagram of up to `count` events.
 #[must_use]
-pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
+pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequence {
     let (here, window) = (session.begun(), window(session, count, hidden));
     let mut sent: BTreeMap<MessageId, u64> = BTreeMap::new();
     let mut ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
@@ -176,7 +180,7 @@ pub fn sequence(session: &Session, count: usize, hidden: Kinds) -> Sequence {
             rpc,
             description,
             term: summary.epoch,
-            is_heartbeat: is_quiet(&summary),
+            is_heartbeat: is_routine_traffic(&summary),
             sent: sent.get(&id).copied(),
             end,
         }

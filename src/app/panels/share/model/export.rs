@@ -1,7 +1,7 @@
 //! The range of events that an export covers, and its file name.
 
 use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
-use crate::app::common::model::fields::{read, shown};
+use crate::app::common::model::fields::{format_number, read};
 use crate::app::panels::share::view::mermaid;
 use crate::label;
 use crate::session::Session;
@@ -33,7 +33,7 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
     let first = run.position() + 1;
     if !advance(&mut run, to_us) {
         let fitting_ms = u32::try_from(run.next_due_us().saturating_sub(1) / 1_000).unwrap_or(u32::MAX);
-        return Err(Failure::ExportTooLong(shown(fitting_ms, 1_000)));
+        return Err(Failure::ExportTooLong(format_number(fitting_ms, 1_000)));
     }
     let last = run.position();
     if last < first { Err(Failure::ExportEmpty) } else { Ok((run, first, last)) }
@@ -47,7 +47,7 @@ pub(crate) fn check_diagram(diagram: &str, run: &Session, from: &str, to: &str) 
     if mermaid_length(diagram) <= MERMAID_MAX {
         return Ok(());
     }
-    let seconds = |ms| shown(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
+    let seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
     let until = |ms| range(run, from, &seconds(ms)).map(|(run, first, last)| mermaid(&run, first, last)).ok();
     let [from_ms, to_ms] = [from, to].map(|text| read("", text, 1_000).map_or(0, u64::from));
     let end = last_fitting_end(from_ms, to_ms, |ms| until(ms).unwrap_or_default());

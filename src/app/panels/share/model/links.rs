@@ -2,7 +2,7 @@
 
 use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
 use crate::app::common::view::wording::{self, PRODUCT, language};
-use crate::app::stage::run::model::look::Asks;
+use crate::app::stage::run::model::look::QuestionDraft;
 use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, Run, plain};
@@ -16,7 +16,7 @@ pub(crate) const LESSON_SIZE: (u32, u32) = (900, 560);
 
 /// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
 /// does not reveal the correct one.
-fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
+fn chapter(position: u64, asks: &QuestionDraft) -> Option<Chapter> {
     let right = asks.right.trim();
     let answers = [right].into_iter().chain(asks.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
     let mut choices: Vec<String> = Vec::new();
@@ -39,7 +39,7 @@ fn chapter(position: u64, asks: &Asks) -> Option<Chapter> {
 
 /// A run with the question that the sender has typed. The question with which the run arrived belongs to its own
 /// moment, and stays elsewhere only if `is_answering`.
-pub(super) fn with_question(mut run: Run, asks: &Asks, is_answering: bool) -> Run {
+pub(super) fn with_question(mut run: Run, asks: &QuestionDraft, is_answering: bool) -> Run {
     if matches!(run.chapters.as_slice(), [received] if received.position != run.position && !is_answering) {
         run.chapters.clear();
     }
@@ -52,7 +52,7 @@ pub(super) fn with_question(mut run: Run, asks: &Asks, is_answering: bool) -> Ru
 /// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the
 /// page.
 #[must_use]
-pub fn links(session: &Session, address: &str, asks: &Asks) -> [String; 2] {
+pub fn links(session: &Session, address: &str, asks: &QuestionDraft) -> [String; 2] {
     [session.run(), session.run().rewound()]
         .map(|run| url(address, |route| route.fragment = with_question(run, asks, false).to_link()))
 }
@@ -69,7 +69,7 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
             Some((place + 1, wording::plain(session, &said)))
         })
         .collect();
-    let [run, _] = links(session, address, &Asks::default());
+    let [run, _] = links(session, address, &QuestionDraft::default());
     let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&it| it != [0, 0]) {
         result = format!("{result}\n{}", crate::label!("challenge-help", hints = hints, solutions = solutions));
@@ -94,13 +94,13 @@ fn url(address: &str, change: impl FnOnce(&mut Route)) -> String {
 }
 
 /// Escapes text for an HTML attribute.
-fn attribute(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
 }
 
 /// The HTML that embeds the run, at its current position, in another page.
 #[must_use]
-pub fn figure(session: &Session, address: &str) -> String {
+pub fn embed_run(session: &Session, address: &str) -> String {
     embed_code(&session.base().title, &session.run().to_link(), address, FIGURE_SIZE)
 }
 
@@ -112,7 +112,7 @@ pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (
 }
 
 /// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
-pub(crate) fn route_figure(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
+pub(crate) fn embed_route(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
     let view = [BEAT, UNTIL, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
     iframe(title, &Route { view, ..route.clone() }.to_url(address), size)
 }
@@ -125,7 +125,7 @@ fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
 
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
     let (title, url) = (plain(title, 80), url(link, |route| route.other.set("embed", Some(""))));
-    let (title, url) = (attribute(if title.is_empty() { PRODUCT } else { &title }), attribute(&url));
+    let (title, url) = (escape_attribute(if title.is_empty() { PRODUCT } else { &title }), escape_attribute(&url));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" \
          style=\"border: 0; max-width: 100%\"></iframe>"
@@ -139,7 +139,7 @@ mod tests {
     #[test]
     fn answers_are_sorted_and_the_right_one_is_known() {
         let ask = |text: &str, right: &str, others: &str| {
-            let asks = Asks { text: text.into(), right: right.into(), others: others.into() };
+            let asks = QuestionDraft { text: text.into(), right: right.into(), others: others.into() };
             chapter(7, &asks).map(|it| (it.text, it.choices.join("|"), it.right))
         };
         let text = || "What happens to x = 1?".to_owned();
@@ -157,7 +157,7 @@ mod tests {
     fn a_title_cannot_leave_its_attribute() {
         let mut session = Session::newcomer();
         session.set_title("\"><script>'&".to_owned());
-        let code = figure(&session, "https://example.org/a?b&c");
+        let code = embed_run(&session, "https://example.org/a?b&c");
         assert!(code.contains("title=\"&quot;&gt;&lt;script&gt;&#39;&amp;\""), "{code}");
         assert!(code.contains("src=\"https://example.org/a?b&amp;c&amp;embed#"), "{code}");
     }

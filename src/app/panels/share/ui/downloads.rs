@@ -53,7 +53,7 @@ pub fn answers(run: RunContext<'_>) {
 ///
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
-pub fn take(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
+pub fn start_export(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
     let title = plain(&session.base().title, 80);
     let name = file_name(&title);
     let save = |ending: &str, kind: &str, text: String| {

@@ -2,13 +2,13 @@
 
 use super::downloads::{self, Format};
 use super::link::link_controls;
-use crate::app::common::model::fields::shown;
+use crate::app::common::model::fields::format_number;
 use crate::app::common::model::route::Route;
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
@@ -17,7 +17,7 @@ use crate::app::panels::share::model::links;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::panels::state_editor::view::summary;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
 use crate::app::stage::run::ui::{PanelContext, back};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
@@ -133,7 +133,7 @@ pub fn Share(props: &ShareProps) -> Html {
             if target.is_run() {
                 <p class="field">
                     <label for="question">{ label!("share-note-or-question") }</label>
-                    <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| typed(&event))} />
+                    <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| input_value(&event))} />
                 </p>
             }
             { ending_picker(sharing, &form.field(ENDING_FIELD, 0).1) }
@@ -163,7 +163,7 @@ fn share_walkthrough(
     let error = route.fragment.is_empty().then(|| file.link().err()).flatten();
     let has_panels = file.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
     let size = if has_panels { (1100, 680) } else { (640, 560) };
-    let code = links::route_figure(&file.title, route, &browser::shared_address(), size);
+    let code = links::embed_route(&file.title, route, &browser::shared_address(), size);
     html! {
         <>
             <label class="presents">
@@ -213,7 +213,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
 }
 
 /// A collapsible section. It scrolls into view when it opens, because its content may be off screen.
-fn row(says: String, what: String, inside: Html) -> Html {
+fn collapsible_section(says: String, what: String, inside: Html) -> Html {
     let show = Callback::from(|event: Event| {
         let opened = event.target_dyn_into::<Element>().filter(|row| row.has_attribute("open"));
         let options = ScrollIntoViewOptions::new();
@@ -238,7 +238,7 @@ fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) ->
     };
     html! {
         <div class="takes">
-            { row(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
+            { collapsible_section(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
                 <p class="buttons">
                     { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
                     { copy(label!("lessons-copy-my-result"), result) }
@@ -270,8 +270,8 @@ fn Takes(props: &TakesProps) -> Html {
     // The default range is the last five seconds of virtual time.
     let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
     let form = use_form();
-    let from = form.field("from", shown(now_ms.saturating_sub(5_000), 1_000));
-    let to = form.field("to", shown(now_ms, 1_000));
+    let from = form.field("from", format_number(now_ms.saturating_sub(5_000), 1_000));
+    let to = form.field("to", format_number(now_ms, 1_000));
     let button = |says: String, take: Format| {
         let (from, to) = (from.0.clone(), to.0.clone());
         let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
@@ -282,14 +282,14 @@ fn Takes(props: &TakesProps) -> Html {
             <label class="number">
                 <span>{ says }</span>
                 <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()}
-                    oninput={on_text.reform(|event| typed(&event))} />
+                    oninput={on_text.reform(|event| input_value(&event))} />
             </label>
         }
     };
 
     html! {
         <div class="takes">
-            { row(label!("share-image-or-video"), label!("share-for-slides"), html! {
+            { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
                     <p class="buttons">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
                     { event(label!("share-start-time"), &from) }
@@ -297,10 +297,10 @@ fn Takes(props: &TakesProps) -> Html {
                     <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
                 </>
             }) }
-            { row(label!("share-embed"), label!("share-for-web-pages"), html! {
+            { collapsible_section(label!("share-embed"), label!("share-for-web-pages"), html! {
                 <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} /></p>
             }) }
-            { row(label!("share-download"), label!("share-file"), html! {
+            { collapsible_section(label!("share-download"), label!("share-file"), html! {
                 <>
                     <p class="field">
                         <label for="title">{ label!("share-title") }</label>
@@ -340,14 +340,14 @@ pub fn panel(
         [hidden, result]
     });
     let code = match run.school.latest().filter(|_| !sharing.target().is_run()) {
-        Some(course) => links::route_figure(course.title(), &sharing.route, &address, links::LESSON_SIZE),
-        None => links::route_figure(&session.base().title, &sharing.route, &address, links::FIGURE_SIZE),
+        Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_SIZE),
+        None => links::embed_route(&session.base().title, &sharing.route, &address, links::FIGURE_SIZE),
     };
     html! {
         <Share {sharing} {walkthrough} {class} {code} note={run.look.asks.text.clone()}
             title={session.base().title.clone()} here_us={session.playhead_us()}
             {on_author} on_title={send.reform(Effect::Rename)}
-            on_note={send.reform(|text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })))}
+            on_note={send.reform(|text| Effect::Look(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })))}
             {on_take}
             on_open={Callback::from(|()| Bridge::Choose.send(""))} on={send.clone()} />
     }

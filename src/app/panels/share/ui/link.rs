@@ -8,16 +8,16 @@ use crate::label;
 use yew::prelude::*;
 
 /// Links above this length are cut off by some programs.
-const LONG: usize = 2_000;
+const LINK_WARNING_LENGTH: usize = 2_000;
 /// The page cannot open a longer link, so it offers none.
-const LONGEST: usize = crate::scenario::link::FRAGMENT_MAX;
+const LINK_LENGTH_MAX: usize = crate::scenario::link::FRAGMENT_MAX;
 
 pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
     html! {
-        if link.len() > LONGEST {
+        if link.len() > LINK_LENGTH_MAX {
             <p class="note">{ language().link_is_long(link.len()) }</p>
         } else {
-            if link.len() > LONG {
+            if link.len() > LINK_WARNING_LENGTH {
                 <p class="note">{ language().link_is_long(link.len()) }</p>
             }
             <div class="do">

@@ -65,7 +65,7 @@ fn merge_row((origin, typed): &(Row, Row), read: &Row) -> Row {
 
 impl Origins {
     /// Whether these are the rows that the text last gave.
-    pub fn are(&self, read: &[Row]) -> bool {
+    pub fn matches_rows(&self, read: &[Row]) -> bool {
         (1..=read.len()).contains(&self.rows.len()) && self.rows.iter().zip(read).all(|(old, new)| old.starts_like(new))
     }
 

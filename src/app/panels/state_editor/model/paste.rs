@@ -2,7 +2,7 @@
 
 use super::sheet::Sheet;
 use super::state::StateEditor;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::embedded_scenario;
 use crate::app::panels::documents::model::typing::difference;
 use crate::app::panels::state_editor::view::paste::error_text;
@@ -21,7 +21,7 @@ pub fn is_link_or_file(text: &str) -> bool {
 }
 
 impl StateEditor {
-    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn Outside) -> Result<(), String> {
+    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn PageEnvironment) -> Result<(), String> {
         if text.len() > BYTES_MAX {
             return Err(error_text(PasteError::TooLong));
         }
@@ -30,7 +30,7 @@ impl StateEditor {
         Ok(())
     }
 
-    pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn Outside) {
+    pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn PageEnvironment) {
         let Some(sheet) = self.sheet.as_ref().map(|draft| draft.content()) else { return };
         let mut answers = sheet.answers.clone();
         // Another answer about the same part revises the last one, whose scope may have been wider.
@@ -40,7 +40,7 @@ impl StateEditor {
         self.read_paste(sheet.pasted.clone(), answers, outside);
     }
 
-    pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn Outside) {
+    pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn PageEnvironment) {
         let reading = self.last_read.of(&text, &answers);
         // A draft of version 1.2 does not record that its rows were inferred.
         let pasted = &self.pasted;
@@ -52,7 +52,7 @@ impl StateEditor {
         self.change_sheet(change, outside);
     }
 
-    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, outside: &mut dyn Outside) {
+    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, outside: &mut dyn PageEnvironment) {
         let change = |sheet: &mut Sheet| {
             sheet.is_confirmed = is_confirmed;
             None

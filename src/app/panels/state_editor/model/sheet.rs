@@ -1,7 +1,7 @@
 //! Everything that is typed into the state editor. This is what its history and its drafts hold.
 
 use super::merge::{COLUMNS, Origins};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::typing::Keystroke;
 use crate::app::panels::new_cluster::model::settings::Draft as Settings;
@@ -75,7 +75,7 @@ impl Sheet {
     }
 
     /// The table that this tab had before a reload, in this version or in version 1.1.
-    pub fn restore(outside: &dyn Outside) -> Option<Draft<Self>> {
+    pub fn restore(outside: &dyn PageEnvironment) -> Option<Draft<Self>> {
         Draft::restore(outside).or_else(|| {
             let stored = outside.tab_item(RELEASED_TAB_TABLE)?;
             Some(Draft::new(Self::new(Table::from_link(stored.split_once(' ')?.1).ok()??)))
@@ -118,7 +118,7 @@ impl Sheet {
     }
 
     pub fn comes_from(&self, read: &[Row]) -> bool {
-        self.origins.are(read)
+        self.origins.matches_rows(read)
     }
 
     /// Sets the text in *Paste logs*. The table changes only if the reading has rows.

@@ -2,7 +2,7 @@
 
 use super::pasted::{LastRead, Pasted};
 use super::sheet::Sheet;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Draft;
 
 /// The search for a history of the table.
@@ -29,7 +29,7 @@ pub(crate) struct StateEditor {
 }
 
 impl StateEditor {
-    pub fn restore(outside: &dyn Outside) -> Self {
+    pub fn restore(outside: &dyn PageEnvironment) -> Self {
         Self { sheet: Sheet::restore(outside), ..Self::default() }
     }
 }

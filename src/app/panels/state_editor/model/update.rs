@@ -6,7 +6,7 @@ use super::draft::{Editor, EditorMsg};
 use super::pasted::Pasted;
 use super::sheet::Sheet;
 use super::state::{HistorySearch, StateEditor};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::worker::{Job, Task};
 use crate::app::panels::documents::model::draft::{Draft, Target};
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -30,7 +30,7 @@ pub enum StateEditorMsg {
 
 impl StateEditor {
     /// Prepares the table when the editor opens: the one that this tab has edited, or else the current moment.
-    pub fn open(&mut self, session: Option<&Session>, outside: &mut dyn Outside) {
+    pub fn open(&mut self, session: Option<&Session>, outside: &mut dyn PageEnvironment) {
         self.is_table_resumed = self.sheet.as_ref().is_some_and(|draft| !draft.content().follows_run);
         if let Some(current) = session.filter(|_| !self.is_table_resumed).map(Sheet::at_moment) {
             self.sheet.get_or_insert_with(|| Draft::new(current.clone())).amend(current, outside);
@@ -39,13 +39,13 @@ impl StateEditor {
         }
     }
 
-    pub fn close(&mut self, outside: &mut dyn Outside) {
+    pub fn close(&mut self, outside: &mut dyn PageEnvironment) {
         self.stop_history_search(outside);
         self.sheet.iter_mut().for_each(Draft::end_typing);
     }
 
     /// Opens a table as a draft of its own.
-    pub fn open_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) -> Option<Effect> {
+    pub fn open_sheet(&mut self, sheet: Sheet, outside: &mut dyn PageEnvironment) -> Option<Effect> {
         self.sheet.get_or_insert_with(|| Draft::new(sheet.clone()));
         self.is_table_resumed = false;
         self.switch(Target::Content(sheet), outside).err().map(Effect::rejection)
@@ -65,7 +65,7 @@ impl StateEditor {
         editor: &Editor,
         session: &Session,
         pane: Pane,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         let was_searching = self.stop_history_search(outside);
         let result = match msg {
@@ -95,7 +95,7 @@ impl StateEditor {
         msg: EditorMsg,
         editor: &Editor,
         session: &Session,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Result<(), String> {
         match msg {
             EditorMsg::Set(table) => self.change_sheet(|sheet| sheet.set_table(table), outside),
@@ -114,7 +114,7 @@ impl StateEditor {
         msg: DocumentMsg,
         editor: &Editor,
         session: &Session,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Result<(), String> {
         match msg {
             DocumentMsg::Travel(direction) => self.sheet.iter_mut().for_each(|draft| draft.travel(direction, outside)),
@@ -133,7 +133,7 @@ impl StateEditor {
         Ok(())
     }
 
-    fn switch(&mut self, target: Target<Sheet>, outside: &mut dyn Outside) -> Result<(), String> {
+    fn switch(&mut self, target: Target<Sheet>, outside: &mut dyn PageEnvironment) -> Result<(), String> {
         let has_switched = self.sheet.as_mut().is_none_or(|draft| draft.switch(target, outside));
         if has_switched { Ok(()) } else { Err(label!("draft-not-left")) }
     }
@@ -142,7 +142,7 @@ impl StateEditor {
     pub(super) fn change_sheet(
         &mut self,
         change: impl FnOnce(&mut Sheet) -> Option<Keystroke>,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) {
         let Some(draft) = &mut self.sheet else { return };
         let mut sheet = draft.content().clone();
@@ -151,14 +151,14 @@ impl StateEditor {
         draft.edit(sheet, keystroke, outside);
     }
 
-    fn replace_sheet(&mut self, sheet: Sheet, outside: &mut dyn Outside) {
+    fn replace_sheet(&mut self, sheet: Sheet, outside: &mut dyn PageEnvironment) {
         if let Some(draft) = &mut self.sheet {
             draft.edit(sheet, None, outside);
         }
     }
 
     /// Returns whether a search was running.
-    fn stop_history_search(&mut self, outside: &mut dyn Outside) -> bool {
+    fn stop_history_search(&mut self, outside: &mut dyn PageEnvironment) -> bool {
         let was_running = matches!(std::mem::take(&mut self.history), HistorySearch::Running(_));
         if was_running {
             outside.hunt("");

@@ -5,7 +5,7 @@ mod paste;
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -122,7 +122,7 @@ impl Grid<'_> {
                     value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node(index))}
                     aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
                     onpaste={self.paste_cells(index, column, heading)}
-                    oninput={self.edit(move |table, event| table.rows[index].set(column, typed(&event)))} />
+                    oninput={self.edit(move |table, event| table.rows[index].set(column, input_value(&event)))} />
             </td>
         }
     }
@@ -200,7 +200,7 @@ impl Grid<'_> {
                         <input type="text" autocomplete="off" {value} placeholder={table.delay(from, to).map(str::to_owned)}
                             aria-label={format!("{} → {}", self.node(from), self.node(to))}
                             aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
-                            oninput={self.edit(move |table, event| drop(table.rows[from].delays.insert(to, typed(&event))))} />
+                            oninput={self.edit(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))} />
                     }
                 </td>
             }

@@ -2,7 +2,7 @@
 
 use super::marks::Marks;
 use crate::app::common::ui::clipboard::pasted_text;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -195,7 +195,7 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
             <label class="field">
                 { label!("editor-paste") }
                 <textarea {rows} spellcheck="false" placeholder={"S1: 1 1 2\nS2: 1 1 3"} value={text.clone()} {onpaste}
-                    oninput={on_text.reform(|event| typed(&event))} />
+                    oninput={on_text.reform(|event| input_value(&event))} />
             </label>
             { pasted.reading.as_ref().map(|it| props.review(it, &selection)).unwrap_or_default() }
             <div role="status">{ for status }</div>

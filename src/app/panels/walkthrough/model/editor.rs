@@ -1,6 +1,6 @@
 //! Writing a walkthrough. The draft accepts any text; limits are checked when it is played or shared.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::typing::Keystroke;
@@ -68,7 +68,7 @@ pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Key
 
 impl Author {
     /// The draft that this tab had open before a reload, in this version or in version 1.1.
-    pub(crate) fn restore(outside: &dyn Outside) -> Self {
+    pub(crate) fn restore(outside: &dyn PageEnvironment) -> Self {
         let released = || Draft::load(outside.tab_item(RELEASED_TAB_DRAFT)?.parse().ok()?, outside);
         let Some(stored) = Draft::restore(outside).or_else(released) else { return Self::default() };
         let mut author = Self { stored, selected: usize::MAX, is_active: true, ..Self::default() };
@@ -83,7 +83,7 @@ impl Author {
 
     /// The other stored drafts, by id.
     #[must_use]
-    pub fn others(&self, outside: &dyn Outside) -> Vec<(u64, Walkthrough)> {
+    pub fn others(&self, outside: &dyn PageEnvironment) -> Vec<(u64, Walkthrough)> {
         self.stored.others(outside)
     }
 
@@ -93,7 +93,7 @@ impl Author {
     }
 
     /// Undoes or redoes an edit, and selects the first step that this changes.
-    pub(super) fn travel(&mut self, direction: Direction, outside: &mut dyn Outside) {
+    pub(super) fn travel(&mut self, direction: Direction, outside: &mut dyn PageEnvironment) {
         self.stored.travel(direction, outside);
         let (before, after) = (&self.draft.steps, &self.stored.content().steps);
         if before != after {
@@ -103,7 +103,7 @@ impl Author {
         self.refresh();
     }
 
-    pub(crate) fn save(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn save(&mut self, outside: &mut dyn PageEnvironment) {
         self.stored.save(outside);
         self.refresh();
     }

@@ -2,7 +2,7 @@
 
 use super::chapters::{ChapterMsg, narrowed, numbers};
 use super::editor::{Author, AuthorMsg, keystroke};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Target;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -24,7 +24,7 @@ impl Author {
         msg: AuthorMsg,
         run: RunContext<'_>,
         units: &[Unit],
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         let (mut draft, mut typed, mut effects) = (self.draft.clone(), None, Vec::new());
         let count = draft.steps.len();
@@ -117,7 +117,12 @@ impl Author {
         Ok(())
     }
 
-    pub(crate) fn update_chapter(&mut self, msg: ChapterMsg, units: &[Unit], outside: &mut dyn Outside) -> Vec<Effect> {
+    pub(crate) fn update_chapter(
+        &mut self,
+        msg: ChapterMsg,
+        units: &[Unit],
+        outside: &mut dyn PageEnvironment,
+    ) -> Vec<Effect> {
         match msg {
             ChapterMsg::Select(index, number) => {
                 self.select(index);
@@ -133,7 +138,7 @@ impl Author {
     }
 
     /// Selects the step that takes the chapter's number, so that a run of steps can be deleted one by one.
-    fn delete_chapter(&mut self, units: &[Unit], outside: &mut dyn Outside) -> Result<(), Effect> {
+    fn delete_chapter(&mut self, units: &[Unit], outside: &mut dyn PageEnvironment) -> Result<(), Effect> {
         let Some((chapter, lesson)) = self.selected_chapter(units).zip(self.draft.steps.get(self.selected)) else {
             return Ok(());
         };
@@ -155,7 +160,7 @@ impl Author {
         msg: &DocumentMsg,
         run: RunContext<'_>,
         units: &[Unit],
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match *msg {
             DocumentMsg::Travel(direction) => self.travel(direction, outside),
@@ -176,7 +181,7 @@ impl Author {
         &mut self,
         target: Target<Walkthrough>,
         run: RunContext<'_>,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         let has_switched = self.stored.switch(target, outside);
         if *self.stored.content() != self.draft {

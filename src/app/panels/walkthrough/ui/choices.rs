@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::clipboard::pasted_text;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::choices::{ChoiceEdit, field_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -57,7 +57,7 @@ pub fn choices(index: usize, step: &Step, on: &Callback<AuthorMsg>, send: &Callb
                     aria-label={label!("author-choice", number = number)} placeholder={label!("author-choice", number = number)}
                     value={step.choices.get(at).cloned().unwrap_or_default()} {onkeydown}
                     onpaste={move |event| { onpaste.emit(event); }}
-                    oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, typed(&event)))} />
+                    oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, input_value(&event)))} />
                 { button("↑", label!("author-choice-up", number = number), above.map(|to| ChoiceEdit::Swap(at, to)), above.unwrap_or(0)) }
                 { button("×", label!("author-choice-remove", number = number), exists.then_some(ChoiceEdit::Remove(at)), at.min(step.choices.len().saturating_sub(1))) }
             </div>

@@ -2,7 +2,7 @@
 
 use super::step_form::{action, error};
 use super::step_list::StepList;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{drafts, history};
 use crate::app::panels::share::ui::downloads;
@@ -69,7 +69,7 @@ pub fn panel(
             <label class="field">
                 { label!("share-title") }
                 <input type="text" autocomplete="off" value={draft.title.clone()}
-                    oninput={on.reform(|event| AuthorMsg::Title(typed(&event)))} />
+                    oninput={on.reform(|event| AuthorMsg::Title(input_value(&event)))} />
             </label>
             { error(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>

@@ -3,7 +3,7 @@
 use super::choices::choices;
 use super::goal::GoalField;
 use super::lesson;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
@@ -43,7 +43,7 @@ pub(super) fn step_form(
         let step = step.clone();
         let oninput = on.reform(move |event| {
             let mut step = step.clone();
-            set(&mut step, typed(&event));
+            set(&mut step, input_value(&event));
             AuthorMsg::Edit(index, step)
         });
         html! { <label class="field">{ label }<textarea rows="2" dir="auto" {value} {oninput} /></label> }

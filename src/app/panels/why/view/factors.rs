@@ -72,8 +72,9 @@ fn links(session: &Session, factor: &Factor) -> Sentence {
     let link = |&(from, to): &(ReplicaId, ReplicaId)| {
         let is_two_way = all.contains(&(to, from));
         let message = if is_two_way { "factor-two-way" } else { "factor-one-way" };
-        (!is_two_way || from <= to)
-            .then(|| tr!(message, from = wording::short(session, from), to = wording::short(session, to)))
+        (!is_two_way || from <= to).then(|| {
+            tr!(message, from = wording::short_node_name(session, from), to = wording::short_node_name(session, to))
+        })
     };
     let shown: Vec<Sentence> = all.iter().filter_map(link).collect();
     if factor.parts.iter().any(|part| part.link().is_none()) {

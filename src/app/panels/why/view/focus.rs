@@ -1,20 +1,20 @@
 //! Turns the headline of a moment into the question that *Why?* answers first.
 
-use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::changes::last_notable_change;
 use crate::app::stage::narration::view::lost_write::LostWrite;
 use crate::app::stage::narration::view::summary::narration;
 use crate::cause::{Focus, Inquiry, Topic};
 use crate::explain::{Headline, headline};
 use crate::session::Session;
-use crate::text::{Part, Thing};
+use crate::text::{Part, Referent};
 
 fn focus(session: &Session) -> Focus {
     let shown = narration(session, true);
     let offset = shown.headline.parts.iter().find_map(|part| match part {
-        Part::Thing(Thing::Entry(offset), _) => Some(*offset),
+        Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
-    let (topic, node) = match headline(session.sim(), last_moment(session).map(|(_, change, _)| change)) {
+    let (topic, node) = match headline(session.sim(), last_notable_change(session).map(|(_, change, _)| change)) {
         Headline::Broken { .. } => (Topic::Violation, None),
         Headline::TooFew { .. } => (Topic::Stall, None),
         Headline::Waits { .. } => (Topic::Uncommitted, None),

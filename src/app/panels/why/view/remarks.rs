@@ -32,7 +32,7 @@ fn difference(session: &Session, difference: &Difference) -> Sentence {
                         (words.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
                     }
                     Variable::Matched(peer, end) => {
-                        (format!("{}[{}]", words.peers[0], wording::short(session, peer)), Value::Number(end))
+                        (format!("{}[{}]", words.peers[0], wording::short_node_name(session, peer)), Value::Number(end))
                     }
                     Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
                     Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),

@@ -11,14 +11,14 @@ use crate::explain::{commits_older_by_count, entry_on};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
 use crate::session::Session;
 use crate::sim::{Action, Property};
-use crate::text::{Part, Sentence, Thing};
+use crate::text::{Part, Referent, Sentence};
 use crate::{label, tr};
 
 /// A write by its value, a configuration by its voters, and any other entry by its index.
 pub(super) fn name(session: &Session, entry: EntryId) -> Sentence {
     match entry.payload {
         Payload::Set { key, value } => {
-            Part::Thing(Thing::Entry(entry.offset), language().write(key, value).into()).into()
+            Part::Thing(Referent::Entry(entry.offset), language().write(key, value).into()).into()
         }
         Payload::Members { old, .. } if !old.is_empty() => tr!("cause-joint-configuration"),
         Payload::Members { voters, .. } | Payload::Voters { members: voters, .. } => {

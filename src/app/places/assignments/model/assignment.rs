@@ -4,7 +4,7 @@ use super::checksum::{checksum, verified};
 use super::student_id::{StudentId, narrow};
 use crate::app::places::practice::model::name;
 use crate::label;
-use crate::practice::{Draws, Kind, Problem};
+use crate::practice::{Kind, Problem, RandomStream};
 use crate::scenario::plain;
 
 pub const PROBLEMS_MAX: usize = 50;
@@ -179,7 +179,7 @@ impl Assignment {
     /// The kind and the seed of each of a student's problems. No case repeats until its kind has used every case.
     pub fn seeds(&self, id: &StudentId) -> Vec<(Kind, u64)> {
         const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
-        let mut draws = Draws::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
+        let mut draws = RandomStream::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
         let mut seeds = Vec::new();
         for (kind, count) in KINDS.into_iter().zip(self.counts) {
             let (mut unused, end) = (Vec::new(), seeds.len() + count);

@@ -4,7 +4,7 @@
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;
 use super::submission::hex;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::assignments::model::help;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
@@ -27,7 +27,7 @@ fn storage_key(owner: &str, key: u32) -> String {
 }
 
 /// Makes solved challenges count for a student, in this tab and in new ones. False if storage does not allow that.
-pub fn claim(assignment: &Assignment, id: &StudentId, url: &str, outside: &mut dyn Outside) -> bool {
+pub fn claim(assignment: &Assignment, id: &StudentId, url: &str, outside: &mut dyn PageEnvironment) -> bool {
     let mut is_stored = true;
     if !assignment.challenges().is_empty() {
         for (key, value) in [(WORK, owner(assignment, id).as_str()), (URL, url)] {
@@ -39,7 +39,7 @@ pub fn claim(assignment: &Assignment, id: &StudentId, url: &str, outside: &mut d
 }
 
 /// Ends a student's claim.
-pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn Outside) {
+pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn PageEnvironment) {
     outside.set_tab_item(WORK, "");
     if outside.item(WORK) == Some(owner(assignment, id)) {
         outside.set_item(WORK, None);
@@ -48,7 +48,7 @@ pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn Outsid
 }
 
 /// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned.
-pub fn assigned(lesson: &str, outside: &dyn Outside) -> Option<(String, String)> {
+pub fn assigned(lesson: &str, outside: &dyn PageEnvironment) -> Option<(String, String)> {
     let claims = [outside.tab_item(WORK).zip(outside.tab_item(URL)), outside.item(WORK).zip(outside.item(URL))];
     claims.into_iter().flatten().find(|(owner, _)| {
         let assignment = owner.split('.').next().and_then(Assignment::from_digits);
@@ -62,7 +62,7 @@ pub fn is_fixed(owner: &str) -> bool {
 }
 
 /// The counts for each challenge; empty if the assignment does not record them.
-pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn Outside) -> Vec<help::Counts> {
+pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn PageEnvironment) -> Vec<help::Counts> {
     let counts = |&key: &u32| {
         let help = help::load(key, Some(&owner(assignment, id)), outside);
         help.counts().into_iter().chain([help.failures()]).take(assignment.format.counts()).collect()
@@ -70,7 +70,7 @@ pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn Outsid
     assignment.challenges().iter().filter(|_| assignment.is_varied()).map(counts).collect()
 }
 
-pub fn has_solution(owner: &str, lesson: &str, outside: &dyn Outside) -> bool {
+pub fn has_solution(owner: &str, lesson: &str, outside: &dyn PageEnvironment) -> bool {
     outside.item(&storage_key(owner, challenge_key(lesson))).is_some()
 }
 
@@ -79,7 +79,7 @@ pub fn record(
     lesson: &str,
     student: &str,
     solution: impl FnOnce() -> Option<Run>,
-    outside: &mut dyn Outside,
+    outside: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
     let Some((owner, url)) = assigned(lesson, outside).filter(|(owner, _)| owner == student) else { return Ok(()) };
     // This tab keeps its student, even if another tab gets a new one.
@@ -100,7 +100,7 @@ pub fn record(
 }
 
 /// The link to each solution, or an empty text, and whether all of them are saved beyond this tab.
-pub fn solutions(assignment: &Assignment, id: &StudentId, outside: &mut dyn Outside) -> (Vec<String>, bool) {
+pub fn solutions(assignment: &Assignment, id: &StudentId, outside: &mut dyn PageEnvironment) -> (Vec<String>, bool) {
     let mut is_saved = true;
     let link = |&key: &u32| {
         let key = storage_key(&owner(assignment, id), key);

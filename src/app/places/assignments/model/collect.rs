@@ -3,7 +3,7 @@
 use super::assignment::Assignment;
 use super::collection::{Collection, Content};
 use super::submission::Submission;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::unit::Unit;
 
 #[derive(Clone, Debug)]
@@ -36,12 +36,12 @@ pub struct Collect {
 }
 
 impl Collect {
-    pub fn new(assignment: Assignment, outside: &dyn Outside) -> Self {
+    pub fn new(assignment: Assignment, outside: &dyn PageEnvironment) -> Self {
         let collection = Collection::open(assignment, outside);
         Self { collection, text: String::new(), submitted: None, is_reading: false, open: None, added: None }
     }
 
-    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], outside: &mut dyn Outside) {
+    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], outside: &mut dyn PageEnvironment) {
         match msg {
             CollectMsg::Text(text) => self.text = text,
             CollectMsg::Submitted => self.submitted = Some(self.text.clone()),
@@ -65,7 +65,7 @@ impl Collect {
         }
     }
 
-    fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn Outside) {
+    fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn PageEnvironment) {
         self.is_reading = false;
         let is_added = self.added.insert(self.collection.add(sources, outside)).is_ok();
         // Undecoded mail stays in the field for another try.

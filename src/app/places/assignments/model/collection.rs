@@ -9,7 +9,7 @@ use super::challenges::is_solved;
 use super::scan::{ENTRIES_MAX, scan};
 use super::student_id::StudentId;
 use super::submission::{Submission, Unreadable, id_in};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::practice::Mark;
@@ -139,7 +139,7 @@ fn parse(stored: Option<&str>) -> Option<Vec<Received>> {
 }
 
 impl Collection {
-    pub fn open(assignment: Assignment, outside: &dyn Outside) -> Self {
+    pub fn open(assignment: Assignment, outside: &dyn PageEnvironment) -> Self {
         let mut collection =
             Self { assignment, entries: Vec::new(), stored: None, is_saved: true, removals: Vec::new() };
         collection.refresh(outside);
@@ -151,7 +151,7 @@ impl Collection {
     }
 
     /// Adopts the changes of other tabs, and keeps the entries that could not be saved. False if there are none.
-    pub fn refresh(&mut self, outside: &dyn Outside) -> bool {
+    pub fn refresh(&mut self, outside: &dyn PageEnvironment) -> bool {
         let stored = outside.item(&self.key());
         if stored == self.stored {
             return false;
@@ -174,7 +174,7 @@ impl Collection {
     }
 
     /// Completes a change. A stored list that cannot be read is never overwritten.
-    fn save(&mut self, outside: &mut dyn Outside) {
+    fn save(&mut self, outside: &mut dyn PageEnvironment) {
         self.classify();
         let (key, list) = (self.key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
         let text = serde_json::to_string(&list).ok().filter(|_| !list.is_empty());
@@ -187,7 +187,7 @@ impl Collection {
 
     /// Adds the results in pasted text, which has no name, or in files.
     /// Returns how many results were found, or a message if nothing was added.
-    pub fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn Outside) -> Result<usize, String> {
+    pub fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn PageEnvironment) -> Result<usize, String> {
         self.refresh(outside);
         let mut received = Vec::new();
         for (name, content) in sources {
@@ -207,7 +207,7 @@ impl Collection {
     }
 
     /// Removes the entry at an index, or all entries.
-    pub fn remove(&mut self, index: Option<usize>, outside: &mut dyn Outside) {
+    pub fn remove(&mut self, index: Option<usize>, outside: &mut dyn PageEnvironment) {
         // Another tab may have changed the indexes since they were displayed.
         if !self.refresh(outside) || !self.is_saved {
             let end = index.map_or(usize::MAX, |index| index + 1).min(self.entries.len());
@@ -222,7 +222,7 @@ impl Collection {
     }
 
     /// Restores the entries of the last removal.
-    pub fn undo(&mut self, outside: &mut dyn Outside) {
+    pub fn undo(&mut self, outside: &mut dyn PageEnvironment) {
         self.refresh(outside);
         if let Some((index, entries)) = self.removals.pop() {
             let later = self.entries.split_off(index.min(self.entries.len()));

@@ -2,7 +2,7 @@
 
 use super::assignment::{Assignment, KINDS};
 use super::pages::AssignmentPage;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::practice::Kind;
 
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ impl Default for Create {
 
 impl Create {
     /// Returns the lecturer's page once the assignment is created.
-    pub fn update(&mut self, msg: CreateMsg, outside: &mut dyn Outside) -> Option<AssignmentPage> {
+    pub fn update(&mut self, msg: CreateMsg, outside: &mut dyn PageEnvironment) -> Option<AssignmentPage> {
         match msg {
             CreateMsg::Title(text) => self.title = text,
             CreateMsg::Count(kind, text) => self.counts[kind as usize] = text,

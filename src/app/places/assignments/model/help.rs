@@ -1,6 +1,6 @@
 //! Stores the help with each challenge: for each student of an assignment, and otherwise for the browser's user.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::challenge::Help;
 
 /// What a result records of one challenge: the numbers of hints read, of solutions shown and of failed attempts. An
@@ -11,7 +11,7 @@ fn storage_key(challenge: u32, owner: Option<&str>) -> String {
     format!("challenge-help.1.{challenge}{}", owner.map(|it| format!(".{it}")).unwrap_or_default())
 }
 
-pub fn load(challenge: u32, owner: Option<&str>, outside: &dyn Outside) -> Help {
+pub fn load(challenge: u32, owner: Option<&str>, outside: &dyn PageEnvironment) -> Help {
     let (key, mut help) = (storage_key(challenge, owner), Help::default());
     for text in [outside.item(&key), outside.tab_item(&key)].into_iter().flatten() {
         help.merge(&serde_json::from_str(&text).unwrap_or_default());
@@ -20,7 +20,7 @@ pub fn load(challenge: u32, owner: Option<&str>, outside: &dyn Outside) -> Help 
 }
 
 /// Adds to the stored help, which may include that of other tabs.
-pub fn add(challenge: u32, owner: Option<&str>, help: &Help, outside: &mut dyn Outside) {
+pub fn add(challenge: u32, owner: Option<&str>, help: &Help, outside: &mut dyn PageEnvironment) {
     let (key, stored) = (storage_key(challenge, owner), load(challenge, owner, outside));
     let mut all = stored.clone();
     all.merge(help);

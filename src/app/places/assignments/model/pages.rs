@@ -1,7 +1,7 @@
 //! The pages of an assignment, and the list of a lecturer's assignments.
 
 use super::assignment::Assignment;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Subject;
 use crate::label;
 use crate::scenario::plain;
@@ -65,7 +65,7 @@ pub fn untitled(assignment: &Assignment) -> String {
 }
 
 /// Adds an assignment to the lecturer's list.
-pub fn remember(assignment: &Assignment, title: &str, outside: &mut dyn Outside) {
+pub fn remember(assignment: &Assignment, title: &str, outside: &mut dyn PageEnvironment) {
     let key = format!("{KEY}{}", assignment.digits());
     if !title.is_empty() || outside.item(&key).is_none() {
         outside.set_item(&key, Some(title));
@@ -73,7 +73,7 @@ pub fn remember(assignment: &Assignment, title: &str, outside: &mut dyn Outside)
 }
 
 /// The assignments that were created or collected in this browser, with their titles.
-pub fn remembered(outside: &dyn Outside) -> Vec<(Assignment, String)> {
+pub fn remembered(outside: &dyn PageEnvironment) -> Vec<(Assignment, String)> {
     let read = |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY)?)?, title));
     outside.items().into_iter().filter_map(read).collect()
 }

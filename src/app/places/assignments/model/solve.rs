@@ -4,7 +4,7 @@ use super::assignment::Assignment;
 use super::challenges::claim;
 use super::student_id::StudentId;
 use super::work::Work;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
 
@@ -44,7 +44,7 @@ fn index_key(assignment: &Assignment) -> String {
 }
 
 impl Solve {
-    pub fn open(&mut self, assignment: Assignment, url: String, outside: &mut dyn Outside) {
+    pub fn open(&mut self, assignment: Assignment, url: String, outside: &mut dyn PageEnvironment) {
         self.url = url;
         match &mut self.work {
             Some(work) => work.synchronise(outside),
@@ -67,18 +67,18 @@ impl Solve {
     }
 
     /// Returns to the problem or the result that this tab showed before a reload.
-    fn restore_index(&mut self, outside: &dyn Outside) {
+    fn restore_index(&mut self, outside: &dyn PageEnvironment) {
         let Some(Work { assignment, .. }) = &self.work else { return };
         if let Some(stored) = outside.tab_item(&index_key(assignment)).and_then(|text| text.parse().ok()) {
             self.index = Some(stored).filter(|&index| index < assignment.tasks());
         }
     }
 
-    fn claim(&mut self, outside: &mut dyn Outside) {
+    fn claim(&mut self, outside: &mut dyn PageEnvironment) {
         self.is_claimed = self.work.as_ref().is_none_or(|work| claim(&work.assignment, &work.id, &self.url, outside));
     }
 
-    pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, outside: &mut dyn Outside) {
+    pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, outside: &mut dyn PageEnvironment) {
         match (msg, self.work.as_mut().zip(self.index)) {
             (SolveMsg::Id { typed, normalised }, _) => (self.id, self.normalised_id) = (typed, normalised),
             (SolveMsg::Start, _) => {

@@ -4,7 +4,7 @@ use super::collect::{Collect, CollectMsg};
 use super::create::{Create, CreateMsg};
 use super::pages::{AssignmentPage, remember};
 use super::solve::{Solve, SolveMsg};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::unit::Unit;
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ pub struct Assignments {
 
 impl Assignments {
     /// `url` is that of the page.
-    pub fn open(&mut self, page: &AssignmentPage, url: String, outside: &mut dyn Outside) {
+    pub fn open(&mut self, page: &AssignmentPage, url: String, outside: &mut dyn PageEnvironment) {
         match page {
             AssignmentPage::Create => {}
             AssignmentPage::Solve(assignment, _) => {
@@ -49,7 +49,7 @@ impl Assignments {
         msg: AssignmentMsg,
         page: &AssignmentPage,
         units: &[Unit],
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Option<AssignmentPage> {
         match (msg, page) {
             (AssignmentMsg::Create(msg), _) => return self.create.update(msg, outside),

@@ -8,7 +8,7 @@ use super::challenges;
 use super::help::Counts;
 use super::student_id::StudentId;
 use super::submission::{Submission, decode_answer, encode_answer, hex};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::label;
 
@@ -30,7 +30,7 @@ fn tab_key(assignment: &Assignment) -> String {
 
 impl Work {
     /// Starts or continues a student's work, and makes it the work of this tab.
-    pub fn open(assignment: Assignment, id: StudentId, outside: &mut dyn Outside) -> Self {
+    pub fn open(assignment: Assignment, id: StudentId, outside: &mut dyn PageEnvironment) -> Self {
         outside.set_tab_item(&tab_key(&assignment), id.text());
         let attempts = assignment.seeds(&id).into_iter().map(|seed| Attempt::new(problem(seed))).collect();
         let mut work = Self { assignment, id, attempts, runs: Vec::new(), help: Vec::new(), is_saved: true };
@@ -39,19 +39,19 @@ impl Work {
     }
 
     /// The work that this tab had open before a reload.
-    pub fn resume(assignment: Assignment, outside: &mut dyn Outside) -> Option<Self> {
+    pub fn resume(assignment: Assignment, outside: &mut dyn PageEnvironment) -> Option<Self> {
         let id = StudentId::new(&outside.tab_item(&tab_key(&assignment))?).ok()?;
         Some(Self::open(assignment, id, outside))
     }
 
     /// Leaves the tab to another student.
-    pub fn close(self, outside: &mut dyn Outside) {
+    pub fn close(self, outside: &mut dyn PageEnvironment) {
         outside.set_tab_item(&tab_key(&self.assignment), "");
         challenges::release(&self.assignment, &self.id, outside);
     }
 
     /// Adopts the stored answers, and stores the others. An entry that cannot be read is left unchanged.
-    pub fn synchronise(&mut self, outside: &mut dyn Outside) {
+    pub fn synchronise(&mut self, outside: &mut dyn PageEnvironment) {
         let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.id.key()));
         (self.runs, self.is_saved) = challenges::solutions(&self.assignment, &self.id, outside);
         self.help = challenges::help_counts(&self.assignment, &self.id, outside);
@@ -68,7 +68,7 @@ impl Work {
     }
 
     /// An earlier answer from another tab takes precedence.
-    pub fn update(&mut self, index: usize, msg: AnswerMsg, outside: &mut dyn Outside) {
+    pub fn update(&mut self, index: usize, msg: AnswerMsg, outside: &mut dyn PageEnvironment) {
         if self.attempts.get_mut(index).is_some_and(|attempt| attempt.update(msg)) {
             self.synchronise(outside);
         }

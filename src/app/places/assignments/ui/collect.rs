@@ -6,7 +6,7 @@ use super::tables::tables;
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::share::ui::qr::Qr;
 use crate::app::panels::share::ui::single_file::SingleFile;
 use crate::app::places::assignments::model::collect::{Collect, CollectMsg};
@@ -62,7 +62,7 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
                 </div>
                 <div>
                     <h2>{ label!("assignment-collect") }</h2>
-                    <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={on.reform(|event| CollectMsg::Text(typed(&event)))} rows="3" spellcheck="false" /></label>
+                    <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={on.reform(|event| CollectMsg::Text(input_value(&event)))} rows="3" spellcheck="false" /></label>
                     <p class="do">
                         { button("button primary", label!("assignment-add"), add) }
                         { button("button", label!("assignment-choose"), Callback::from(|_| Bridge::Choose.send(""))) }

@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::create::{Create, CreateMsg};
 use crate::app::places::assignments::model::pages::{AssignmentPage, TITLE_MAX, heading, remembered};
@@ -22,7 +22,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
             <label class="number">
                 <span>{ name(kind) }<small>{ question(kind) }</small></span>
                 <input type="text" inputmode="numeric" value={form.counts[kind as usize].clone()}
-                    oninput={on.reform(move |event| CreateMsg::Count(kind, typed(&event)))} />
+                    oninput={on.reform(move |event| CreateMsg::Count(kind, input_value(&event)))} />
             </label>
         }
     };
@@ -49,7 +49,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
                 <label class="field">
                     { label!("assignment-title") }
                     <input type="text" maxlength={TITLE_MAX.to_string()} value={form.title.clone()}
-                        oninput={on.reform(|event| CreateMsg::Title(typed(&event)))} />
+                        oninput={on.reform(|event| CreateMsg::Title(input_value(&event)))} />
                 </label>
                 <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::OFFERED.map(count) }</fieldset>
                 <details class="assignment-challenges">

@@ -4,7 +4,7 @@ use super::answers::for_student;
 use super::copyable::Copyable;
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::download;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::Assignment;
 use crate::app::places::assignments::model::challenges::is_solved;
 use crate::app::places::assignments::model::pages::{AssignmentPage, heading};
@@ -45,7 +45,7 @@ fn result(work: &Work, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
 fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<SolveMsg>) -> Html {
     let error = state.error();
     let oninput = on.reform(|event| {
-        let typed = typed(&event);
+        let typed = input_value(&event);
         SolveMsg::Id { normalised: js_sys::JsString::from(typed.as_str()).normalize("NFKC").into(), typed }
     });
     let onsubmit = on.reform(|event: SubmitEvent| {

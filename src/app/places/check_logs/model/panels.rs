@@ -1,6 +1,6 @@
 //! The panels of an imported log, which has only the table and the sequence diagram.
 
-use super::state::Traced;
+use super::state::ImportedLogs;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace};
 use crate::app::places::check_logs::view::panels::sequence;
@@ -9,7 +9,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::panes::Pane;
 use std::rc::Rc;
 
-impl Traced {
+impl ImportedLogs {
     pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
         if !view.look.is_close {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))

@@ -6,7 +6,7 @@ use crate::raft::{Family, ReplicaId};
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::{Column, Role, Row, Table, evaluate};
-use crate::trace::{Mind, Replay};
+use crate::trace::{InferredNode, Replay};
 use std::collections::BTreeMap;
 
 /// Only this many entries at the end of the longest log are simulated; they are renumbered from 1.
@@ -15,7 +15,7 @@ const ENTRIES: u64 = 100;
 const TERM_MAX: u32 = 999_000_000;
 
 /// The terms of a node's entries after `first`. The result satisfies Log Matching with all logs in `others`.
-fn fill(mind: &Mind, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
+fn fill(mind: &InferredNode, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
     let mut log: Vec<u32> = Vec::new();
     for index in first + 1..=mind.last.unwrap_or(0) {
         let next_known = mind.log.range(index..).next().map(|(_, &term)| term);

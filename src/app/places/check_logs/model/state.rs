@@ -7,14 +7,14 @@ use crate::app::places::check_logs::view::ending::{NodeEnding, ending};
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
 use crate::app::places::check_logs::view::panels::{axis, state_table};
-use crate::app::places::check_logs::view::replay::reigns;
+use crate::app::places::check_logs::view::replay::leadership_timeline;
 use crate::app::places::check_logs::view::report::{self, ElectionRow};
 use crate::app::places::check_logs::view::verdict::{
     Proof, headline, misprints, recorder_notes, test_advice, test_message,
 };
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::timeline::view::reigns::{Axis, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, LeaderTimeline};
 use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;
@@ -22,9 +22,9 @@ use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, m
 use std::rc::Rc;
 
 /// How long playback shows an event, in milliseconds: a significant event, and any other.
-const LOOK_MS: [f64; 2] = [450.0, 30.0];
+const EVENT_DISPLAY_MS: [f64; 2] = [450.0, 30.0];
 /// The most search results that are listed.
-pub const FOUND_MAX: usize = 30;
+pub const SEARCH_RESULTS_MAX: usize = 30;
 /// The most violations that are listed.
 pub const FINDINGS_MAX: usize = 50;
 /// Rows per page of the election table.
@@ -67,7 +67,7 @@ pub enum TraceMsg {
 
 /// The imported logs.
 #[derive(Clone, Debug)]
-pub struct Traced {
+pub struct ImportedLogs {
     /// The input, unless the browser holds it.
     text: Option<String>,
     /// The events of the selected section are moved to `read`.
@@ -88,7 +88,7 @@ pub struct Traced {
     /// The proof of the first finding.
     proof: Option<Proof>,
     /// The timeline, and its labels.
-    pub reigns: Rc<Reigns>,
+    pub reigns: Rc<LeaderTimeline>,
     pub axis: Rc<Axis>,
     pub state: Rc<StateTable>,
     pub first_row: usize,
@@ -98,7 +98,7 @@ pub struct Traced {
     looked_ms: f64,
 }
 
-impl Traced {
+impl ImportedLogs {
     /// Imports a text that is a log, or may be one with suitable patterns. `None` for any other text.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
@@ -153,7 +153,7 @@ impl Traced {
         let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
         let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
         let mut replay = Replay::checked(trace, selected.calls.clone(), violations.iter().map(|it| it.fault).collect());
-        (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(reigns(&replay)));
+        (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(leadership_timeline(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
         let finding = |violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation);
         self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
@@ -172,7 +172,7 @@ impl Traced {
         self.text.as_ref().map_or(LogRequest::Reread { patterns }, |text| LogRequest::Read { text, patterns })
     }
 
-    /// Reads the text given to [`Traced::new`] with other patterns.
+    /// Reads the text given to [`ImportedLogs::new`] with other patterns.
     pub fn explain(&mut self, patterns: String) {
         if let Some(text) = &self.text {
             self.load(Imported::from_text(text, &patterns));
@@ -331,7 +331,8 @@ impl Traced {
     pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
         let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
         let wanted = self.wanted.to_lowercase();
-        let lines = self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&wanted)).take(FOUND_MAX);
+        let lines =
+            self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&wanted)).take(SEARCH_RESULTS_MAX);
         lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
     }
 
@@ -390,7 +391,7 @@ impl Traced {
         }
         self.looked_ms += elapsed_ms;
         let here = replay.position();
-        if self.looked_ms < LOOK_MS[usize::from(!replay.is_moment())] {
+        if self.looked_ms < EVENT_DISPLAY_MS[usize::from(!replay.is_moment())] {
             return false;
         }
         self.looked_ms = 0.0;

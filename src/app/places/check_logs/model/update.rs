@@ -1,14 +1,14 @@
 //! Handles the messages of an open log.
 
-use super::state::{TraceMsg, Traced};
-use crate::app::common::model::environment::Outside;
+use super::state::{ImportedLogs, TraceMsg};
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use crate::raft::REPLICAS_MAX;
 use crate::trace::{FileProblem, Limit, ReadError};
 
 /// The message for an error that patterns cannot remedy.
-pub fn refusal(error: &ReadError) -> Option<String> {
+pub fn fatal_error_message(error: &ReadError) -> Option<String> {
     let (name, problem) = match error {
         ReadError::Nothing | ReadError::Pattern { .. } | ReadError::Rejected { .. } => return None,
         ReadError::TooManyNodes => return Some(label!("trace-error-nodes", max = REPLICAS_MAX)),
@@ -33,9 +33,9 @@ pub fn refusal(error: &ReadError) -> Option<String> {
     })
 }
 
-impl Traced {
+impl ImportedLogs {
     /// Ignores the messages that open or close a log, which are the shell's.
-    pub(crate) fn update(&mut self, msg: TraceMsg, outside: &mut dyn Outside) {
+    pub(crate) fn update(&mut self, msg: TraceMsg, outside: &mut dyn PageEnvironment) {
         match msg {
             TraceMsg::Reread(imported) => self.load(*imported),
             TraceMsg::Patterns(patterns) => {

@@ -1,10 +1,10 @@
 //! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
 
-use super::controls::{On, button, quote};
+use super::controls::{TraceCallback, button, quote};
 use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::controls::search_field;
-use crate::app::places::check_logs::model::state::{FOUND_MAX, ROWS, TraceMsg, Traced};
+use crate::app::places::check_logs::model::state::{ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg};
 use crate::app::places::check_logs::view::ending::LastEvent;
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
 use crate::label;
@@ -13,7 +13,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Shown above the page while the worker reads.
-pub fn progress(percent: u8, on: &On) -> Html {
+pub fn progress(percent: u8, on: &TraceCallback) -> Html {
     html! {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span role="status">{ label!("trace-reading") }</span>
@@ -23,7 +23,7 @@ pub fn progress(percent: u8, on: &On) -> Html {
     }
 }
 
-fn sections(traced: &Traced, on: &On) -> Html {
+fn sections(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let (sections, is_complete) = traced.sections();
     let select = on.reform(|event: Event| {
         TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
@@ -44,7 +44,7 @@ fn sections(traced: &Traced, on: &On) -> Html {
     }
 }
 
-fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
+fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
     let (first, count) = (traced.first_row, replay.elections.len());
     if count == 0 {
         return html! { <p class="says">{ label!("trace-no-elections") }</p> };
@@ -77,7 +77,7 @@ fn elections(traced: &Traced, replay: &Replay, on: &On) -> Html {
     }
 }
 
-fn ending(traced: &Traced, on: &On) -> Html {
+fn ending(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let nodes = traced.ending();
     let event = |event: &LastEvent| {
         html! {
@@ -108,12 +108,12 @@ fn list(heading: String, items: Vec<String>) -> Html {
     }
 }
 
-fn search(traced: &Traced, on: &On) -> Html {
+fn search(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let find = on.reform(|event: InputEvent| TraceMsg::Find(event.target_unchecked_into::<HtmlInputElement>().value()));
     let matches = traced.matches();
     let status = match matches.len() {
         0 if !traced.wanted.is_empty() => label!("trace-no-match"),
-        FOUND_MAX => label!("trace-more-matches", count = FOUND_MAX),
+        SEARCH_RESULTS_MAX => label!("trace-more-matches", count = SEARCH_RESULTS_MAX),
         _ => String::new(),
     };
     html! {
@@ -128,7 +128,7 @@ fn search(traced: &Traced, on: &On) -> Html {
     }
 }
 
-fn patterns(traced: &Traced, on: &On) -> Html {
+fn patterns(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let edit =
         on.reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
     let error = traced.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
@@ -142,7 +142,7 @@ fn patterns(traced: &Traced, on: &On) -> Html {
     }
 }
 
-pub fn report(traced: &Traced, notice: Html, on: &On) -> Html {
+pub fn report(traced: &ImportedLogs, notice: Html, on: &TraceCallback) -> Html {
     let replay = traced.read.as_deref().ok();
     let headline = traced.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {

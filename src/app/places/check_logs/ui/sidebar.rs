@@ -1,14 +1,20 @@
 //! The text beside the replay of a log.
 
 use super::controls::button;
-use crate::app::places::check_logs::model::state::{TraceMsg, Traced};
+use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::replay::plain;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::label;
 use crate::trace::Replay;
 use yew::prelude::*;
 
-pub fn traced(traced: &Traced, replay: &Replay, narration: &Narration, notice: Html, on: &Callback<TraceMsg>) -> Html {
+pub fn replay_sidebar(
+    traced: &ImportedLogs,
+    replay: &Replay,
+    narration: &Narration,
+    notice: Html,
+    on: &Callback<TraceMsg>,
+) -> Html {
     let faults = traced.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
     let [headline, brief] = [&narration.headline, &narration.brief].map(|it| plain(&replay.trace, it));
     let brief = if brief == headline { String::new() } else { brief };

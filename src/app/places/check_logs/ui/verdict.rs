@@ -1,9 +1,9 @@
 //! The violations and hints at the top of the report.
 
-use super::controls::{On, button, quote};
+use super::controls::{TraceCallback, button, quote};
 use crate::app::common::ui::address;
 use crate::app::common::view::wording;
-use crate::app::places::check_logs::model::state::{FINDINGS_MAX, TraceMsg, Traced};
+use crate::app::places::check_logs::model::state::{FINDINGS_MAX, ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::citation::Citation;
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
@@ -17,7 +17,7 @@ use crate::trace::Replay;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-fn lines(traced: &Traced, replay: &Replay, evidence: &[Citation], on: &On) -> Html {
+fn lines(traced: &ImportedLogs, replay: &Replay, evidence: &[Citation], on: &TraceCallback) -> Html {
     let line = |at: &Citation| quote(traced, replay.trace.events[at.event].line, Some(at.event), on);
     html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
 }
@@ -42,7 +42,7 @@ fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
     }
 }
 
-fn arrows(proof: &Proof, finding: &Finding, on: &On) -> Html {
+fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
     let count = proof.lifelines.len();
     let step = |(step, at): (&Step, &Citation)| {
         let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|it| it.0 == id).unwrap_or(0));
@@ -72,7 +72,7 @@ fn arrows(proof: &Proof, finding: &Finding, on: &On) -> Html {
     }
 }
 
-fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on: &On) -> Html {
+fn first(traced: &ImportedLogs, replay: &Replay, finding: &Finding, proof: &Proof, on: &TraceCallback) -> Html {
     let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
     html! {
@@ -107,7 +107,7 @@ fn first(traced: &Traced, replay: &Replay, finding: &Finding, proof: &Proof, on:
 }
 
 /// The violations after the first, with those of one check folded together.
-fn others(traced: &Traced, replay: &Replay, on: &On) -> Html {
+fn others(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
     for finding in traced.findings.iter().skip(1) {
         match groups.iter_mut().find(|group| group[0].code == finding.code) {
@@ -138,7 +138,7 @@ fn others(traced: &Traced, replay: &Replay, on: &On) -> Html {
     }
 }
 
-fn hints(traced: &Traced, on: &On) -> Html {
+fn hints(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let hints = traced.hints();
     let hint = |hint: &HintRow| {
         html! {
@@ -159,7 +159,7 @@ fn hints(traced: &Traced, on: &On) -> Html {
     }
 }
 
-pub fn verdict(traced: &Traced, replay: &Replay, on: &On) -> Html {
+pub fn verdict(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
     html! {
         <>
             { for traced.test_failure().into_iter().map(|text| html! { <p>{ text }</p> }) }

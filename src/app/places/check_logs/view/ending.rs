@@ -6,7 +6,7 @@ use super::replay::{node_name, plain, trace_words};
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::text::log_event::node;
-use crate::trace::{Activity, Campaign, Contact, Election, Import, Note, Reply, Section, Trace, Verdict, What};
+use crate::trace::{Activity, Campaign, Contact, Election, EventKind, Import, Note, Reply, Section, Trace, Verdict};
 use serde::Serialize;
 
 /// The last time that a node did something.
@@ -67,7 +67,7 @@ impl Writer<'_> {
 
     fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
         // Nodes do not log heartbeats, so they may have heard from the leader long after naming it.
-        let is_heard = matches!(&self.trace.events[event].what, What::Receive(it) if Some(it.from) == leader);
+        let is_heard = matches!(&self.trace.events[event].what, EventKind::Receive(it) if Some(it.from) == leader);
         let (code, what) = match leader.map(|leader| node_name(self.trace, leader)) {
             _ if leader == Some(id) => ("led", label!("trace-last-led")),
             Some(name) if is_heard => ("heard_leader", label!("trace-last-heard", leader = name)),
@@ -82,7 +82,7 @@ impl Writer<'_> {
 
     fn campaign(&self, campaign: &Campaign) -> LastEvent {
         let (code, id) = match self.trace.events[campaign.event].what {
-            What::Note(Note::Timeout { .. }) => ("timed_out", "trace-last-timeout"),
+            EventKind::Note(Note::Timeout { .. }) => ("timed_out", "trace-last-timeout"),
             _ if campaign.is_pre_vote => ("pre_vote", "trace-last-pre-vote"),
             _ => ("campaigned", "trace-last-campaign"),
         };
@@ -118,7 +118,7 @@ impl Writer<'_> {
         let contact = it.contact.map(|contact| self.contact(id, contact));
         let campaign = it.campaign.as_ref().map(|campaign| self.campaign(campaign));
         let has_peers =
-            |event: usize| self.trace.events[event].what == What::Note(Note::ElectionAborted { has_peers: true });
+            |event: usize| self.trace.events[event].what == EventKind::Note(Note::ElectionAborted { has_peers: true });
         let abort = if it.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
         let events = [
             (!it.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),

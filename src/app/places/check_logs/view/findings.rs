@@ -8,7 +8,7 @@ use crate::raft::ReplicaId;
 use crate::text::log_event::{node, rpc_name};
 use crate::text::{Sentence, capital, fluent};
 use crate::trace::{
-    Calls, Detail, Entry, Fault, Import, Instead, Kind, Suspect, Trace, Violation, What, Wrong, evidence,
+    ActualContent, Calls, Detail, Entry, EventKind, Fault, FaultKind, Import, Kind, Suspect, Trace, Violation, evidence,
 };
 use crate::{label, tr};
 use serde::Serialize;
@@ -48,11 +48,11 @@ fn entry(Entry { term, index }: Entry) -> String {
     if index == 0 { label!("trace-value-no-entry") } else { label!("trace-value-entry", term = term, index = index) }
 }
 
-fn instead(instead: Instead) -> String {
+fn instead(instead: ActualContent) -> String {
     match instead {
-        Instead::Ends(index) => label!("trace-value-ends", index = index),
-        Instead::Term(term) => label!("trace-value-term", term = term),
-        Instead::TermsUpTo(term) => label!("trace-value-terms-up-to", term = term),
+        ActualContent::Ends(index) => label!("trace-value-ends", index = index),
+        ActualContent::Term(term) => label!("trace-value-term", term = term),
+        ActualContent::TermsUpTo(term) => label!("trace-value-terms-up-to", term = term),
     }
 }
 
@@ -61,47 +61,47 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
     }
     match (fault.wrong, detail) {
-        (Wrong::SecondLeader { term, .. } | Wrong::LedWithoutMajority { term, .. }, _)
+        (FaultKind::SecondLeader { term, .. } | FaultKind::LedWithoutMajority { term, .. }, _)
             if *suspect == Some(Suspect::DeposedLeader(fault.node)) =>
         {
             fault!("trace-fault-never-campaigned", term = term)
         }
-        (Wrong::SecondLeader { term, first }, _) if *suspect == Some(Suspect::DeposedLeader(first)) => {
+        (FaultKind::SecondLeader { term, first }, _) if *suspect == Some(Suspect::DeposedLeader(first)) => {
             fault!("trace-fault-other-never-campaigned", term = term, peer = node(first))
         }
-        (Wrong::VotedTwice { term, first, second }, _) if second == fault.node => {
+        (FaultKind::VotedTwice { term, first, second }, _) if second == fault.node => {
             fault!("trace-fault-voted-then-campaigned", term = term, first = node(first))
         }
-        (Wrong::VotedTwice { term, first, second }, _) if first == fault.node => {
+        (FaultKind::VotedTwice { term, first, second }, _) if first == fault.node => {
             fault!("trace-fault-campaigned-then-voted", term = term, second = node(second))
         }
-        (Wrong::VotedForOlderLog { to }, &Detail::LastEntries { candidate, voter }) => {
+        (FaultKind::VotedForOlderLog { to }, &Detail::LastEntries { candidate, voter }) => {
             fault!("trace-fault-older-entry", peer = node(to), candidate = entry(candidate), voter = entry(voter))
         }
-        (Wrong::SecondLeader { term, first }, Detail::Request(_)) => {
+        (FaultKind::SecondLeader { term, first }, Detail::Request(_)) => {
             fault!("trace-fault-second-sender", term = term, peer = node(first))
         }
-        (Wrong::ObeyedOldLeader { old, term }, &Detail::Request(kind)) => match kind {
+        (FaultKind::ObeyedOldLeader { old, term }, &Detail::Request(kind)) => match kind {
             Kind::Vote => fault!("trace-fault-old-candidate", old = old, term = term),
             Kind::Heartbeat => fault!("trace-fault-old-heartbeat", old = old, term = term),
             _ => fault!("trace-fault-old-request", rpc = rpc_name(kind), old = old, term = term),
         },
-        (Wrong::TookWithoutMatch { index }, Detail::Mismatch { is_heartbeat: true, .. }) => {
+        (FaultKind::TookWithoutMatch { index }, Detail::Mismatch { is_heartbeat: true, .. }) => {
             fault!("trace-fault-heartbeat-no-match", index = index)
         }
-        (Wrong::CutLog { .. }, Detail::Rejected(lost)) => fault!("trace-fault-rejected-stored", index = lost.index),
-        (Wrong::ForgotLog { .. }, Detail::Rejected(lost)) => {
+        (FaultKind::CutLog { .. }, Detail::Rejected(lost)) => fault!("trace-fault-rejected-stored", index = lost.index),
+        (FaultKind::ForgotLog { .. }, Detail::Rejected(lost)) => {
             fault!("trace-fault-rejected-after-restart", index = lost.index)
         }
         (wrong, &Detail::Advertised { sent, known }) => {
-            let is_restart = matches!(wrong, Wrong::ForgotLog { .. });
+            let is_restart = matches!(wrong, FaultKind::ForgotLog { .. });
             let id = if is_restart { "trace-fault-advertised-after-restart" } else { "trace-fault-advertised" };
             fault!(id, sent = entry(sent), known = entry(known))
         }
-        (Wrong::ForgotTerm { from, to }, Detail::Request(_)) => {
+        (FaultKind::ForgotTerm { from, to }, Detail::Request(_)) => {
             fault!("trace-fault-repeated-term", from = from, to = to)
         }
-        (Wrong::CommittedOther { index }, &Detail::Replaced { committed, sent })
+        (FaultKind::CommittedOther { index }, &Detail::Replaced { committed, sent })
             if trace.events[fault.event].now.commit < Some(index) =>
         {
             fault!("trace-fault-replaced", index = index, committed = committed, sent = sent, term = term.unwrap_or(0))
@@ -121,27 +121,27 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
                 (label!("trace-name-voter-entry"), entry(voter)),
             ]
         }
-        (Wrong::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
+        (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
             (
                 label!("trace-name-previous"),
                 previous_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index })),
             ),
             (label!("trace-name-own-entry", index = index), instead(own)),
         ],
-        (Wrong::CutLog { from, .. } | Wrong::ForgotLog { from, .. }, &Detail::Rejected(lost)) => {
+        (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => {
             vec![(label!("trace-name-previous"), entry(lost)), (label!("trace-name-stored-up-to"), of_index(from))]
         }
         (_, &Detail::Advertised { sent, known }) => {
             vec![(label!("trace-name-requested-entry"), entry(sent)), (label!("trace-name-stored-up-to"), entry(known))]
         }
-        (Wrong::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => {
+        (FaultKind::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => {
             vec![
                 (label!("trace-name-committed"), of_term(committed)),
                 (label!("trace-name-replacement"), of_term(sent)),
             ]
         }
         (
-            Wrong::CommittedOldTerm { index } | Wrong::CommittedWithoutMajority { index, .. },
+            FaultKind::CommittedOldTerm { index } | FaultKind::CommittedWithoutMajority { index, .. },
             Detail::Acknowledged { indexes, entry_term },
         ) => {
             let committed = entry_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index }));
@@ -158,16 +158,16 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
             let own_term = term.map(|term| (label!("trace-name-leader-term"), term.to_string()));
             [(label!("trace-name-committed"), committed)].into_iter().chain(own_term).chain(acknowledged).collect()
         }
-        (Wrong::VotedTwice { first, second, .. }, _) => {
+        (FaultKind::VotedTwice { first, second, .. }, _) => {
             vec![(label!("trace-name-first-vote"), name(first)), (label!("trace-name-second-vote"), name(second))]
         }
-        (Wrong::ObeyedOldLeader { old, term }, _) => {
+        (FaultKind::ObeyedOldLeader { old, term }, _) => {
             vec![
                 (label!("trace-name-request-term"), old.to_string()),
                 (label!("trace-name-own-term"), term.to_string()),
             ]
         }
-        (Wrong::LedWithoutMajority { have, need, .. }, _) => {
+        (FaultKind::LedWithoutMajority { have, need, .. }, _) => {
             vec![(label!("trace-name-votes"), have.to_string()), (label!("trace-name-majority"), need.to_string())]
         }
         _ => Vec::new(),
@@ -186,23 +186,31 @@ const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
         };
     }
     match violation.fault.wrong {
-        Wrong::ForgotTerm { .. } | Wrong::ForgotVote { .. } | Wrong::ForgotLog { .. } => "trace-handler-persistence",
-        Wrong::VotedForOlderLog { .. } if after_restart => "trace-handler-vote-or-persistence",
-        Wrong::VotedTwice { .. } | Wrong::ObeyedOldLeader { .. } if after_restart => "trace-handler-persistence",
-        Wrong::ObeyedOldLeader { .. } if matches!(violation.detail, Detail::Request(Kind::Vote)) => {
+        FaultKind::ForgotTerm { .. } | FaultKind::ForgotVote { .. } | FaultKind::ForgotLog { .. } => {
+            "trace-handler-persistence"
+        }
+        FaultKind::VotedForOlderLog { .. } if after_restart => "trace-handler-vote-or-persistence",
+        FaultKind::VotedTwice { .. } | FaultKind::ObeyedOldLeader { .. } if after_restart => {
+            "trace-handler-persistence"
+        }
+        FaultKind::ObeyedOldLeader { .. } if matches!(violation.detail, Detail::Request(Kind::Vote)) => {
             "trace-handler-vote"
         }
-        Wrong::VotedTwice { .. } | Wrong::VotedForOlderLog { .. } | Wrong::KeptVote { .. } => "trace-handler-vote",
-        Wrong::LedWithoutMajority { .. } => "trace-handler-vote-response",
-        Wrong::SecondLeader { .. } => "trace-handler-election",
-        Wrong::TermFell { .. } | Wrong::IgnoredTerm { .. } => "trace-handler-term",
-        Wrong::ObeyedOldLeader { .. }
-        | Wrong::TookWithoutMatch { .. }
-        | Wrong::CutLog { .. }
-        | Wrong::CommittedTooFar { .. } => "trace-handler-append",
-        Wrong::CommittedOldTerm { .. } | Wrong::CommittedWithoutMajority { .. } => "trace-handler-append-response",
-        Wrong::CommittedOther { .. } => "trace-handler-durability",
-        Wrong::AppliedOutOfOrder { .. } | Wrong::AppliedTooEarly { .. } => "trace-handler-apply",
+        FaultKind::VotedTwice { .. } | FaultKind::VotedForOlderLog { .. } | FaultKind::KeptVote { .. } => {
+            "trace-handler-vote"
+        }
+        FaultKind::LedWithoutMajority { .. } => "trace-handler-vote-response",
+        FaultKind::SecondLeader { .. } => "trace-handler-election",
+        FaultKind::TermFell { .. } | FaultKind::IgnoredTerm { .. } => "trace-handler-term",
+        FaultKind::ObeyedOldLeader { .. }
+        | FaultKind::TookWithoutMatch { .. }
+        | FaultKind::CutLog { .. }
+        | FaultKind::CommittedTooFar { .. } => "trace-handler-append",
+        FaultKind::CommittedOldTerm { .. } | FaultKind::CommittedWithoutMajority { .. } => {
+            "trace-handler-append-response"
+        }
+        FaultKind::CommittedOther { .. } => "trace-handler-durability",
+        FaultKind::AppliedOutOfOrder { .. } | FaultKind::AppliedTooEarly { .. } => "trace-handler-apply",
     }
 }
 
@@ -222,7 +230,7 @@ impl Finding {
     pub(crate) fn of(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
         let Violation { fault, evidence, .. } = violation;
         let is_restart =
-            |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == What::Start;
+            |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == EventKind::Start;
         let after_restart = evidence.iter().skip(1).any(is_restart);
         Self {
             at: Citation::new(import, trace, fault.event),

@@ -5,7 +5,7 @@ use super::proof::Step;
 use super::replay::plain;
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
-use crate::trace::{Calls, Entry, Hint, Import, Problem, Section, Stall, Trace, Trouble, Verdict};
+use crate::trace::{Calls, Entry, Hint, Import, Problem, ProblemReport, Section, Stall, Trace, Verdict};
 use crate::{label, tr};
 use serde::Serialize;
 
@@ -139,8 +139,8 @@ impl HintRow {
         Self { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
     }
 
-    fn of_trouble(import: &Import, trouble: &Trouble) -> Self {
-        let Trouble { problem, system, node, subject, detail, count, .. } = trouble;
+    fn of_trouble(import: &Import, trouble: &ProblemReport) -> Self {
+        let ProblemReport { problem, system, node, subject, detail, count, .. } = trouble;
         let (code, id, advice) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
                 ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")

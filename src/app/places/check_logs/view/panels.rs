@@ -2,14 +2,14 @@
 
 use super::duration::duration;
 use super::names::heading;
-use super::replay::{describe, ids, role_and_term, rpc, silent, stopped, words};
+use super::replay::{describe, joined_nodes, role_and_term, rpc, silent_label, stopped_label, words};
 use crate::app::common::view::wording::language;
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
-use crate::app::stage::timeline::view::reigns::{Axis, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, LeaderTimeline};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
-use crate::trace::{self, Clock, Flying, Format, Kind, Mind, Note, Replay, What};
+use crate::trace::{self, Clock, EventKind, Format, InferredNode, Kind, MessageInFlight, Note, Replay};
 
 const UNKNOWN: &str = "?";
 
@@ -20,15 +20,15 @@ fn name(replay: &Replay, id: ReplicaId) -> String {
 /// The variables that the log shows at the current moment. Cells that differ from `before` are marked.
 #[must_use]
 pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
-    let nodes: Vec<_> = ids(replay).map(|(id, _)| (id, name(replay, id))).collect();
+    let nodes: Vec<_> = joined_nodes(replay).map(|(id, _)| (id, name(replay, id))).collect();
     let mut variables = Vec::new();
-    let mut add = |name: &str, read: &dyn Fn(ReplicaId, &Mind) -> Option<String>| {
+    let mut add = |name: &str, read: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
         let old: Option<&Variable> = before.variables.get(variables.len()).filter(|_| before.nodes == nodes);
         let cell = |(column, (id, mind)): (usize, _)| {
             let value = read(id, mind).unwrap_or_else(|| UNKNOWN.to_owned());
             StateCell { old: old.map(|old| old.cells[column].value.clone()).filter(|old| *old != value), value }
         };
-        variables.push(Variable { name: name.to_owned(), cells: ids(replay).enumerate().map(cell).collect() });
+        variables.push(Variable { name: name.to_owned(), cells: joined_nodes(replay).enumerate().map(cell).collect() });
     };
     let [term, vote, leader, last, commit] = match replay.trace.format {
         Format::Kafka => ["leaderEpoch", "votedId", "leaderId", "logEndOffset", "highWatermark"],
@@ -38,8 +38,8 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
         value.filter(|&(term, _)| Some(term) == role_and_term(replay, id).1).map(|(_, node)| name(replay, node))
     };
     add(&label!("state-role"), &|id, mind| match role_and_term(replay, id).0 {
-        None if replay.is_silent(id) => Some(silent().to_owned()),
-        None if mind.is_down => Some(stopped().to_owned()),
+        None if replay.is_silent(id) => Some(silent_label().to_owned()),
+        None if mind.is_down => Some(stopped_label().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
     add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
@@ -55,13 +55,13 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
 
 fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
     Some(match event.what {
-        What::Start | What::Note(Note::NewServer) => label!("trace-note-start"),
-        What::Stop => label!("trace-note-stop"),
-        What::Note(Note::ShuttingDown) => label!("trace-note-shutdown"),
-        What::Note(Note::Timeout { .. }) => label!("trace-note-timeout"),
-        What::Note(Note::Transfer) => label!("trace-note-transfer"),
-        What::Note(Note::TimeoutNow(_)) => "TimeoutNow".to_owned(),
-        What::Note(Note::Unreachable(peer)) => label!("trace-note-unreachable", peer = name(replay, peer)),
+        EventKind::Start | EventKind::Note(Note::NewServer) => label!("trace-note-start"),
+        EventKind::Stop => label!("trace-note-stop"),
+        EventKind::Note(Note::ShuttingDown) => label!("trace-note-shutdown"),
+        EventKind::Note(Note::Timeout { .. }) => label!("trace-note-timeout"),
+        EventKind::Note(Note::Transfer) => label!("trace-note-transfer"),
+        EventKind::Note(Note::TimeoutNow(_)) => "TimeoutNow".to_owned(),
+        EventKind::Note(Note::Unreachable(peer)) => label!("trace-note-unreachable", peer = name(replay, peer)),
         _ => return None,
     })
 }
@@ -73,7 +73,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let end = (replay.position() + count / 6).max(count).min(events.len());
     let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
     let turns = &replay.turns[..replay.turns.partition_point(|turn| turn.event < end)];
-    let lifeline = |(id, _): (ReplicaId, &Mind)| {
+    let lifeline = |(id, _): (ReplicaId, &InferredNode)| {
         let mut phases = Vec::new();
         for turn in turns.iter().rev().filter(|turn| turn.node == id) {
             // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
@@ -91,7 +91,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         phases.reverse();
         Lifeline { id, name: name(replay, id), phases }
     };
-    let message = |flying: &Flying| {
+    let message = |flying: &MessageInFlight| {
         let message = &flying.message;
         let arrival = flying.arrives.filter(|&event| event < end && replay.shows_arrival(flying));
         Message {
@@ -109,7 +109,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     };
     let sent =
         replay.flying[replay.flying.partition_point(|it| it.sent < start)..].iter().take_while(|it| it.sent < end);
-    let is_drawn = |it: &&Flying| {
+    let is_drawn = |it: &&MessageInFlight| {
         it.message.from != it.message.to && replay.has_joined(it.message.from) && replay.has_joined(it.message.to)
     };
     let event = |place: usize| {
@@ -118,7 +118,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         Event { step: step(place), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
     };
     Sequence {
-        lifelines: ids(replay).map(lifeline).collect(),
+        lifelines: joined_nodes(replay).map(lifeline).collect(),
         events: (start..end).map(event).collect(),
         messages: sent.filter(is_drawn).map(message).collect(),
         omitted: 0,
@@ -127,7 +127,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
 }
 
 #[must_use]
-pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &Reigns) -> Axis {
+pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &LeaderTimeline) -> Axis {
     const DAY_US: u64 = 86_400_000_000;
     let tick = |at_us: u64| {
         let time = clock?.time(at_us);

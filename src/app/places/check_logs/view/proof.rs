@@ -5,7 +5,7 @@ use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::text::log_event::{self, rpc_name};
-use crate::trace::{Calls, Event, Format, Kind, Known, Message, Trace, Violation, What, Wrong};
+use crate::trace::{Calls, Event, EventKind, FaultKind, Format, Kind, Message, ReportedState, Trace, Violation};
 
 /// The most terms of entries that are listed, from the end.
 const TERMS_MAX: usize = 8;
@@ -59,7 +59,7 @@ fn message_fields(term_name: &str, message: &Message, request: Option<&Message>)
     ]
 }
 
-fn state_fields(term_name: &str, now: &Known) -> Vec<Option<String>> {
+fn state_fields(term_name: &str, now: &ReportedState) -> Vec<Option<String>> {
     let log = field("log", now.log.as_deref().map(list));
     vec![field(term_name, now.term), field("lastLogIndex", now.last), log, field("commitIndex", now.commit)]
 }
@@ -83,7 +83,7 @@ fn title(message: &Message) -> String {
 
 /// One step for each line of the evidence.
 pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<Step> {
-    let shows_votes = matches!(violation.fault.wrong, Wrong::VotedTwice { .. } | Wrong::ForgotVote { .. });
+    let shows_votes = matches!(violation.fault.wrong, FaultKind::VotedTwice { .. } | FaultKind::ForgotVote { .. });
     violation.evidence.iter().map(|&event| Step::new(trace, calls, event, shows_votes)).collect()
 }
 
@@ -91,12 +91,12 @@ impl Step {
     pub(super) fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
         let line @ Event { node, what, now, .. } = &trace.events[event];
         let mut sentence = plain(trace, &log_event::describe(language(), trace_words(trace).epoch, line));
-        if let What::Receive(response @ Message { is_answer: true, .. }) = what {
+        if let EventKind::Receive(response @ Message { is_answer: true, .. }) = what {
             sentence = format!("{sentence} {}", outcome(response));
         }
         let term_name = if trace.format == Format::Kafka { "epoch" } else { "term" };
         let (ends, is_response, title, mut fields) = match what {
-            What::Send(message) | What::Receive(message) if message.from != message.to => {
+            EventKind::Send(message) | EventKind::Receive(message) if message.from != message.to => {
                 let request = calls.request(&trace.events, event).map(|(_, request)| request);
                 (
                     [message.from, message.to],

@@ -2,14 +2,14 @@
 
 use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
-use crate::app::stage::cluster::view::scene::{Node, Scene, Strip};
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::scene::{LogStrip, Node, Scene};
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::timeline::view::reigns::{Campaign, Reign, Reigns};
+use crate::app::stage::timeline::view::reigns::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
-use crate::text::{Phrases, Sentence, Words, capital, fluent, log_event};
-use crate::trace::{Flying, Format, Kind, Message, Mind, Replay, Trace};
+use crate::text::{Phrases, Sentence, Terminology, capital, fluent, log_event};
+use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
 use crate::{label, tr};
 use std::rc::Rc;
 
@@ -20,11 +20,11 @@ const SCALE_PARTS: u64 = 6;
 
 /// The terminology of the protocol that wrote a trace.
 #[must_use]
-pub fn words(replay: &Replay) -> &'static Words {
+pub fn words(replay: &Replay) -> &'static Terminology {
     trace_words(&replay.trace)
 }
 
-pub(crate) fn trace_words(trace: &Trace) -> &'static Words {
+pub(crate) fn trace_words(trace: &Trace) -> &'static Terminology {
     language().words(if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
 }
 
@@ -38,12 +38,12 @@ fn names(trace: &Trace) -> Vec<String> {
     (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
 }
 
-pub(crate) fn silent() -> &'static str {
+pub(crate) fn silent_label() -> &'static str {
     fluent::constant(language().code(), "trace-silent")
 }
 
 /// The word for a node that is down. A log does not always show whether it crashed or shut down.
-pub(crate) fn stopped() -> &'static str {
+pub(crate) fn stopped_label() -> &'static str {
     fluent::constant(language().code(), "trace-stopped")
 }
 
@@ -55,7 +55,7 @@ pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     if says.starts_with(&label!("details-node")) { capital(&says) } else { says }
 }
 
-pub(crate) fn ids(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &Mind)> {
+pub(crate) fn joined_nodes(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &InferredNode)> {
     (0..).map(ReplicaId).zip(replay.minds()).filter(|&(id, _)| replay.has_joined(id))
 }
 
@@ -88,7 +88,8 @@ pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
         .max_by_key(|mind| (mind.term, mind.role == Some(RoleKind::Leader), mind.voters.map(ReplicaSet::len)))
         .and_then(|mind| mind.voters);
     // hashicorp/raft logs its configuration only at startup.
-    said.filter(|_| replay.trace.format != Format::Hashicorp).unwrap_or_else(|| ids(replay).map(|(id, _)| id).collect())
+    said.filter(|_| replay.trace.format != Format::Hashicorp)
+        .unwrap_or_else(|| joined_nodes(replay).map(|(id, _)| id).collect())
 }
 
 /// The content of the cluster view at the replay's position.
@@ -96,14 +97,14 @@ pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
 pub fn scene(replay: &Replay) -> Scene {
     let (words, voters) = (words(replay), voters(replay));
     let broken = |id: ReplicaId| replay.faults.iter().any(|it| it.node == id && it.event < replay.position());
-    let node = |(id, mind): (ReplicaId, &Mind)| {
+    let node = |(id, mind): (ReplicaId, &InferredNode)| {
         let (role, known_term) = role_and_term(replay, id);
         let is_unknown = role.is_none() && !mind.is_down;
         let is_observer = !voters.contains(id);
         let word = if replay.is_silent(id) {
-            silent()
+            silent_label()
         } else if mind.is_down {
-            stopped()
+            stopped_label()
         } else if is_unknown {
             ""
         } else {
@@ -127,10 +128,10 @@ pub fn scene(replay: &Replay) -> Scene {
             term_word: words.epoch,
             fuse: None,
             votes: seeks.then(|| (mind.granted.len() + u32::from(!mind.granted.contains(id)), voters.len() / 2 + 1)),
-            log: Strip::default(),
+            log: LogStrip::default(),
         })
     };
-    let mut nodes: Vec<Rc<Node>> = ids(replay).map(node).collect();
+    let mut nodes: Vec<Rc<Node>> = joined_nodes(replay).map(node).collect();
     nodes.sort_by_key(|node| node.is_observer);
     Scene {
         observers: nodes.iter().filter(|node| node.is_observer).count(),
@@ -169,15 +170,15 @@ pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
     label!("rpc-from-to", rpc = rpc(trace, message).line(), from = from, to = to)
 }
 
-fn flight(replay: &Replay, flying: &Flying) -> Flight {
+fn flight(replay: &Replay, flying: &MessageInFlight) -> Flight {
     let message = &flying.message;
     let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
     let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
     let manner = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
-        (false, true) => Manner::Beat,
-        (false, false) => Manner::Ask,
-        (true, true) => Manner::Heard,
-        (true, false) => Manner::Answer,
+        (false, true) => MessageStyle::HEARTBEAT,
+        (false, false) => MessageStyle::REQUEST,
+        (true, true) => MessageStyle::HEARTBEAT_RESPONSE,
+        (true, false) => MessageStyle::RESPONSE,
     };
     let at = |event: usize| replay.trace.events.get(event).map_or(0, |event| event.at_us);
     let sent_us = at(flying.sent);
@@ -211,11 +212,11 @@ fn flight(replay: &Replay, flying: &Flying) -> Flight {
 /// The narration at the replay's position.
 #[must_use]
 pub fn narration(replay: &Replay) -> Narration {
-    let leads = |(id, _): (ReplicaId, &Mind)| match role_and_term(replay, id) {
+    let leads = |(id, _): (ReplicaId, &InferredNode)| match role_and_term(replay, id) {
         (Some(RoleKind::Leader), term) => Some((id, term?)),
         _ => None,
     };
-    let mut leaders: Vec<_> = ids(replay).filter_map(leads).collect();
+    let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leads).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
     let says = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
     let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
@@ -234,11 +235,12 @@ pub fn narration(replay: &Replay) -> Narration {
 
 /// The timeline. Marks that would be drawn on top of each other are merged.
 #[must_use]
-pub fn reigns(replay: &Replay) -> Reigns {
+pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
     let at = |event: usize| replay.trace.events[event].at_us;
     let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
     let every_us = ends_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
-    let mut line = Reigns { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..Reigns::default() };
+    let mut line =
+        LeaderTimeline { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..LeaderTimeline::default() };
     let grain_us = ends_us / MARKS + 1;
     for (place, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
@@ -251,7 +253,7 @@ pub fn reigns(replay: &Replay) -> Reigns {
                     Some(term) => language().reign(words(replay), node, term).map(|says| plain(&replay.trace, &says)),
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };
-                line.reigns.push(Reign { node, says, term, span_us: (at(election.event), end_us), row: 0 });
+                line.reigns.push(LeaderPeriod { node, says, term, span_us: (at(election.event), end_us), row: 0 });
             }
         }
     }

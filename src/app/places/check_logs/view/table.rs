@@ -1,21 +1,21 @@
 //! The node table of an imported log. It shows only what the lines establish.
 
-use super::replay::{ids, role_and_term, words};
-use crate::app::stage::node_table::view::columns::Room;
+use super::replay::{joined_nodes, role_and_term, words};
+use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
 use crate::app::stage::node_table::view::table::{NodeTable, Outline};
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
 use crate::raft::RoleKind;
-use crate::trace::{Mind, Replay};
+use crate::trace::{InferredNode, Replay};
 
 /// The width of the table in the report. On a narrower screen it scrolls.
 const PROOF_WIDTH_REM: f64 = 36.0;
 
 struct PrintedLogs<'a> {
     /// `None` for a node whose log is unknown.
-    nodes: Vec<Option<&'a Mind>>,
-    leader: Option<&'a Mind>,
+    nodes: Vec<Option<&'a InferredNode>>,
+    leader: Option<&'a InferredNode>,
 }
 
 impl Logs for PrintedLogs<'_> {
@@ -30,7 +30,7 @@ impl Logs for PrintedLogs<'_> {
     fn slot(&self, row: usize, offset: u64) -> Slot {
         let Some(mind) = self.nodes[row] else { return Slot { state: State::Empty, term: None } };
         let index = offset + 1;
-        let has = |mind: &Mind| mind.last.is_some_and(|last| index <= last);
+        let has = |mind: &InferredNode| mind.last.is_some_and(|last| index <= last);
         let term = mind.log.get(&index).copied().filter(|_| has(mind));
         let leader = self.leader.filter(|leader| has(leader));
         let state = match term.zip(leader.and_then(|leader| leader.log.get(&index))) {
@@ -46,7 +46,7 @@ impl Logs for PrintedLogs<'_> {
 
 /// Whether the lines so far show the log of any node.
 pub fn has_logs(replay: &Replay) -> bool {
-    ids(replay).any(|(id, mind)| replay.knows_log(id) && mind.last.is_some_and(|last| last > 0))
+    joined_nodes(replay).any(|(id, mind)| replay.knows_log(id) && mind.last.is_some_and(|last| last > 0))
 }
 
 /// `state` has the roles first, then the other variables.
@@ -55,7 +55,7 @@ pub fn log_table(
     state: &StateTable,
     has_variables: bool,
     browsed: Option<u64>,
-    room: Room,
+    room: LogSpace,
 ) -> NodeTable {
     let others = state.variables.iter().skip(1).filter(|_| has_variables);
     let outline = Outline {
@@ -83,7 +83,7 @@ fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) 
         Some(&replay.minds()[crate::raft::ReplicaId::index(id)])
             .filter(|mind| replay.knows_log(id) && mind.last.is_some())
     };
-    let leaders = ids(replay)
+    let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))
         .filter(|((role, _), _)| *role == Some(RoleKind::Leader));
     let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| known(id));

@@ -11,7 +11,7 @@ use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::{Ending, Import, Misprint, Replay, Section, Suspect, Verdict, Violation, Wrong};
+use crate::trace::{Ending, FaultKind, Import, Misprint, Replay, Section, Suspect, Verdict, Violation};
 use std::rc::Rc;
 
 /// The result in a few words, such as "2 violations".
@@ -103,12 +103,12 @@ impl Proof {
     pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
         let is_before = !matches!(
             violation.fault.wrong,
-            Wrong::VotedForOlderLog { .. }
-                | Wrong::KeptVote { .. }
-                | Wrong::SecondLeader { .. }
-                | Wrong::CommittedOldTerm { .. }
-                | Wrong::CommittedWithoutMajority { .. }
-                | Wrong::CommittedOther { .. }
+            FaultKind::VotedForOlderLog { .. }
+                | FaultKind::KeptVote { .. }
+                | FaultKind::SecondLeader { .. }
+                | FaultKind::CommittedOldTerm { .. }
+                | FaultKind::CommittedWithoutMajority { .. }
+                | FaultKind::CommittedOther { .. }
         );
         replay.go_to(violation.fault.event + usize::from(!is_before));
         let (trace, index) = (&replay.trace, violation.index());

@@ -2,15 +2,15 @@
 
 use crate::app::common::ui::manual;
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::ui::svg::look;
+use crate::app::stage::cluster::ui::svg::role_class;
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Route;
-use crate::app::stage::cluster::view::shapes::{bars, cross, fuse, shape, spark};
+use crate::app::stage::cluster::view::shapes::{cross, pause_bars, shape, timer_arc, timer_tip};
 use crate::app::stage::node_table::ui::legend::appearance;
 use crate::app::stage::node_table::view::columns::State;
 use crate::label;
 use crate::raft::RoleKind;
-use crate::text::Sign;
+use crate::text::LegendSymbol;
 use yew::prelude::*;
 
 /// The radius of the nodes on this page.
@@ -18,7 +18,7 @@ const RADIUS: f64 = 30.0;
 
 fn node(role: Option<RoleKind>, inside: Html) -> Html {
     html! {
-        <g class={classes!("node", look(role), hue(1))}>
+        <g class={classes!("node", role_class(role), hue(1))}>
             <path class="body" d={shape(role, RADIUS)} />
             <text class="id" font-size="22" y="8">{ "2" }</text>
             { inside }
@@ -51,68 +51,73 @@ fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
 }
 
 /// Draws a symbol of the legend, centred in a picture of 120 by 80.
-fn draw(sign: Sign) -> Html {
+fn draw(sign: LegendSymbol) -> Html {
     use State::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
     let drawing = match sign {
-        Sign::Follower => node(Some(RoleKind::Follower), html! {}),
-        Sign::Candidate => node(Some(RoleKind::Candidate), html! {}),
-        Sign::Leader => node(Some(RoleKind::Leader), html! {}),
-        Sign::Down => node(None, html! {}),
-        Sign::Paused => {
-            node(Some(RoleKind::Follower), html! { <path class="bars" transform="translate(0 12)" d={bars(9.0)} /> })
-        }
-        Sign::Patience => node(
+        LegendSymbol::Follower => node(Some(RoleKind::Follower), html! {}),
+        LegendSymbol::Candidate => node(Some(RoleKind::Candidate), html! {}),
+        LegendSymbol::Leader => node(Some(RoleKind::Leader), html! {}),
+        LegendSymbol::Down => node(None, html! {}),
+        LegendSymbol::Paused => node(
+            Some(RoleKind::Follower),
+            html! { <path class="bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
+        ),
+        LegendSymbol::ELECTION_TIMEOUT => node(
             Some(RoleKind::Follower),
             html! {
-                <><path class="fuse" data-soon="" d={fuse(38.0, RADIUS, 0.3)} /><path class="spark" data-soon="" transform="translate(-36 11)" d={spark(RADIUS)} /></>
+                <><path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /><path class="spark" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} /></>
             },
         ),
-        Sign::Unattached => node(Some(RoleKind::Unattached), html! {}),
-        Sign::Prospective => node(Some(RoleKind::Prospective), html! {}),
-        Sign::Resigned => node(Some(RoleKind::Resigned), html! {}),
-        Sign::Question => message("ask", "RequestVote t1", false),
-        Sign::Answer => message("answer", &label!("rpc-granted"), false),
-        Sign::Entries => message("ask", "AppendEntries", true),
-        Sign::Heartbeat => message("beat", &label!("arrow-heartbeat"), false),
-        Sign::Lost => {
+        LegendSymbol::Unattached => node(Some(RoleKind::Unattached), html! {}),
+        LegendSymbol::Prospective => node(Some(RoleKind::Prospective), html! {}),
+        LegendSymbol::Resigned => node(Some(RoleKind::Resigned), html! {}),
+        LegendSymbol::REQUEST => message("ask", "RequestVote t1", false),
+        LegendSymbol::RESPONSE => message("answer", &label!("rpc-granted"), false),
+        LegendSymbol::Entries => message("ask", "AppendEntries", true),
+        LegendSymbol::Heartbeat => message("beat", &label!("arrow-heartbeat"), false),
+        LegendSymbol::Lost => {
             html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
-        Sign::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
-        Sign::Done => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
-        Sign::NotDone => return entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
-        Sign::Missing => return entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
-        Sign::WillBeCut => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
-        Sign::Island => {
+        LegendSymbol::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
+        LegendSymbol::COMMITTED => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
+        LegendSymbol::UNCOMMITTED => return entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
+        LegendSymbol::Missing => return entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
+        LegendSymbol::CONFLICTING => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
+        LegendSymbol::PARTITION => {
             let line = "M-50 -30Q-20 20 50 30";
             html! { <><path class="band" d={line} /><path class="seam" d={line} /></> }
         }
-        Sign::Slow => {
+        LegendSymbol::Slow => {
             html! { <><path class="slow" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }
         }
-        Sign::CutOneWay => html! { <><path class="slow" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> },
-        Sign::Client => {
+        LegendSymbol::BLOCKED_ONE_WAY => {
+            html! { <><path class="slow" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+        }
+        LegendSymbol::Client => {
             html! { <g class="person" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
         }
-        Sign::Reign => {
+        LegendSymbol::LEADERSHIP => {
             html! { <><rect class={classes!("reign", hue(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
         }
-        Sign::Asked => html! { <path class={classes!("asked", hue(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> },
-        Sign::Act => html! { <path class="act" d="M0 8v-16h10l-3 4l3 4h-10" /> },
-        Sign::Ahead => {
+        LegendSymbol::ELECTION => {
+            html! { <path class={classes!("asked", hue(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
+        }
+        LegendSymbol::ACTION => html! { <path class="act" d="M0 8v-16h10l-3 4l3 4h-10" /> },
+        LegendSymbol::Ahead => {
             html! { <rect class={classes!("reign", "ahead", hue(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
         }
-        Sign::Broken => html! { <path class="alarm" d="M0 -14V14" /> },
-        Sign::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
+        LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
+        LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
     };
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
 }
 
 /// The help page. `found` is the number of the term that a search has led to.
-pub fn marks(found: Option<usize>) -> Html {
-    let sign = |(sign, name, says): &(Sign, &'static str, &'static str)| {
+pub fn help_page(found: Option<usize>) -> Html {
+    let sign = |(sign, name, says): &(LegendSymbol, &'static str, &'static str)| {
         html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
     };
-    let group = |(heading, signs): &(&'static str, &'static [(Sign, &'static str, &'static str)])| {
+    let group = |(heading, signs): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
         html! { <section><h2>{ *heading }</h2><ul class="signs">{ for signs.iter().map(sign) }</ul></section> }
     };
     let key =

@@ -2,7 +2,7 @@
 //!
 //! An attempt is stored under its chapter, its goal, or its assignment and student.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::stage::saved_runs::model::opening::open_now;
 use crate::app::stage::saved_runs::model::store::{self, Snapshot};
@@ -37,19 +37,19 @@ impl AttemptKey {
         name
     }
 
-    fn read(&self, outside: &dyn Outside) -> Option<String> {
+    fn read(&self, outside: &dyn PageEnvironment) -> Option<String> {
         match self {
             Self::Chapter(name) => outside.item(name),
             Self::Goal(name) => outside.tab_item(name),
         }
     }
 
-    pub fn load(&self, outside: &dyn Outside) -> Option<Session> {
+    pub fn load(&self, outside: &dyn PageEnvironment) -> Option<Session> {
         open_now(&serde_json::from_str(&self.read(outside)?).ok()?)
     }
 
     /// Stores or removes the attempt. Returns false if the storage refuses.
-    pub fn save(&self, run: Option<&Snapshot>, outside: &mut dyn Outside) -> bool {
+    pub fn save(&self, run: Option<&Snapshot>, outside: &mut dyn PageEnvironment) -> bool {
         let text = run.and_then(|run| serde_json::to_string(run).ok());
         match self {
             Self::Chapter(name) => outside.set_item(name, text.as_deref()),
@@ -61,6 +61,6 @@ impl AttemptKey {
 }
 
 /// An attempt that version 1.3 or earlier stored as a saved run.
-pub fn load_saved_run(id: &str, outside: &dyn Outside) -> Option<Session> {
+pub fn load_saved_run(id: &str, outside: &dyn PageEnvironment) -> Option<Session> {
     open_now(&store::load(id, outside)?.0)
 }

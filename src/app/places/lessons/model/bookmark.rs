@@ -2,15 +2,15 @@
 
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
-use crate::app::common::model::environment::{Outside, Units};
+use crate::app::common::model::environment::{PageEnvironment, Units};
 use crate::app::places::assignments::model::assignment::challenge_key;
 use crate::app::places::assignments::model::{challenges, help};
-use crate::app::stage::run::model::course::School;
+use crate::app::stage::run::model::course::LessonPlayer;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store::Snapshot;
 use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, LessonStart};
+use crate::lesson::{Course, LessonStart, StudentResponse};
 use crate::session::Session;
 
 /// The state in which a chapter resumes.
@@ -18,7 +18,7 @@ use crate::session::Session;
 pub struct Resumption {
     pub attempt: Option<Session>,
     /// The answer that has closed its question.
-    pub answer: Option<Guess>,
+    pub answer: Option<StudentResponse>,
 }
 
 /// Tracks the stored progress, so that only changes are written.
@@ -39,7 +39,7 @@ pub struct Bookmark {
 
 /// Unless the URL names a chapter, an unfinished lesson continues where it was left. A class always starts at an open
 /// question, even if the lecturer has rehearsed it.
-pub fn resumes(stored: &LessonProgress, unit: &Unit, start: LessonStart, outside: &dyn Outside) -> bool {
+pub fn resumes(stored: &LessonProgress, unit: &Unit, start: LessonStart, outside: &dyn PageEnvironment) -> bool {
     let names_chapter = start.chapter > 0 || outside.has_parameter("chapter");
     !start.has_class
         && stored.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
@@ -60,14 +60,14 @@ impl Bookmark {
     }
 
     /// Notes to whom the lesson's challenge is assigned now. Returns true if that has changed.
-    pub fn follow_student(&mut self, course: &Course, outside: &dyn Outside) -> bool {
+    pub fn follow_student(&mut self, course: &Course, outside: &dyn PageEnvironment) -> bool {
         let student = challenges::assigned(course.name(), outside).map(|(student, _)| student);
         std::mem::replace(&mut self.student, student) != self.student
     }
 
     /// Gives the challenge the definition and the earlier help of its student. Returns true if the open run is
     /// outdated.
-    pub fn assign_challenge(&self, course: &mut Course, outside: &dyn Outside) -> bool {
+    pub fn assign_challenge(&self, course: &mut Course, outside: &dyn PageEnvironment) -> bool {
         let before = course.attempt().map(Attempt::seed);
         let help = help::load(challenge_key(course.name()), self.student(), outside);
         course.assign_challenge(self.student().is_some_and(challenges::is_fixed), help);
@@ -75,7 +75,7 @@ impl Bookmark {
     }
 
     /// Stores the help with a challenge. An assignment counts it only up to the first solution.
-    pub fn save_help(&self, course: &Course, outside: &mut dyn Outside) {
+    pub fn save_help(&self, course: &Course, outside: &mut dyn PageEnvironment) {
         if let Some(attempt) = course.graded_attempt()
             && !self.student().is_some_and(|it| challenges::has_solution(it, course.name(), outside))
         {
@@ -85,10 +85,15 @@ impl Bookmark {
 
     /// `stored` is the progress if the lesson [`resumes`]. All users of a browser share it, so it says nothing about an
     /// assigned challenge unless it names this student's attempt.
-    pub fn resume(&mut self, course: &Course, stored: Option<&LessonProgress>, outside: &dyn Outside) -> Resumption {
+    pub fn resume(
+        &mut self,
+        course: &Course,
+        stored: Option<&LessonProgress>,
+        outside: &dyn PageEnvironment,
+    ) -> Resumption {
         self.follow_student(course, outside);
         self.attempt = None;
-        let answer = course.given().filter(|_| stored.is_some_and(|it| it.is_answered));
+        let answer = course.given_answer().filter(|_| stored.is_some_and(|it| it.is_answered));
         if !course.has_task() || course.start().has_class {
             return Resumption { attempt: None, answer };
         }
@@ -106,13 +111,13 @@ impl Bookmark {
         }
     }
 
-    fn progress(&self, school: &School, runs: &Runs) -> Option<LessonProgress> {
+    fn progress(&self, school: &LessonPlayer, runs: &Runs) -> Option<LessonProgress> {
         let course = school.lesson()?;
         Some(LessonProgress::of(course, runs.attempt().map(|_| self.attempt_key(course).name().to_owned())))
     }
 
     /// Notes the progress with which a lesson has opened. It needs no saving, unless it has a new key for its attempt.
-    pub fn start(&mut self, stored: LessonProgress, school: &School, runs: &Runs) {
+    pub fn start(&mut self, stored: LessonProgress, school: &LessonPlayer, runs: &Runs) {
         self.seen = self.progress(school, runs).map(|mut seen| {
             seen.attempt = seen.attempt.and(stored.attempt);
             seen
@@ -121,7 +126,7 @@ impl Bookmark {
     }
 
     /// Stores the attempt, or removes one that the user has abandoned. Returns false if the storage refuses.
-    pub fn save_attempt(&mut self, school: &School, runs: &Runs, outside: &mut dyn Outside) -> bool {
+    pub fn save_attempt(&mut self, school: &LessonPlayer, runs: &Runs, outside: &mut dyn PageEnvironment) -> bool {
         let key = school.course().filter(|it| it.is_lesson() || it.goal().is_some()).map(|it| self.attempt_key(it));
         let before = self.attempt.take().filter(|it| Some(&it.0) == key.as_ref()).map(|(_, run)| run);
         let Some(key) = key else { return true };
@@ -133,7 +138,7 @@ impl Bookmark {
 
     /// Writes what has changed about the reader's place. Returns false if this save failed and the previous one did
     /// not.
-    pub fn save_progress(&mut self, school: &School, runs: &Runs, outside: &mut dyn Outside) -> bool {
+    pub fn save_progress(&mut self, school: &LessonPlayer, runs: &Runs, outside: &mut dyn PageEnvironment) -> bool {
         let progress = self.progress(school, runs);
         // A lesson that was left stays in the URL until there is another run to reload.
         let is_idle = progress.is_none() && school.latest().is_some_and(Course::is_lesson) && runs.id().is_none();

@@ -1,7 +1,7 @@
 //! Stores the majorities that a student has chosen in a lesson. They have a key of their own, because earlier versions
 //! reject a lesson's progress if it has an unknown field.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::Course;
 use crate::lesson::majorities::{MAJORITY, Majorities, NODES};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -24,13 +24,13 @@ fn group(numbers: &[u8]) -> Option<ReplicaSet> {
 }
 
 /// `None` if nothing valid is stored.
-pub fn load(course: &Course, outside: &dyn Outside) -> Option<Majorities> {
+pub fn load(course: &Course, outside: &dyn PageEnvironment) -> Option<Majorities> {
     let StoredGroups { holders, voters } = serde_json::from_str(&outside.item(&key(course))?).ok()?;
     Some(Majorities { holders: group(&holders)?, voters: group(&voters)? })
 }
 
 /// Stores the choices while a step is about them. Returns false if the storage refuses.
-pub fn save(course: &Course, outside: &mut dyn Outside) -> bool {
+pub fn save(course: &Course, outside: &mut dyn PageEnvironment) -> bool {
     let chosen = course.chosen_groups();
     if course.majorities().is_none() || load(course, outside).unwrap_or_default() == chosen {
         return true;

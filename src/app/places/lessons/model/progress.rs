@@ -1,12 +1,12 @@
 //! The stored progress in one variant of a lesson.
 
-use crate::app::common::model::environment::Outside;
-use crate::lesson::{Course, Guess, Stage};
+use crate::app::common::model::environment::PageEnvironment;
+use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The stored form of a [`Guess`].
+/// The stored form of a [`StudentResponse`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Answer {
@@ -41,10 +41,10 @@ fn key(lesson: &str, variant: usize) -> String {
 impl LessonProgress {
     pub(crate) fn of(course: &Course, attempt: Option<String>) -> Self {
         let answer = |guess| match guess {
-            Guess::Node(id) => Answer::Node(id.0),
-            Guess::Choice(place) => Answer::Choice(place),
-            Guess::ShowMe => Answer::Skipped,
-            Guess::Did => Answer::Solved,
+            StudentResponse::Node(id) => Answer::Node(id.0),
+            StudentResponse::Choice(place) => Answer::Choice(place),
+            StudentResponse::ShowMe => Answer::Skipped,
+            StudentResponse::Did => Answer::Solved,
         };
         Self {
             chapter: course.place().0,
@@ -59,22 +59,22 @@ impl LessonProgress {
 
     pub(crate) fn restore_answers(&self, course: &mut Course) {
         let guess = |&answer: &Answer| match answer {
-            Answer::Node(id) => Guess::Node(ReplicaId(id)),
-            Answer::Choice(place) => Guess::Choice(place),
-            Answer::Skipped => Guess::ShowMe,
-            Answer::Solved => Guess::Did,
+            Answer::Node(id) => StudentResponse::Node(ReplicaId(id)),
+            Answer::Choice(place) => StudentResponse::Choice(place),
+            Answer::Skipped => StudentResponse::ShowMe,
+            Answer::Solved => StudentResponse::Did,
         };
         course.restore_answers(|chapter| self.answers.get(&chapter).map(guess));
         course.restore_follow_ups(|chapter| self.follow_ups.get(&chapter).map(guess));
     }
 
     /// `None` if there is an entry that cannot be read.
-    pub(crate) fn load(lesson: &str, variant: usize, outside: &dyn Outside) -> Option<Self> {
+    pub(crate) fn load(lesson: &str, variant: usize, outside: &dyn PageEnvironment) -> Option<Self> {
         outside.item(&key(lesson, variant)).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }
 
     /// Saves the position and the answers given since `before`, so that answers from other tabs survive.
-    pub(crate) fn save(&self, before: &Self, course: &Course, outside: &mut dyn Outside) -> bool {
+    pub(crate) fn save(&self, before: &Self, course: &Course, outside: &mut dyn PageEnvironment) -> bool {
         let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), outside)
         else {
             return false;

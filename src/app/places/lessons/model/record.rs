@@ -1,12 +1,12 @@
 //! The student's record across lessons: which were seen, which challenges were solved, and which questions were missed.
 
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::places::assignments::model::challenges;
 use crate::app::places::practice::model::run_score::RunScore;
-use crate::app::stage::run::model::course::finished;
+use crate::app::stage::run::model::course::finished_lessons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, LessonStart, Stage, path};
+use crate::lesson::{Course, LessonStart, Stage, StudentResponse, path};
 use crate::session::Session;
 use crate::text::Failure;
 
@@ -30,13 +30,13 @@ pub enum Status {
     Solved,
 }
 
-fn words(key: &str, outside: &dyn Outside) -> Vec<String> {
+fn words(key: &str, outside: &dyn PageEnvironment) -> Vec<String> {
     outside.item(key).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
 impl Record {
-    pub fn load(outside: &dyn Outside) -> Self {
-        let mut seen = finished(outside);
+    pub fn load(outside: &dyn PageEnvironment) -> Self {
+        let mut seen = finished_lessons(outside);
         let run_score = RunScore::load(outside);
         seen.extend(run_score.map(|_| path::PLAY_A_NODE.to_owned()));
         Self { seen, solved: words(SOLVED, outside), missed: words(MISSED, outside), run_score }
@@ -86,10 +86,10 @@ impl Record {
 }
 
 /// Adds the current chapter's result to the record.
-pub fn update_record(course: &Course, outside: &mut dyn Outside) {
+pub fn update_record(course: &Course, outside: &mut dyn PageEnvironment) {
     let name = course.name().to_owned();
-    if course.is_read() {
-        let mut seen = finished(outside);
+    if course.has_only_challenges_left() {
+        let mut seen = finished_lessons(outside);
         if !seen.contains(&name) {
             seen.push(name.clone());
             outside.write(Slot::Lessons, &seen.join(" "));
@@ -101,8 +101,8 @@ pub fn update_record(course: &Course, outside: &mut dyn Outside) {
     let word = format!("{question}{}", course.variant());
     let (key, word, is_added) = match guess {
         _ if course.story().is_some() => return,
-        Guess::Did if course.graded_attempt().is_some() => (SOLVED, name, true),
-        _ if guess == Guess::Did || answer.is_none() || course.start().has_class => return,
+        StudentResponse::Did if course.graded_attempt().is_some() => (SOLVED, name, true),
+        _ if guess == StudentResponse::Did || answer.is_none() || course.start().has_class => return,
         _ => (MISSED, word, !is_correct),
     };
     let mut all = words(key, outside);
@@ -123,12 +123,12 @@ pub fn hand_in(
     course: &Course,
     session: &Session,
     student: Option<&str>,
-    outside: &mut dyn Outside,
+    outside: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
     let Some((attempt, student)) = course.graded_attempt().zip(student) else { return Ok(()) };
     // A solved run may have been rewound since.
     let solution = || {
-        let run = (course.stage() == Stage::Shown(Guess::Did)).then(|| session.detached().run());
+        let run = (course.stage() == Stage::Shown(StudentResponse::Did)).then(|| session.detached().run());
         run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
     };
     challenges::record(course.name(), student, solution, outside)

@@ -13,12 +13,12 @@ use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 use crate::lesson::story::Story;
 use crate::lesson::unit::{Answer, Unit};
-use crate::lesson::{ChapterWords, Lesson};
+use crate::lesson::{ChapterWording, Lesson};
 use crate::practice::Kind;
 use crate::raft::checks::ProtocolRule;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 use crate::scenario::Run;
-use crate::text::{TONGUES, Tongue, fluent};
+use crate::text::{LanguageInfo, TONGUES, fluent};
 
 /// A place within the simulator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,13 +124,13 @@ impl Scope {
 }
 
 /// The languages whose wording is available.
-fn tongues() -> impl Iterator<Item = &'static Tongue> {
+fn loaded_languages() -> impl Iterator<Item = &'static LanguageInfo> {
     TONGUES.iter().filter(|tongue| fluent::is_available(tongue.code))
 }
 
 /// A message in all languages.
 fn translations(id: &str) -> String {
-    tongues().map(|tongue| fluent::format(tongue.code, id, &[]).plain(&[]) + "\n").collect()
+    loaded_languages().map(|tongue| fluent::format(tongue.code, id, &[]).plain(&[]) + "\n").collect()
 }
 
 #[derive(Default)]
@@ -209,7 +209,7 @@ impl Search {
                 continue;
             }
             let Unit { lesson, words, story, follow_ups, answers, .. } = unit;
-            let text = |(chapter, own): (usize, &ChapterWords)| {
+            let text = |(chapter, own): (usize, &ChapterWording)| {
                 let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|it| &it.words);
                 [own]
                     .into_iter()
@@ -270,7 +270,7 @@ impl Search {
     }
 
     fn add_terms(&mut self) {
-        let languages: Vec<_> = tongues().map(|tongue| all_terms(tongue.catalogue)).collect();
+        let languages: Vec<_> = loaded_languages().map(|tongue| all_terms(tongue.catalogue)).collect();
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
             for it in languages.iter().map(|terms| &terms[term.number]) {
@@ -287,7 +287,8 @@ impl Search {
             for &(topic, rules) in family.rulebook() {
                 let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
                 for &rule in rules {
-                    let switch = rule.switch.into_iter().flat_map(|name| tongues().map(|it| it.catalogue.switch(name)));
+                    let switch =
+                        rule.switch.into_iter().flat_map(|name| loaded_languages().map(|it| it.catalogue.switch(name)));
                     let switch: String = switch.map(|name| format!("{name}\n")).collect();
                     let keywords = format!("{switch}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);

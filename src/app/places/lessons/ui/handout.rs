@@ -1,12 +1,12 @@
 //! A lesson for printing: its questions, then the answers on a separate page.
 
 use crate::app::common::view::wording::{self, language};
-use crate::lesson::{ChapterWords, Course, Guess};
+use crate::lesson::{ChapterWording, Course, StudentResponse};
 use crate::session::Session;
 use yew::prelude::*;
 
 pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
-    let question = |(place, words, _): (usize, &ChapterWords, Option<Guess>)| {
+    let question = |(place, words, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {
             <li value={(place + 1).to_string()}>
                 { words.says.clone() }{ " " }<b>{ words.asks.clone() }</b>
@@ -14,9 +14,10 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
             </li>
         }
     };
-    let answer = |(place, words, _): (usize, &ChapterWords, Option<Guess>)| {
+    let answer = |(place, words, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         // The text already names the correct choice, so only an answer that is a node is added.
-        let node = course.answer(place).filter(|guess| words.choices.is_empty() && matches!(guess, Guess::Node(_)));
+        let node =
+            course.answer(place).filter(|guess| words.choices.is_empty() && matches!(guess, StudentResponse::Node(_)));
         let node = node.map(|guess| wording::plain(session, &language().guess(guess, &[]).capital()));
         html! { <li value={(place + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ words.then.clone() }</li> }
     };

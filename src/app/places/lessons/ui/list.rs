@@ -4,9 +4,9 @@ use super::path::{self, chapter_link};
 use super::{hits, teachers};
 use crate::app::common::model::environment::Units;
 use crate::app::common::ui::controls::search_field;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::{address, browser};
-use crate::app::common::view::wording::tongue;
+use crate::app::common::view::wording::selected_language;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::places::lessons::model::search::{Destination, Hit, Search};
@@ -41,7 +41,7 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
 /// Loads all lessons. Returns `None` if that fails.
 pub async fn load() -> Option<Units> {
     loop {
-        let code = tongue().code;
+        let code = selected_language().code;
         let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
         let [lessons, words, story, story_text, tour, tour_text] =
             names.map(|name| browser::load(&format!("lessons/{name}.json")));
@@ -49,7 +49,7 @@ pub async fn load() -> Option<Units> {
         units.push(Story::read(story::NAME, &story.await?, &story_text.await?)?.into());
         units.push(Story::read(story::TOUR, &tour.await?, &tour_text.await?)?.into());
         // The user may have changed the language during the download.
-        if code == tongue().code {
+        if code == selected_language().code {
             return Some(units.into_iter().collect());
         }
     }
@@ -102,7 +102,7 @@ pub struct LessonsProps {
 pub fn Lessons(props: &LessonsProps) -> Html {
     let LessonsProps { all, search, is_protocol_view, record, earlier, open, on } = props;
     let on_earlier = on.reform(ListMsg::SavedRuns);
-    let on_search = on.reform(|event| ListMsg::Search(typed(&event)));
+    let on_search = on.reform(|event| ListMsg::Search(input_value(&event)));
     let card = |unit @ Unit { lesson, words, notes, .. }: &Unit| {
         html! {
             <li key={lesson.name.clone()}>

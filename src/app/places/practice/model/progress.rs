@@ -1,7 +1,7 @@
 //! The stored score for each rule, and the choice of the next seed.
 
-use crate::app::common::model::environment::Outside;
-use crate::practice::{Draws, Kind, Problem, term_rule};
+use crate::app::common::model::environment::PageEnvironment;
+use crate::practice::{Kind, Problem, RandomStream, term_rule};
 use crate::raft::checks::ProtocolRule;
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ struct Graded {
 
 impl Score {
     /// `None` if there is an entry that cannot be read.
-    fn load(key: &str, outside: &dyn Outside) -> Option<Self> {
+    fn load(key: &str, outside: &dyn PageEnvironment) -> Option<Self> {
         outside.item(key).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }
 
@@ -66,13 +66,13 @@ pub struct Progress {
 
 impl Progress {
     /// Counts an answer under the deciding rule of its seed.
-    pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, outside: &mut dyn Outside) {
+    pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, outside: &mut dyn PageEnvironment) {
         self.count(kind, seed, is_correct, &[kind.case(seed).rule()], outside);
     }
 
     /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it
     /// reviews.
-    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn Outside) {
+    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn PageEnvironment) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
         let is_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
@@ -86,7 +86,14 @@ impl Progress {
     }
 
     /// Also retries any answers that could not be saved. An unreadable entry is never overwritten.
-    fn count(&mut self, kind: Kind, seed: u64, is_correct: bool, rules: &[&ProtocolRule], outside: &mut dyn Outside) {
+    fn count(
+        &mut self,
+        kind: Kind,
+        seed: u64,
+        is_correct: bool,
+        rules: &[&ProtocolRule],
+        outside: &mut dyn PageEnvironment,
+    ) {
         let seed = seed.to_string();
         if self.scores(kind, outside).iter().all(|(_, score)| score.seed != seed) {
             for (index, rule) in rules.iter().enumerate() {
@@ -111,7 +118,7 @@ impl Progress {
     }
 
     #[must_use]
-    pub fn scores(&self, kind: Kind, outside: &dyn Outside) -> Vec<(&'static ProtocolRule, Score)> {
+    pub fn scores(&self, kind: Kind, outside: &dyn PageEnvironment) -> Vec<(&'static ProtocolRule, Score)> {
         let score = |key: String| {
             let stored = Score::load(&key, outside).unwrap_or_default();
             self.unsaved.iter().filter(|answer| answer.key == key).fold(stored, Score::with)
@@ -121,7 +128,7 @@ impl Progress {
 
     /// The number of correct answers and of all answers.
     #[must_use]
-    pub fn totals(&self, kind: Kind, outside: &dyn Outside) -> (u64, u64) {
+    pub fn totals(&self, kind: Kind, outside: &dyn PageEnvironment) -> (u64, u64) {
         self.scores(kind, outside).iter().fold((0, 0), |(correct, all), (_, score)| {
             (correct + u64::from(score.correct), all + u64::from(score.correct) + u64::from(score.missed))
         })
@@ -130,8 +137,8 @@ impl Progress {
     /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if
     /// that applies and has more reviews.
     #[must_use]
-    pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn Outside) -> u64 {
-        let (scores, mut draws) = (self.scores(kind, outside), Draws::new(entropy, u8::MAX));
+    pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn PageEnvironment) -> u64 {
+        let (scores, mut draws) = (self.scores(kind, outside), RandomStream::new(entropy, u8::MAX));
         if kind == Kind::Node {
             return draws.below(SEEDS).into();
         }

@@ -1,6 +1,6 @@
 //! Replays a demonstration of an answer with the whole cluster in view, one change at a time.
 
-use crate::app::stage::playback::model::player::{Time, TimeMsg};
+use crate::app::stage::playback::model::player::{PlaybackState, TimeMsg};
 use crate::practice::Problem;
 use crate::scenario::Run;
 use crate::session::Session;
@@ -52,7 +52,7 @@ impl Replay {
             ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
         };
         let mut session = self.session(problem);
-        Time::default().update(step, &mut session);
+        PlaybackState::default().update(step, &mut session);
         self.position = session.position().clamp(start, end);
         self.is_playing = keeps_playing && self.position < end;
     }

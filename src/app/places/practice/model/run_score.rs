@@ -1,7 +1,7 @@
 //! The stored result of *Play a node*, which is a step of the path.
 
 use super::attempt::Attempt;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use serde::{Deserialize, Serialize};
 
 const KEY: &str = "played-node.1";
@@ -14,7 +14,7 @@ pub struct RunScore {
 
 impl RunScore {
     /// The best result of a finished run.
-    pub fn load(outside: &dyn Outside) -> Option<Self> {
+    pub fn load(outside: &dyn PageEnvironment) -> Option<Self> {
         serde_json::from_str(&outside.item(KEY)?).ok()
     }
 
@@ -23,7 +23,7 @@ impl RunScore {
     }
 
     /// Stores the result of an attempt, if it is finished and better than the stored one.
-    pub(super) fn record(attempt: &Attempt, outside: &mut dyn Outside) {
+    pub(super) fn record(attempt: &Attempt, outside: &mut dyn PageEnvironment) {
         let verdicts = attempt.verdicts();
         let score = Self { correct: verdicts.iter().filter(|&&is_correct| is_correct).count(), total: verdicts.len() };
         if attempt.submitted().is_some() && Self::load(outside).is_none_or(|stored| score.beats(stored)) {

@@ -4,7 +4,7 @@ use super::attempt::{AnswerMsg, Attempt};
 use super::progress::Progress;
 use super::request::Request;
 use super::run_score::RunScore;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Parameters;
 use crate::lesson::path;
 use crate::practice::{Kind, Problem};
@@ -44,7 +44,7 @@ impl Practice {
         self.attempts.last()
     }
 
-    fn choose_seed(&self, kind: Kind, entropy: u64, outside: &dyn Outside) -> u64 {
+    fn choose_seed(&self, kind: Kind, entropy: u64, outside: &dyn PageEnvironment) -> u64 {
         // An embedded page stores no progress, so the open attempts count too.
         let has_answered = || {
             self.attempts.iter().any(|it| !it.given().is_empty())
@@ -57,7 +57,7 @@ impl Practice {
     }
 
     /// Opens a problem or a worksheet, and returns the request with its seed. The error is a message for the user.
-    pub fn open(&mut self, mut request: Request, outside: &mut dyn Outside) -> Result<Request, String> {
+    pub fn open(&mut self, mut request: Request, outside: &mut dyn PageEnvironment) -> Result<Request, String> {
         let entropy = outside.random_seed();
         let seed = *request.seed.get_or_insert_with(|| self.choose_seed(request.kind, entropy, outside));
         match request.worksheet {
@@ -83,7 +83,7 @@ impl Practice {
     }
 
     /// Returns the problem or worksheet to go to.
-    pub fn update(&mut self, msg: PracticeMsg, outside: &mut dyn Outside) -> Option<Request> {
+    pub fn update(&mut self, msg: PracticeMsg, outside: &mut dyn PageEnvironment) -> Option<Request> {
         let (attempt, worksheet) = (self.attempts.last_mut(), self.worksheet.as_mut());
         match msg {
             PracticeMsg::Answer(AnswerMsg::Next) => return Some(Request::of(attempt?.problem.kind)),
@@ -109,7 +109,7 @@ impl Practice {
 }
 
 /// A reload continues a run, so that no decision counts twice.
-fn resumed(problem: Problem, outside: &dyn Outside) -> Attempt {
+fn resumed(problem: Problem, outside: &dyn PageEnvironment) -> Attempt {
     let stored = outside.tab_item(TAB_RUN).and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
     let given = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default().1;
     let mut attempt = Attempt::new(problem);

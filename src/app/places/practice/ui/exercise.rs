@@ -2,24 +2,24 @@
 
 use super::controls::controls;
 use super::feedback::feedback;
-use super::motion::is_still;
+use super::motion::prefers_reduced_motion;
 use super::steps::steps;
 use crate::app::common::ui::address;
-use crate::app::common::view::wording::{self, language, tongue};
+use crate::app::common::view::wording::{self, language, selected_language};
 use crate::app::panels::inspector::ui::event::comparison;
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::logs::LogTable;
 use crate::app::places::practice::model::prompt::{field_question, headline, situation};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::ring::Ring;
 use crate::app::stage::cluster::ui::term_colours::show_terms;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::viewpoint::ui::reveal_switch;
 use crate::label;
 use crate::practice::{Field, Kind, Question};
@@ -38,7 +38,7 @@ fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, on: &Cal
         (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();
     let on = on.clone();
     let on = Callback::from(move |effect| {
-        if let Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(row, offset)))) = effect
+        if let Effect::Look(ViewMsg::Choose(Some(Selected::EntryOn(row, offset)))) = effect
             && let Some(Some(action)) = actions.get(row.index())
         {
             on.emit(AnswerMsg::Edit(action(offset)));
@@ -135,11 +135,11 @@ pub(super) fn stage(
     show_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
     let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
-    let is_still = is_still();
+    let is_still = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
     let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
     html! {
-        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, tongue().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}>
+        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}>
             { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
                 <Ring picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} is_asking={on_select.is_some()} on_select={on_select.clone()} />

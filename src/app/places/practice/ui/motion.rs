@@ -3,6 +3,6 @@
 use crate::app::common::model::preferences::Choices;
 use crate::app::common::ui::browser::{self, Browser};
 
-pub fn is_still() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     Choices::kept(&Browser).is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
 }

@@ -1,6 +1,6 @@
 //! The row below a problem's stage: the controls of a replay, and the decisions or the candidates.
 
-use super::motion::is_still;
+use super::motion::prefers_reduced_motion;
 use crate::app::common::ui::controls::send;
 use crate::app::places::practice::model::prompt::short_name;
 use crate::app::places::practice::model::replay::{Replay, ReplayMsg};
@@ -32,7 +32,7 @@ fn Player(PlayerProps { is_playing, frames, on }: &PlayerProps) -> Html {
     // With reduced motion, nothing plays until the student asks for it.
     let starts_playing = *is_playing;
     use_effect_with((), move |()| {
-        if starts_playing && is_still() {
+        if starts_playing && prefers_reduced_motion() {
             pause.emit(ReplayMsg::Transport(TimeMsg::PlayPause));
         }
     });

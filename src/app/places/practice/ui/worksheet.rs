@@ -3,7 +3,7 @@
 use super::exhibit::statement;
 use super::feedback::solution;
 use super::links::link;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::places::practice::model::state::{PracticeMsg, Worksheet};
 use crate::app::places::practice::model::{Control, Input, Request, inputs, instructions, name, question};
 use crate::label;
@@ -22,7 +22,7 @@ fn blank(Input { label, control }: Input) -> Html {
 }
 
 fn field(label: String, text: &str, on: &Callback<String>) -> Html {
-    let oninput = on.reform(|event| typed(&event));
+    let oninput = on.reform(|event| input_value(&event));
     html! { <label class="field">{ label }<input type="text" inputmode="numeric" value={text.to_owned()} {oninput} /></label> }
 }
 

@@ -1,13 +1,13 @@
 //! The run of the first screen: a client writes, and the visitor crashes and restarts nodes.
 
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::model::actions::{Act, commands};
+use crate::app::stage::cluster::model::actions::{ClusterAction, commands};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
-use crate::app::stage::cluster::view::messages::Manner;
+use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
-use crate::app::stage::playback::model::player::Time;
+use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::story::view::scene::Retelling;
 use crate::label;
 use crate::lesson::story::{Vocabulary, leaders, values};
@@ -22,7 +22,7 @@ const STEPS_MAX: usize = 2_000;
 pub struct Demo {
     pub session: Session,
     pub scene: Scene,
-    time: Time,
+    time: PlaybackState,
     /// Whether the visitor has crashed a node, and whether a leader was among them.
     has_acted: bool,
     has_lost_leader: bool,
@@ -32,12 +32,12 @@ fn plain_scene(session: &Session) -> Scene {
     let mut scene = Retelling::new(session, Vocabulary::Roles, None).scene(scene(session));
     // The label of a confirmation would cover the stored values.
     scene.flights.retain(|it| {
-        it.manner != Manner::Answer || it.kind == Traffic::Votes as usize || client_number(it.to).is_some()
+        it.manner != MessageStyle::RESPONSE || it.kind == Traffic::Votes as usize || client_number(it.to).is_some()
     });
     scene
 }
 
-fn perform(session: &mut Session, act: Act) {
+fn perform(session: &mut Session, act: ClusterAction) {
     for command in commands(session, act) {
         session.act(command).expect("the action suits the state of its node");
     }
@@ -49,9 +49,9 @@ impl Default for Demo {
         let mut session = Session::from_run(Run::newcomer().into_new_run()).expect("a valid run");
         session.elect(ReplicaId(0));
         while session.is_anything_flying() && session.step() {}
-        perform(&mut session, Act::Write);
+        perform(&mut session, ClusterAction::Write);
         while !session.is_anything_flying() && session.step() {}
-        let mut time = Time::default();
+        let mut time = PlaybackState::default();
         time.play();
         Self { scene: plain_scene(&session), session, time, has_acted: false, has_lost_leader: false }
     }
@@ -105,7 +105,11 @@ impl Demo {
         self.skip_to(Self::is_saved);
         let sim = self.session.sim();
         self.has_lost_leader |= leaders(sim).any(|(id, _)| id == node);
-        let act = if sim.replica(node).is_some() { Act::Crash(node) } else { Act::Start { node, is_wiped: false } };
+        let act = if sim.replica(node).is_some() {
+            ClusterAction::Crash(node)
+        } else {
+            ClusterAction::Start { node, is_wiped: false }
+        };
         perform(&mut self.session, act);
         (self.scene, self.has_acted) = (plain_scene(&self.session), true);
         self.time.play();

@@ -1,7 +1,7 @@
 //! A manual election: the visitor makes a node time out, and delivers each message. The clock does not advance.
 
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::app::stage::story::view::badges::story_badges;
@@ -68,7 +68,12 @@ impl Election {
 
     /// Responses come first, so that each vote is counted before the next request arrives.
     pub fn next_message(&self) -> Option<FlightName> {
-        self.picture().scene.flights.iter().min_by_key(|flight| (flight.manner == Manner::Ask, flight.to))?.name
+        self.picture()
+            .scene
+            .flights
+            .iter()
+            .min_by_key(|flight| (flight.manner == MessageStyle::REQUEST, flight.to))?
+            .name
     }
 
     /// The leader of the latest term, and that term.
@@ -127,7 +132,7 @@ impl Election {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::practice::Draws;
+    use crate::practice::RandomStream;
     use crate::raft::RoleKind;
 
     #[test]
@@ -151,7 +156,7 @@ mod tests {
     fn the_caption_is_true_after_any_sequence_of_selections() {
         let mut kinds = std::collections::BTreeSet::new();
         for seed in 0..200 {
-            let (mut election, mut draws) = (Election::default(), Draws::new(seed, 0));
+            let (mut election, mut draws) = (Election::default(), RandomStream::new(seed, 0));
             for turn in 0..40 {
                 let arrows = election.picture().scene.flights.iter().filter_map(|it| it.name).collect::<Vec<_>>();
                 match draws.pick(arrows).filter(|_| turn > seed % 4 && draws.below(30) > 0) {

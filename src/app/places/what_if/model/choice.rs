@@ -2,9 +2,9 @@
 
 use super::catalogue::changes_by_topic;
 use crate::app::common::model::route::Parameters;
-use crate::app::panels::new_cluster::model::settings::keeps;
+use crate::app::panels::new_cluster::model::settings::protected_property;
 use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
-use crate::hunt::{Hunt, Wanted};
+use crate::hunt::{RandomSearch, SearchCriteria};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
 use crate::scenario::{InputError, Run};
 
@@ -61,7 +61,7 @@ impl Choice {
         match self.variant() {
             Some(variant) => variant.impact(),
             None if self.name == QUORUM && self.quorum.intersects(self.nodes) => Impact::Safe,
-            None if self.name == QUORUM || keeps(self.name).is_some() => Impact::Unsafe,
+            None if self.name == QUORUM || protected_property(self.name).is_some() => Impact::Unsafe,
             None => Impact::Slower,
         }
     }
@@ -88,12 +88,15 @@ impl Choice {
     }
 
     /// The search for a counterexample, and its limit in events.
-    pub fn search(self, current: Family) -> Result<(Hunt, u64), InputError> {
+    pub fn search(self, current: Family) -> Result<(RandomSearch, u64), InputError> {
         let family = self.family(current);
         let hunt = if self.name == QUORUM {
-            Hunt::new(Wanted::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
+            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
         } else {
-            Hunt::new(Wanted { family: Some(family), off: Some(self.name.to_owned()), ..Wanted::default() }, 0)
+            RandomSearch::new(
+                SearchCriteria { family: Some(family), off: Some(self.name.to_owned()), ..SearchCriteria::default() },
+                0,
+            )
         };
         let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
         Ok((hunt, if needs_search { SEARCHING_EVENTS } else { CONFIRMING_EVENTS }))

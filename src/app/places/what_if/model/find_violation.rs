@@ -1,11 +1,11 @@
 //! The state of *Find a violation*, which searches for a run that meets a condition and shrinks it.
 
-use crate::app::common::model::worker::{Catch, Job, Report, Task};
+use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::scenario::Run;
 use crate::session::Condition;
 
 /// The conditions that can be searched for. `None` means a violation of any safety property.
-pub const AIMS: [Option<Condition>; 5] = [
+pub const SEARCH_CONDITIONS: [Option<Condition>; 5] = [
     None,
     Some(Condition::Leaders(2)),
     Some(Condition::Gap { from_ms: 10_000 }),
@@ -15,8 +15,8 @@ pub const AIMS: [Option<Condition>; 5] = [
 
 /// The search options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Wish {
-    /// An index into [`AIMS`].
+pub struct SearchOptions {
+    /// An index into [`SEARCH_CONDITIONS`].
     pub aim: usize,
     /// The disabled rule.
     pub off: Option<&'static str>,
@@ -28,7 +28,7 @@ pub struct Wish {
 #[derive(Clone, Debug)]
 pub enum HuntMsg {
     /// Changes the options.
-    Wish(Wish),
+    Wish(SearchOptions),
     /// Starts searching with this seed.
     Go(u64, f64),
     /// Shrinks the current run.
@@ -57,15 +57,15 @@ pub enum Progress {
 
 /// The state of *Find a violation*.
 #[derive(Clone, Debug, Default)]
-pub struct Hunting {
-    pub wish: Wish,
+pub struct ViolationSearch {
+    pub wish: SearchOptions,
     pub progress: Progress,
     /// The smallest run found so far.
-    pub catch: Option<Catch>,
+    pub catch: Option<Counterexample>,
     since_ms: f64,
 }
 
-impl Hunting {
+impl ViolationSearch {
     /// Whether the worker is searching or shrinking.
     #[must_use]
     pub const fn is_going(&self) -> bool {
@@ -81,8 +81,8 @@ impl Hunting {
             HuntMsg::Go(seed, now_ms) => {
                 self.since_ms = now_ms;
                 self.progress = Progress::Looks { events: 0, runs: 0, a_second: 0.0 };
-                let Wish { aim, off, is_here } = self.wish;
-                let condition = AIMS.get(aim).copied().flatten();
+                let SearchOptions { aim, off, is_here } = self.wish;
+                let condition = SEARCH_CONDITIONS.get(aim).copied().flatten();
                 Job::Search { condition, off: off.map(str::to_owned), is_here, seed }
             }
             HuntMsg::Small => {

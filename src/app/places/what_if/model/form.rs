@@ -1,6 +1,6 @@
 //! The experiment form, as typed.
 
-use crate::experiment::{Design, NodeTimeout, Preset, QuorumSizes, Setting, Sweep, Swept};
+use crate::experiment::{Design, NodeTimeout, Preset, QuorumSizes, Setting, Sweep, SweptParameter};
 use crate::label;
 use crate::scenario::number::ascii_number;
 use crate::scenario::v1::ProtocolName;
@@ -30,7 +30,7 @@ pub struct Form {
     pub trials: String,
     pub seed: u32,
     pub rows: Vec<Row>,
-    pub swept: Option<Swept>,
+    pub swept: Option<SweptParameter>,
     /// The range of the sweep, and its node.
     pub sweep_texts: [String; 2],
     pub keep_messages: bool,
@@ -170,7 +170,7 @@ impl Form {
             let range = numbers(&self.sweep_texts[0], field.name(), 2);
             let [from, to] =
                 range.map_err(|error| InputError { path: "sweep".to_owned(), ..error })?.unwrap_or_default();
-            let node = if field == Swept::NodeTimeoutMs { self.swept_node() } else { 0 };
+            let node = if field == SweptParameter::NodeTimeoutMs { self.swept_node() } else { 0 };
             design.sweep = Some(Sweep::new(field, node, from, to));
         }
         for (index, row) in self.used_rows().iter().enumerate() {

@@ -3,7 +3,7 @@
 use super::choice::Choice;
 use super::form::Form;
 use crate::app::common::model::route::{Parameters, Route, Screen};
-use crate::app::common::model::worker::Catch;
+use crate::app::common::model::worker::Counterexample;
 use crate::experiment::{Design, Measure, Report, Study};
 use crate::raft::{Family, Impact};
 use crate::scenario::Run;
@@ -45,7 +45,7 @@ pub enum WhatIfMsg {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
     Nothing { events: u64, runs: u64 },
-    Counterexample(Catch),
+    Counterexample(Counterexample),
 }
 
 /// An experiment, with its base run.

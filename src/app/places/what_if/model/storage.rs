@@ -2,7 +2,7 @@
 
 use super::form::Form;
 use super::state::{Tab, WhatIf};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::experiment::{Design, SETTINGS_MAX};
 
 /// The per-tab item with the form, the last experiment, and whether *Experiment* is the selected tab.
@@ -11,7 +11,7 @@ const KEY: &str = "experiment.1";
 type Stored = (Form, Option<(Design, String)>, bool);
 
 impl WhatIf {
-    pub fn restore(outside: &dyn Outside) -> Self {
+    pub fn restore(outside: &dyn PageEnvironment) -> Self {
         let stored = outside.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
         let Some((form, last_run, is_shown)) = stored.filter(|it| (1..=SETTINGS_MAX).contains(&it.0.rows.len())) else {
             return Self::default();
@@ -20,7 +20,7 @@ impl WhatIf {
         Self { tab, form, last_run, awaits_rerun: true, ..Self::default() }
     }
 
-    pub fn save(&self, outside: &mut dyn Outside) {
+    pub fn save(&self, outside: &mut dyn PageEnvironment) {
         let stored = (&self.form, &self.last_run, self.tab == Tab::Experiment);
         outside.set_tab_item(KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }

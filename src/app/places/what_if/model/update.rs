@@ -3,7 +3,7 @@
 use super::choice::Choice;
 use super::form::Form;
 use super::state::{Activity, Finding, Source, Tab, WhatIf, WhatIfMsg};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
 use crate::app::common::model::worker::{self, Job, Task};
 use crate::app::places::what_if::view::wording::error;
@@ -27,18 +27,23 @@ fn read_design(text: &str) -> Result<Design, InputError> {
 }
 
 impl WhatIf {
-    fn send_task(&mut self, task: &Task, activity: Activity, outside: &mut dyn Outside) {
+    fn send_task(&mut self, task: &Task, activity: Activity, outside: &mut dyn PageEnvironment) {
         self.activity = activity;
         outside.hunt(&task.to_json());
     }
 
-    fn cancel_task(&mut self, outside: &mut dyn Outside) {
+    fn cancel_task(&mut self, outside: &mut dyn PageEnvironment) {
         if self.stop() {
             outside.hunt("");
         }
     }
 
-    fn run_experiment(&mut self, base: &Run, design: Design, outside: &mut dyn Outside) -> Result<(), InputError> {
+    fn run_experiment(
+        &mut self,
+        base: &Run,
+        design: Design,
+        outside: &mut dyn PageEnvironment,
+    ) -> Result<(), InputError> {
         let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
         let task = Task::new(&base, Job::Experiment(design.clone()));
         let source = Source { study: Study::of(&base, design.clone())?, base, tab: self.tab };
@@ -50,7 +55,7 @@ impl WhatIf {
         Ok(())
     }
 
-    fn choose_change(&mut self, choice: Choice, outside: &mut dyn Outside) {
+    fn choose_change(&mut self, choice: Choice, outside: &mut dyn PageEnvironment) {
         self.cancel_task(outside);
 
         (self.choice, self.guess, self.finding) = (choice, None, None);
@@ -58,7 +63,12 @@ impl WhatIf {
         self.tab = Tab::Rule;
     }
 
-    fn handle(&mut self, msg: WhatIfMsg, run: &Run, outside: &mut dyn Outside) -> Result<Option<Effect>, InputError> {
+    fn handle(
+        &mut self,
+        msg: WhatIfMsg,
+        run: &Run,
+        outside: &mut dyn PageEnvironment,
+    ) -> Result<Option<Effect>, InputError> {
         let (choice, mut cluster) = (self.choice, run.at_start(run.seed));
         match msg {
             WhatIfMsg::Show(tab) => self.tab = tab,
@@ -114,7 +124,7 @@ impl WhatIf {
         Ok(None)
     }
 
-    pub fn update(&mut self, msg: WhatIfMsg, session: &Session, outside: &mut dyn Outside) -> Option<Effect> {
+    pub fn update(&mut self, msg: WhatIfMsg, session: &Session, outside: &mut dyn PageEnvironment) -> Option<Effect> {
         let opens = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::Link(_));
         let result = self.handle(msg, &session.run(), outside);
         self.error = result.as_ref().err().map(error);
@@ -123,7 +133,7 @@ impl WhatIf {
     }
 
     /// Runs the experiment that a reload or another job has interrupted.
-    pub(crate) fn resume_experiment(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn resume_experiment(&mut self, outside: &mut dyn PageEnvironment) {
         if self.tab == Tab::Experiment
             && std::mem::take(&mut self.awaits_rerun)
             && let Some((design, link)) = self.last_run.clone()
@@ -134,7 +144,7 @@ impl WhatIf {
     }
 
     /// Without a counterexample, an experiment shows what the change costs.
-    fn compare_with_standard(&mut self, current: Family, outside: &mut dyn Outside) {
+    fn compare_with_standard(&mut self, current: Family, outside: &mut dyn PageEnvironment) {
         if !self.choice.has_comparison() {
             return;
         }
@@ -146,7 +156,7 @@ impl WhatIf {
     }
 
     /// Handles a report from the worker; `None` means that the worker crashed.
-    pub(crate) fn receive(&mut self, report: Option<worker::Report>, outside: &mut dyn Outside) {
+    pub(crate) fn receive(&mut self, report: Option<worker::Report>, outside: &mut dyn PageEnvironment) {
         use worker::Report::{NotFound, Playing, Rejected, Results, Searching, Shrinking, Shrunk};
 
         match (report, &mut self.activity) {

@@ -1,14 +1,14 @@
 //! *Experiment*: the preset and the settings to compare.
 
 use super::results::outcome;
-use crate::app::common::ui::number_field::typed;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{change, language, node};
 use crate::app::places::what_if::model::form::{FIELDS, Form, Row};
 use crate::app::places::what_if::model::state::{Activity, Tab, WhatIf, WhatIfMsg};
 use crate::app::places::what_if::view::wording;
 use crate::app::stage::run::ui::PanelContext;
-use crate::experiment::{Preset, SETTINGS_MAX, Swept, TRIALS_MAX};
+use crate::experiment::{Preset, SETTINGS_MAX, SweptParameter, TRIALS_MAX};
 use crate::label;
 use crate::raft::{Family, ProtocolSettings, REPLICAS_MAX, ReplicaId};
 use crate::scenario::v1::ProtocolName;
@@ -41,7 +41,7 @@ fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
         })
     }
     let text = |(index, name): (usize, &str)| {
-        let oninput = editing(row, on, move |row, event: InputEvent| row.texts[index] = typed(&event));
+        let oninput = editing(row, on, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
             <label>{ wording::field(name) }
                 <input type="text" autocomplete="off" value={row.texts[index].clone()} placeholder={hints.texts[index].clone()} {oninput} />
@@ -80,17 +80,17 @@ fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
     let check = |name: String, checked: bool, toggle: fn(&mut Form, Event)| {
         html! { <label class="keep"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
     };
-    let on_range = editing(form, send, |form, event: InputEvent| form.sweep_texts[0] = typed(&event));
+    let on_range = editing(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = editing(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
     let count = form.swept_nodes(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
     // A node that a smaller cluster lacks stays selected, and the error names it.
     let nodes: Rc<[String]> =
         (0..count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
     let options: Rc<[String]> =
-        [label!("search-none")].into_iter().chain(Swept::ALL.iter().map(|&it| wording::swept(it))).collect();
+        [label!("search-none")].into_iter().chain(SweptParameter::ALL.iter().map(|&it| wording::swept(it))).collect();
     let selected = form.swept.map_or(0, |it| it as usize + 1);
     let on_change =
-        editing(form, send, |form, index: usize| form.swept = index.checked_sub(1).map(|it| Swept::ALL[it]));
+        editing(form, send, |form, index: usize| form.swept = index.checked_sub(1).map(|it| SweptParameter::ALL[it]));
     html! {
         <>
             if form.preset == Preset::CurrentMoment {
@@ -99,7 +99,7 @@ fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
             }
             <div class="fields sweep">
                 <label class="field">{ label!("experiment-sweep") }<Select {options} {selected} {on_change} /></label>
-                if form.swept == Some(Swept::NodeTimeoutMs) {
+                if form.swept == Some(SweptParameter::NodeTimeoutMs) {
                     <label class="field">{ label!("experiment-sweep-node") }
                         <Select options={nodes} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
                     </label>
@@ -145,7 +145,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
     let selected = Preset::ALL.iter().position(|&it| it == form.preset).unwrap_or(0);
     let (for_preset, for_trials) = (form.clone(), form.clone());
     let on_change = send.reform(move |index: usize| WhatIfMsg::Edit(for_preset.with_preset(Preset::ALL[index])));
-    let oninput = send.reform(move |event| WhatIfMsg::Edit(Form { trials: typed(&event), ..for_trials.clone() }));
+    let oninput = send.reform(move |event| WhatIfMsg::Edit(Form { trials: input_value(&event), ..for_trials.clone() }));
     let add = edit(Box::new(|form| form.rows.push(form.rows.last().cloned().unwrap_or_default())));
     let is_busy = state.activity != Activity::Idle;
     let onsubmit = send.reform(move |event: SubmitEvent| {

@@ -1,10 +1,10 @@
 //! The *Find a violation* tab: search options, progress and result.
 
-use crate::app::common::model::worker::Catch;
+use crate::app::common::model::worker::Counterexample;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::{change, language};
 use crate::app::panels::why::ui::Causes;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Hunting, Progress, Wish};
+use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, SearchOptions, ViolationSearch};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -28,7 +28,7 @@ fn choice(label: String, all: &[String], now: usize, is_off: bool, on: &Callback
 }
 
 /// The run that was found, and the chain of events that produces its result.
-pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
+pub fn found(catch: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
     let open = {
         let run = catch.run.clone();
         on_open.reform(move |_: MouseEvent| run.clone())
@@ -46,7 +46,7 @@ pub fn found(catch: &Catch, is_done: bool, on_open: &Callback<String>) -> Html {
 }
 
 pub fn panel(
-    state: &Hunting,
+    state: &ViolationSearch,
     &PanelContext { session, send, .. }: &PanelContext<'_>,
     on_hunt: Callback<HuntMsg>,
 ) -> Html {
@@ -67,12 +67,12 @@ pub fn panel(
         std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| change(rule))).collect();
     let off = wish.off.and_then(|off| rules.iter().position(|rule| *rule == off)).map_or(0, |place| place + 1);
     let wishes = on_hunt.reform(HuntMsg::Wish);
-    let on_aim = wishes.reform(move |aim| Wish { aim, ..wish });
-    let on_off = wishes.reform(move |place: usize| Wish {
+    let on_aim = wishes.reform(move |aim| SearchOptions { aim, ..wish });
+    let on_off = wishes.reform(move |place: usize| SearchOptions {
         off: place.checked_sub(1).and_then(|place| rules.get(place).copied()),
         ..wish
     });
-    let on_place = wishes.reform(move |place| Wish { is_here: place == 1, ..wish });
+    let on_place = wishes.reform(move |place| SearchOptions { is_here: place == 1, ..wish });
     let press =
         on_hunt.reform(
             move |_: MouseEvent| {

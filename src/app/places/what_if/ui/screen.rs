@@ -2,7 +2,7 @@
 
 use super::{experiment, find_violation, prediction};
 use crate::app::common::ui::controls::switch;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Hunting};
+use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};
 use crate::app::places::what_if::model::state::{Tab, WhatIf, WhatIfMsg};
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 pub fn screen(
     state: &WhatIf,
-    search: &Hunting,
+    search: &ViolationSearch,
     context: &PanelContext<'_>,
     send: &Callback<WhatIfMsg>,
     on_search: Callback<HuntMsg>,

@@ -2,7 +2,7 @@
 
 use super::wording;
 use crate::app::common::view::wording::language;
-use crate::experiment::{Distribution, Ending, Measure, Report, Setting, Stretch, Summary, Trial};
+use crate::experiment::{Distribution, Ending, Measure, Report, Setting, Summary, SweepInterval, Trial};
 use crate::label;
 use crate::raft::ReplicaId;
 
@@ -66,7 +66,7 @@ fn elections(trials: &[Trial], names: &[String]) -> Vec<String> {
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
-fn stretch(Stretch { from, to, ending, .. }: Stretch, names: &[String]) -> String {
+fn stretch(SweepInterval { from, to, ending, .. }: SweepInterval, names: &[String]) -> String {
     let range = if from == to { from.to_string() } else { format!("{from}–{to}") };
     let Some(ending) = ending else { return label!("result-stretch-mixed", range = range) };
     match ending {

@@ -1,7 +1,7 @@
 //! The names of presets, measures and settings, and the text of numbers and errors.
 
 use crate::app::common::view::wording::{self, language};
-use crate::experiment::{Measure, Preset, Published, Setting, Share, Swept};
+use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
 use crate::label;
 use crate::scenario::v1::ProtocolName;
 use crate::scenario::{InputError, Run};
@@ -30,7 +30,7 @@ pub fn field(name: &str) -> String {
     computed("experiment-field-", name)
 }
 
-pub fn swept(field: Swept) -> String {
+pub fn swept(field: SweptParameter) -> String {
     computed("swept-", field.name())
 }
 
@@ -55,12 +55,12 @@ pub fn share(share: Share) -> String {
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
-pub fn published(value: Published) -> String {
+pub fn published(value: PublishedResult) -> String {
     let message = match value {
-        Published::Over(_) => "published-over",
-        Published::Median(_) => "published-median",
-        Published::Mean(_) => "published-mean",
-        Published::Worst(_) => "published-worst",
+        PublishedResult::Over(_) => "published-over",
+        PublishedResult::Median(_) => "published-median",
+        PublishedResult::Mean(_) => "published-mean",
+        PublishedResult::Worst(_) => "published-worst",
         _ => unreachable!("the published value has no sentence"),
     };
     label!(message, ms = value.ms())

@@ -2,7 +2,7 @@
 
 use super::history::Cause;
 use super::{App, Download, PracticePage};
-use crate::app::common::model::environment::{Outside, Units};
+use crate::app::common::model::environment::{PageEnvironment, Units};
 use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, WHY};
 use crate::app::panels::documents::model::state::Kind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
@@ -13,11 +13,11 @@ use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::lesson::Guess;
+use crate::lesson::StudentResponse;
 use crate::lesson::walkthrough::Step;
 use crate::practice::Kind;
 use crate::text::{Failure, Notice};
@@ -115,7 +115,7 @@ impl App {
             // The entry below the editor's still has the link with which the table arrived.
             route.fragment.clear();
         }
-        self.page.keep(&mut self.outside);
+        self.page.save_run(&mut self.outside);
         self.navigate(NavigationMsg::Show(None));
         let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
         match &route.subject {
@@ -193,7 +193,7 @@ impl App {
         self.outside.route = self.outside.route.to(Subject::Lesson(link.clone()));
         self.send(match unit.zip(link.start()) {
             Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
-            None => Effect::Lesson(SchoolMsg::Missing).into(),
+            None => Effect::Lesson(LessonMsg::Missing).into(),
         });
         match self.outside.route.other.take("play") {
             Some(choice) => self.play_choice(&choice),
@@ -207,9 +207,11 @@ impl App {
     fn play_choice(&mut self, choice: &str) {
         let count = self.page.school.course().map_or(0, |course| course.words().choices.len());
         let number = choice.parse::<usize>().ok().filter(|number| (1..=count).contains(number));
-        let guess = number.map(|number| Guess::Choice(number - 1)).or((choice == "answer").then_some(Guess::ShowMe));
+        let guess = number
+            .map(|number| StudentResponse::Choice(number - 1))
+            .or((choice == "answer").then_some(StudentResponse::ShowMe));
         if let Some(guess) = guess {
-            self.send(Effect::Lesson(SchoolMsg::Guess(guess)));
+            self.send(Effect::Lesson(LessonMsg::Guess(guess)));
         }
         self.page.control().play_to_figure();
         self.page.settle(&mut self.outside);
@@ -272,7 +274,7 @@ impl App {
         } else if self.page.look.overlay() == Overlay::Walkthrough {
             self.send(Effect::rejection(crate::label!("author-no-lessons")));
         } else if self.places.practice_page.is_none() && self.awaited_key.is_none() {
-            self.send(Effect::Lesson(SchoolMsg::Missing));
+            self.send(Effect::Lesson(LessonMsg::Missing));
         }
     }
 

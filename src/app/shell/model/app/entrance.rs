@@ -4,7 +4,7 @@
 //! `www/early.js` makes the first of these decisions again, before the first paint.
 
 use super::App;
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::route::{Parameters, Route, Screen, Subject};
 use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::places::Place;
@@ -43,7 +43,7 @@ impl App {
             return;
         }
         let query = match self.page.school.lesson() {
-            Some(course) if course.is_read() => None,
+            Some(course) if course.has_only_challenges_left() => None,
             Some(course) if course.place().0 > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
             None if self.page.place() == Place::Sandbox => {
                 self.outside.set_tab_item(TAB_SANDBOX, "shown");

@@ -1,7 +1,7 @@
 //! Derives the route, and the links for others, from the state.
 
 use super::{App, PracticePage};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
 use crate::app::stage::run::model::ending::Ending;
 

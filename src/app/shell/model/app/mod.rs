@@ -1,7 +1,7 @@
 //! The whole page without a browser: the simulator, *Practice*, and the route that says which of them shows what.
 //!
 //! The model changes only through [`App::update`]; the run of the first screen is not part of it. The model has no
-//! clock, storage or URL: time arrives as a message, storage is behind [`Outside`], and changes of the history are
+//! clock, storage or URL: time arrives as a message, storage is behind [`PageEnvironment`], and changes of the history are
 //! returned as data. Native tests therefore drive whole visits, with Back and reloads (`tests/tab.rs`).
 //!
 //! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
@@ -23,7 +23,7 @@ use super::message::PageMsg;
 use super::page::Page;
 use super::places::Place;
 use super::shortcuts::{Key, Shortcut};
-use crate::app::common::model::environment::{Outside, Units};
+use crate::app::common::model::environment::{PageEnvironment, Units};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
@@ -134,7 +134,7 @@ impl App {
         entry: Entry,
         surroundings: Surroundings,
         linked_lesson: Option<Unit>,
-        browser: Box<dyn Outside>,
+        browser: Box<dyn PageEnvironment>,
     ) -> Self {
         let route = entry.restored().clone();
         let outside = Routed {

@@ -1,6 +1,6 @@
 //! Lets the simulator, whose released interface edits the URL directly, edit a [`Route`] instead.
 
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::common::model::route::{Route, Subject};
 use crate::lesson::LessonStart;
@@ -8,11 +8,11 @@ use crate::lesson::LessonStart;
 pub struct Routed {
     /// The simulator's lesson and fragment, and the visitor's parameters.
     pub route: Route,
-    pub browser: Box<dyn Outside>,
+    pub browser: Box<dyn PageEnvironment>,
 }
 
 #[warn(clippy::missing_trait_methods, reason = "a default would bypass the browser")]
-impl Outside for Routed {
+impl PageEnvironment for Routed {
     fn clear_address(&mut self) {
         self.route = self.route.to(Subject::Sandbox);
     }

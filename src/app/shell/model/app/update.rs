@@ -10,33 +10,33 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::model::shortcuts::{adjacent_lesson, key_message, leads_to_previous_lesson};
-use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::saved_runs::model::content;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 
 impl App {
     /// `words` is the length of the current narration.
-    pub fn update(&mut self, msg: AppMsg, words: usize) -> Draws {
+    pub fn update(&mut self, msg: AppMsg, words: usize) -> Redraw {
         let has_moved = matches!(msg, AppMsg::Moved(_));
         let draws = self.update_route(msg, words);
-        self.is_address_outdated |= draws != Draws::Nothing || has_moved;
+        self.is_address_outdated |= draws != Redraw::Nothing || has_moved;
         match self.awaited_key.take_if(|_| self.places.download != Download::Wanted) {
             Some(key) if self.places.download == Download::Complete => {
                 self.update(AppMsg::Key(key), words);
-                Draws::All
+                Redraw::All
             }
             _ => draws,
         }
     }
 
-    fn update_route(&mut self, msg: AppMsg, words: usize) -> Draws {
+    fn update_route(&mut self, msg: AppMsg, words: usize) -> Redraw {
         // Playback does not change the route.
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.awaited) {
             return self.page.handle(PageMsg::Tick(elapsed_ms), words, &mut self.outside);
         }
         let (from, address, selection) = (self.route(), self.outside.route.clone(), self.page.protocol.selected());
         let (was_arriving, overlay) = (self.awaited.is_some(), self.page.look.overlay());
-        let Some(mut cause) = self.dispatch(msg, &from, words) else { return Draws::Nothing };
+        let Some(mut cause) = self.dispatch(msg, &from, words) else { return Redraw::Nothing };
         if self.places.download == Download::Complete {
             self.continue_walkthrough();
         }
@@ -56,7 +56,7 @@ impl App {
         if from != to || overlay != self.page.look.overlay() || self.awaits_lesson() {
             self.request_lessons();
         }
-        Draws::All
+        Redraw::All
     }
 
     /// `None` if nothing on screen has changed.
@@ -141,7 +141,7 @@ impl App {
                 _ => {}
             }
         }
-        (self.page.handle(msg, words, &mut self.outside) == Draws::All).then_some(cause)
+        (self.page.handle(msg, words, &mut self.outside) == Redraw::All).then_some(cause)
     }
 
     fn change_language(&mut self, code: &str) {

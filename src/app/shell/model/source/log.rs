@@ -3,7 +3,7 @@
 use super::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
-use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::view::replay;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
@@ -13,7 +13,7 @@ use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::view::content::Timeline;
 
 pub struct LogSource<'a> {
-    pub log: &'a Traced,
+    pub log: &'a ImportedLogs,
     /// The user's choice of view. It has no session.
     pub run: RunContext<'a>,
 }

@@ -10,7 +10,7 @@ use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::controls::{Controls, Playback};
 use crate::app::stage::run::model::panes::Pane;
@@ -19,7 +19,7 @@ use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::app::stage::viewpoint::model::NodeView;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::app::stage::viewpoint::view::text::own_narration;
-use crate::app::stage::viewpoint::view::timeline::{own_events, own_reigns};
+use crate::app::stage::viewpoint::view::timeline::{own_events, own_leadership};
 use crate::session::Session;
 use std::rc::Rc;
 
@@ -70,7 +70,7 @@ impl Source for NodeSource<'_> {
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
         let Some(view) = self.compared else { return self.cluster.compared_table(width_rem) };
         let session = self.cluster.run.beside?.session();
-        Some(known_table(session, view.seen.node, Room { width_rem, is_large: false }, false))
+        Some(known_table(session, view.seen.node, LogSpace { width_rem, is_large: false }, false))
     }
 
     fn narration(&self) -> Option<Narration> {
@@ -82,7 +82,7 @@ impl Source for NodeSource<'_> {
     }
 
     fn timeline(&self) -> Option<Timeline> {
-        Some(Timeline { reigns: Rc::new(own_reigns(self.session, self.view.seen.node)), ..Timeline::default() })
+        Some(Timeline { reigns: Rc::new(own_leadership(self.session, self.view.seen.node)), ..Timeline::default() })
     }
 
     fn events(&self) -> Option<Vec<TimelineEvent>> {

@@ -21,13 +21,13 @@ use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, Playback};
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
-use crate::app::stage::timeline::view::reigns::{other_branches, reigns};
+use crate::app::stage::timeline::view::reigns::{leadership_timeline, other_branches};
 use crate::app::stage::toolbar::model::{Tools, buttons};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
@@ -58,7 +58,7 @@ impl Source for RunSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
         match side {
             Side::Main => self.main_scene(),
-            Side::Compared => self.run.beside.map(Beside::cluster_scene),
+            Side::Compared => self.run.beside.map(ComparedRun::cluster_scene),
         }
     }
 
@@ -138,8 +138,8 @@ impl Source for RunSource<'_> {
     fn timeline(&self) -> Option<Timeline> {
         let session = self.run.session?;
         let reigns = match self.run.school.course() {
-            Some(_) => reigns(session).until_now(session.playhead_us(), session.next_due_us()),
-            None => reigns(session),
+            Some(_) => leadership_timeline(session).until_now(session.playhead_us(), session.next_due_us()),
+            None => leadership_timeline(session),
         };
         Some(Timeline { reigns: Rc::new(reigns), branches: other_branches(session), ..Timeline::default() })
     }
@@ -176,7 +176,7 @@ impl Source for RunSource<'_> {
     }
 
     fn playback(&self) -> Playback {
-        let (is_held, is_going) = (self.run.holds_time(), self.run.time.is_going());
+        let (is_held, is_going) = (self.run.suspends_playback(), self.run.time.is_going());
         Playback {
             is_playing: is_going && !is_held,
             is_primary: !is_going && !is_held && !self.run.has_primary_action(),

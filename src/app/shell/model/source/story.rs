@@ -12,7 +12,7 @@ use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::node_table::view::columns::Room;
+use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, Playback};
@@ -45,7 +45,7 @@ impl StorySource<'_> {
         self.place.clip.vocabulary
     }
 
-    fn table(&self, room: Room) -> NodeTable {
+    fn table(&self, room: LogSpace) -> NodeTable {
         let last = if self.run.is_moving { None } else { Transition::last(self.session) };
         let before = last.as_ref().map(|last| &last.before);
         only_logs(run_table(self.run, self.session, before, room, false), self.session.sim())

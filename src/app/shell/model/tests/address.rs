@@ -2,7 +2,7 @@
 
 use super::lessons::UNITS;
 use super::tab::{BrowserTab, PLACES, Random, STORY, Storage, run_link};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::share::model::targets::{TARGET_FIELD, Target};
 use crate::app::shell::model::app::address::ADDRESS_MAX;
@@ -10,14 +10,14 @@ use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
 use crate::lesson::walkthrough::Walkthrough;
-use crate::lesson::{Guess, Stage};
+use crate::lesson::{Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use crate::seeds::seeds;
 
@@ -59,8 +59,8 @@ fn act_at_random(tab: &mut BrowserTab, random: &mut Random, links: &[String]) {
         4 => tab.send(PAGE_DOWN),
         5 => tab.send(Effect::SkipBeats),
         6 => tab.crash(node.0 + 1),
-        7 => tab.send(Effect::Look(LookMsg::Choose(Some(Chosen::Node(node))))),
-        8 => tab.send(Effect::Look(LookMsg::Closer)),
+        7 => tab.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(node))))),
+        8 => tab.send(Effect::Look(ViewMsg::Closer)),
         9 => tab.send(Effect::Show(Overlay::STATE_EDITOR)),
         _ => tab.send(Effect::Time(TimeMsg::PlayPause)),
     }
@@ -107,7 +107,7 @@ fn a_link_from_a_lesson_reopens_its_question_also_for_a_student_who_has_answered
     let mut sender = BrowserTab::open("?lesson=two-leaders&chapter=2");
     sender.send(Effect::SkipBeats);
     let (link, question) = (sender.shared(), sender.moment());
-    sender.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+    sender.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert_eq!((sender.shared(), sender.address()), (link.clone(), link.as_str()));
     for recipient in [BrowserTab::open(&link), sender.beside(&link)] {
         let school = &recipient.page().school;

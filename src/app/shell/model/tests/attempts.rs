@@ -10,9 +10,9 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::chapter::model::card::card;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Asks;
+use crate::app::stage::run::model::look::QuestionDraft;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 
@@ -130,7 +130,7 @@ fn retrying_discards_the_stored_attempt() {
 
 #[test]
 fn a_goal_keeps_its_note_and_its_attempt() {
-    let note = Asks { text: "Use at most three crashes".into(), ..Asks::default() };
+    let note = QuestionDraft { text: "Use at most three crashes".into(), ..QuestionDraft::default() };
     let [link, _] = links(BrowserTab::sandbox().page().session().unwrap(), "?goal=no-majority", &note);
     let mut tab = BrowserTab::open(&link);
     tab.crash(1);
@@ -154,7 +154,7 @@ fn a_goal_keeps_its_note_and_its_attempt() {
         assert_eq!((tab.url(), &tab.moment()), (link.as_str(), &attempt));
     }
     // *Explore* makes it the user's own run.
-    tab.send(Effect::Lesson(SchoolMsg::Next));
+    tab.send(Effect::Lesson(LessonMsg::Next));
     tab.reload();
     assert_eq!((tab.url(), tab.moment()), ("", attempt));
 }

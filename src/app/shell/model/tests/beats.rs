@@ -9,18 +9,18 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
 use crate::app::stage::chapter::model::card::card as chapter_card;
 use crate::app::stage::chapter::model::content::{BeatText, Card};
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::node_table::view::columns::{Room, State};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::node_table::view::columns::{LogSpace, State};
 use crate::app::stage::node_table::view::table::{Mark, NodeTable};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::lesson::story::Activity;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Guess, LessonStart, Stage};
+use crate::lesson::{LessonStart, Stage, StudentResponse};
 
-const NO: Effect = Effect::Lesson(SchoolMsg::Guess(Guess::Choice(1)));
+const NO: Effect = Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(1)));
 
 impl Visit {
     fn at_question(lesson: &str, chapter: usize) -> Self {
@@ -43,7 +43,7 @@ impl Visit {
             self.page.context(),
             self.page.session().unwrap(),
             None,
-            Room { width_rem: 32.0, is_large: true },
+            LogSpace { width_rem: 32.0, is_large: true },
             false,
         )
     }
@@ -88,7 +88,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
     assert_eq!((visit.framed(), visit.card().verdict), (vec![(2, 3), (5, 2)], None));
     assert_eq!(visit.card().beat.unwrap().marked, "the last entries");
     visit.send(Effect::SkipBeats);
-    assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(1)));
+    assert_eq!(visit.stage(), Stage::Shown(StudentResponse::Choice(1)));
 
     for (chapter, index) in [(0, 4), (1, 2)] {
         let mut visit = Visit::at_question("log-repair", chapter);
@@ -155,7 +155,7 @@ fn the_answer_waits_while_a_class_votes() {
     visit.play(PageMsg::BeginLesson(Box::new(unit("old-entry").clone()), start));
     visit.play(NO);
     assert!(visit.card().question.is_some() && visit.page.callout.is_none());
-    visit.play(Effect::Lesson(SchoolMsg::Next));
+    visit.play(Effect::Lesson(LessonMsg::Next));
     assert!(visit.quotation().contains("No vote for node 5"));
 }
 
@@ -188,11 +188,11 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let table = visit.table();
     assert!(table.cells().all(|cell| matches!(cell.slot.state, State::Withheld | State::Empty)));
     assert!(table.rows.iter().all(|row| row.trailing == table.rows[0].trailing));
-    visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+    visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert!(visit.table().cells().any(|cell| cell.slot.state == State::Committed));
 
     let mut visit = Visit::at_question("no-answer", 0);
-    visit.send(Effect::Look(LookMsg::Choose(Some(Chosen::EntryOn(node(1), 0)))));
+    visit.send(Effect::Look(ViewMsg::Choose(Some(Selected::EntryOn(node(1), 0)))));
     assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
 }
 
@@ -213,8 +213,8 @@ fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
     visit.click(true);
     visit.send(Effect::Time(TimeMsg::PlayPause));
     assert_eq!(visit.beat(), Some(1));
-    visit.send(Effect::Lesson(SchoolMsg::Leave));
-    visit.play(Effect::Lesson(SchoolMsg::Resume));
+    visit.send(Effect::Lesson(LessonMsg::Leave));
+    visit.play(Effect::Lesson(LessonMsg::Resume));
     assert!(visit.beat() == Some(0) && visit.quotation().contains("No vote for node 5"));
 }
 
@@ -233,10 +233,10 @@ fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&Brows
         let awaited = tab.page().school.unfinished_passage().filter(|passage| position < passage.beat().position);
         let Some(passage) = awaited else {
             let msg = match course.story().map(|place| &place.chapter.activity) {
-                Some(Activity::Repair { trials, .. }) if course.has_question() => {
-                    SchoolMsg::Guess(Guess::Choice(trials.iter().position(|trial| trial.flaw.is_none()).unwrap()))
-                }
-                _ => SchoolMsg::Next,
+                Some(Activity::Repair { trials, .. }) if course.has_question() => LessonMsg::Guess(
+                    StudentResponse::Choice(trials.iter().position(|trial| trial.flaw.is_none()).unwrap()),
+                ),
+                _ => LessonMsg::Next,
             };
             tab.send(Effect::Lesson(msg));
             continue;
@@ -250,7 +250,7 @@ fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&Brows
         tab.send(if tab.page().time.is_going() {
             PageMsg::Tick(250.0)
         } else {
-            Effect::Lesson(SchoolMsg::Next).into()
+            Effect::Lesson(LessonMsg::Next).into()
         });
     }
     frames_ahead

@@ -4,10 +4,10 @@ use super::Visit;
 use super::lessons::{isolate, node, restart, time_out, unit};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::narration::model::is_line_replaced;
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Viewpoint;
 use crate::decision::Outcome;
@@ -53,10 +53,10 @@ fn playback_pauses_for_a_win_and_a_commit_but_not_for_routine_events() {
         assert!(callouts.iter().any(|&(outcome, _)| outcome == Outcome::Win) && callouts.len() <= 3, "{callouts:?}");
         assert!(callouts.iter().all(|&(_, shown_ms)| shown_ms >= 2_500), "{callouts:?}");
         assert_eq!(visit.watch_callouts(20), []);
-        visit.send(Effect::Act(Act::Write));
+        visit.send(Effect::Act(ClusterAction::Write));
         assert!(matches!(visit.watch_callouts(30)[..], [(Outcome::Commit, 4_000..)]));
         visit.send(Effect::Time(TimeMsg::Pace(Pace::Fast)));
-        visit.send(Effect::Act(Act::Write));
+        visit.send(Effect::Act(ClusterAction::Write));
         assert_eq!(visit.watch_callouts(1), []);
     }
 }
@@ -112,7 +112,7 @@ fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
         actions.into_iter().for_each(|action| visit.play(action));
         assert!(visit.quotation().starts_with(expected), "{}", visit.quotation());
         assert_eq!(visit.card().verdict, Some(Verdict::Incorrect));
-        visit.play(Effect::Branches(FuturesMsg::Undo));
+        visit.play(Effect::Branches(BranchMsg::Undo));
         assert_eq!(visit.page.context().attempt().unwrap().failure(), None);
     }
 }
@@ -138,7 +138,7 @@ fn a_refusal_that_the_goal_does_not_depend_on_is_no_obstacle() {
     visit.play(isolate(3));
     visit.play(isolate(4));
     visit.play(isolate(5));
-    visit.play(Effect::Act(Act::WriteHere(node(1))));
+    visit.play(Effect::Act(ClusterAction::WriteHere(node(1))));
     let attempt = visit.page.context().attempt().unwrap();
     assert!(attempt.failure().is_some() && attempt.obstacle().is_none());
 }

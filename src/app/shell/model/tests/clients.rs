@@ -1,7 +1,7 @@
 //! Reads and writes in the sandbox.
 
 use super::Visit;
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::raft::{Payload, ReplicaId};
@@ -12,7 +12,7 @@ impl Visit {
         self.page.session().unwrap().sim()
     }
 
-    fn use_card(&mut self, subject: Chosen, action: &str) {
+    fn use_card(&mut self, subject: Selected, action: &str) {
         let offer = self.page.context().actions_on(subject).into_iter().find(|offer| offer.text == action);
         self.send(offer.expect(action).effect);
     }
@@ -31,7 +31,7 @@ fn the_card_of_a_client_acts_on_that_client() {
     let mut visit = Visit::new("");
     visit.send(Effect::perform([Command::AddClient { options: ClientOptions::default() }; 2]));
     for action in ["Write", "Read", "Write continuously", "Stop writing"] {
-        visit.use_card(Chosen::Client(1), action);
+        visit.use_card(Selected::Client(1), action);
     }
     let clients = visit.sim().clients().iter().map(|client| (client.requests().count(), client.every_us()));
     assert_eq!(clients.collect::<Vec<_>>(), [(0, 0), (2, 0)]);
@@ -42,11 +42,11 @@ fn a_read_without_a_majority_is_reported_to_block_its_client() {
     let mut visit = Visit::new("");
     let (leader, _) = visit.step_until(Sim::leader);
     for follower in (0..5).map(ReplicaId).filter(|&id| id != leader).take(3) {
-        visit.use_card(Chosen::Node(follower), "Crash");
+        visit.use_card(Selected::Node(follower), "Crash");
     }
-    visit.send(Effect::Act(Act::Read));
+    visit.send(Effect::Act(ClusterAction::Read));
     assert_eq!(visit.page.source().events().unwrap().pop().unwrap().name, "read");
-    visit.send(Effect::Act(Act::Write));
+    visit.send(Effect::Act(ClusterAction::Write));
     let narration = visit.page.narration().unwrap();
     assert!(narration.headline.plain(&[]).ends_with("The read also needs a majority, and blocks its client."));
     assert!(narration.full.plain(&[]).contains("queues the request"), "{narration:?}");
@@ -57,12 +57,12 @@ fn the_tutorials_stranded_entry_is_overwritten() {
     let mut visit = Visit::new("");
     let (old, _) = visit.step_until(Sim::leader);
     for action in ["Isolate", "Write here", "Crash"] {
-        visit.use_card(Chosen::Node(old), action);
+        visit.use_card(Selected::Node(old), action);
     }
-    visit.send(Effect::Act(Act::Mend));
+    visit.send(Effect::Act(ClusterAction::HEAL));
     let (new, _) = visit.step_until(Sim::leader);
-    visit.use_card(Chosen::Node(new), "Write here");
-    visit.use_card(Chosen::Node(old), "Restart");
+    visit.use_card(Selected::Node(new), "Write here");
+    visit.use_card(Selected::Node(old), "Restart");
     let first = |sim: &Sim| Some(sim.log(old)?.get(0)?.payload);
     assert_eq!(first(visit.sim()), Some(Payload::Set { key: 0, value: 1 }));
     visit.step_until(|sim| first(sim).filter(|&payload| payload == Payload::Set { key: 0, value: 2 }));

@@ -3,11 +3,11 @@
 use super::Visit;
 use super::lessons::{UNITS, isolate, node, restart, time_out};
 use crate::app::shell::model::page::Page;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::lesson::Guess;
+use crate::lesson::StudentResponse;
 
 fn reload(visit: &mut Visit, name: &str, chapter: usize) {
     visit.page = Page::new("", &mut visit.browser);
@@ -15,7 +15,7 @@ fn reload(visit: &mut Visit, name: &str, chapter: usize) {
 }
 
 const fn answer(choice: usize) -> Effect {
-    Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice)))
+    Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice)))
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
     visit.begin("write-done", 1, 0);
     visit.answer(answer(2));
     let moment = visit.page.session().unwrap().position();
-    visit.play(Effect::Lesson(SchoolMsg::Next));
+    visit.play(Effect::Lesson(LessonMsg::Next));
     reload(&mut visit, "write-done", 0);
     let question = visit.card().question.unwrap();
     assert!(question.starts_with("Why"));
@@ -34,9 +34,9 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
     reload(&mut visit, "write-done", 0);
     assert_eq!(visit.card().mistake.unwrap(), "The messages to them could still be lost.");
     assert_eq!(visit.record().missed(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
-    (0..2).for_each(|_| visit.play(Effect::Lesson(SchoolMsg::Back)));
+    (0..2).for_each(|_| visit.play(Effect::Lesson(LessonMsg::Back)));
     assert!(visit.card().question.unwrap().starts_with("How many"));
-    assert_eq!(visit.page.school.course().unwrap().given(), Some(Guess::Choice(2)));
+    assert_eq!(visit.page.school.course().unwrap().given_answer(), Some(StudentResponse::Choice(2)));
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn authored_answers_are_marked() {
             visit.send(Effect::SkipBeats);
             assert_eq!(
                 visit.page.school.course().unwrap().outcome(),
-                (Some(Guess::Choice(correct)), choice == correct)
+                (Some(StudentResponse::Choice(correct)), choice == correct)
             );
         }
     }
@@ -59,7 +59,7 @@ fn authored_answers_are_marked() {
 fn no_way_leads_back_to_a_case_whose_solution_was_shown() {
     let ways: [fn(&mut Visit); 4] = [
         |visit| visit.play(Effect::Challenge(ChallengeMsg::Retry)),
-        |visit| visit.play(Effect::Lesson(SchoolMsg::Back)),
+        |visit| visit.play(Effect::Lesson(LessonMsg::Back)),
         |visit| visit.begin("who-leads", 5, 6),
         |visit| {
             reload(visit, "who-leads", 5);
@@ -70,7 +70,7 @@ fn no_way_leads_back_to_a_case_whose_solution_was_shown() {
     ];
     for way in ways {
         let mut visit = Visit::at_challenge("who-leads");
-        visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+        visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
         way(&mut visit);
         assert_eq!(visit.card().question.unwrap(), "Make node 1 the leader.");
         [restart(1), restart(2), time_out(1)].into_iter().for_each(|msg| visit.play(msg));
@@ -81,9 +81,14 @@ fn no_way_leads_back_to_a_case_whose_solution_was_shown() {
 #[test]
 fn a_leader_that_forgets_its_own_vote_elects_a_second_one() {
     let mut visit = Visit::at_challenge("vote-on-disk");
-    [Effect::Act(Act::Crash(node(1))).into(), restart(1), Effect::Act(Act::Mend).into(), time_out(3)]
-        .into_iter()
-        .for_each(|msg| visit.play(msg));
+    [
+        Effect::Act(ClusterAction::Crash(node(1))).into(),
+        restart(1),
+        Effect::Act(ClusterAction::HEAL).into(),
+        time_out(3),
+    ]
+    .into_iter()
+    .for_each(|msg| visit.play(msg));
     assert!(visit.is_solved());
 }
 
@@ -103,10 +108,10 @@ fn a_direct_write_counts_as_lost_only_once_it_is_overwritten() {
         if is_isolated {
             visit.send(isolate(3));
         }
-        visit.send(Effect::Act(Act::WriteHere(node(3))));
+        visit.send(Effect::Act(ClusterAction::WriteHere(node(3))));
         wait(&mut visit);
         assert!(!visit.is_solved());
-        visit.send(Effect::Act(Act::Mend));
+        visit.send(Effect::Act(ClusterAction::HEAL));
         wait(&mut visit);
         assert_eq!(visit.is_solved(), is_isolated);
     }
@@ -117,7 +122,7 @@ fn elections_are_impossible_without_a_majority_even_if_the_old_leader_still_runs
     let mut visit = Visit::new("");
     visit.begin("who-leads", 4, 0);
     for (number, is_solved) in [(3, false), (4, true)] {
-        visit.send(Effect::Act(Act::Crash(node(number))));
+        visit.send(Effect::Act(ClusterAction::Crash(node(number))));
         assert_eq!(visit.is_solved(), is_solved);
     }
     assert!(visit.page.session().unwrap().leader().is_some());

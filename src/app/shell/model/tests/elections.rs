@@ -2,7 +2,7 @@ use super::Visit;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::app::stage::toolbar::model::contests;
@@ -105,7 +105,7 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
             assert!(steps <= TIE_STEPS_MAX, "{context}");
         }
         assert!(has_tied && session(&visit).leader().is_some_and(|(_, led)| led > term), "{context}");
-        visit.send(Effect::Branches(FuturesMsg::Undo));
+        visit.send(Effect::Branches(BranchMsg::Undo));
         assert_eq!(session(&visit).position(), start, "{context}");
     }
 }

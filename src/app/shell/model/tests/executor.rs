@@ -6,7 +6,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::run::model::panes::Pane;
 
 fn arrangement(tab: &BrowserTab) -> Arrangement {
@@ -38,7 +38,7 @@ fn advancing_the_clock_runs_no_task_and_a_link_keeps_each_moment() {
 #[test]
 fn a_lesson_shows_its_own_panel_after_the_protocol_view_was_chosen() {
     let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::Look(LookMsg::Closer));
+    tab.send(Effect::Look(ViewMsg::Closer));
     tab.follow("?lesson=event-executor");
     assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
     tab.go(Place::Sandbox);

@@ -2,7 +2,7 @@
 
 use super::tab::{BrowserTab, PLACES, Random, run_link};
 use crate::app::common::model::route::Screen;
-use crate::app::common::view::message_filter::Sieve;
+use crate::app::common::view::message_filter::EventFilter;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::new_cluster::model::settings::Draft;
 use crate::app::panels::state_editor::model::draft::EditorMsg;
@@ -19,15 +19,15 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::state::PracticeMsg;
-use crate::app::places::what_if::model::find_violation::{HuntMsg, Wish};
+use crate::app::places::what_if::model::find_violation::{HuntMsg, SearchOptions};
 use crate::app::places::what_if::model::form::Form;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
 use crate::app::shell::model::app::{App, AppMsg};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
@@ -75,12 +75,12 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::Look(LookMsg::Ask(Asks { text, ..Asks::default() })).into(),
+            |text| Effect::Look(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })).into(),
             |app| app.page().look.asks.text.clone(),
         ),
         (
-            vec![Effect::Look(LookMsg::Closer).into()],
-            |search| Effect::Look(LookMsg::Sieve(Sieve { search, ..Sieve::default() })).into(),
+            vec![Effect::Look(ViewMsg::Closer).into()],
+            |search| Effect::Look(ViewMsg::Sieve(EventFilter { search, ..EventFilter::default() })).into(),
             |app| app.page().look.sieve.search.clone(),
         ),
         (
@@ -95,7 +95,13 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Search)).into()],
-            |text| PageMsg::FindViolation(HuntMsg::Wish(Wish { aim: text.parse().unwrap(), ..Wish::default() })).into(),
+            |text| {
+                PageMsg::FindViolation(HuntMsg::Wish(SearchOptions {
+                    aim: text.parse().unwrap(),
+                    ..SearchOptions::default()
+                }))
+                .into()
+            },
             |app| format!("{:?}", (app.page().what_if.tab, app.page().hunting.wish)),
         ),
         (
@@ -135,7 +141,7 @@ fn forms() -> Vec<Case> {
             |app| app.places().assignments.collecting.values().map(|it| it.text.as_str()).collect(),
         ),
     ];
-    let details = Overlay::Details(Chosen::Node(crate::raft::ReplicaId(0)));
+    let details = Overlay::Details(Selected::Node(crate::raft::ReplicaId(0)));
     let panels =
         [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Share, details].map(|it| vec![show(it)]);
     for open in

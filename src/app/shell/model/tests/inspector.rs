@@ -5,10 +5,10 @@ use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::When;
 use crate::app::panels::share::model::links::links;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Asks, LookMsg};
+use crate::app::stage::run::model::look::{QuestionDraft, ViewMsg};
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Family, ReplicaId};
@@ -84,7 +84,7 @@ fn a_second_request_is_decided_by_the_vote_before_and_after_its_delivery() {
 fn a_stale_log_decides_although_the_term_is_higher() {
     let mut visit = two_candidates();
     visit.deliver(&[(1, 5), (5, 1)]);
-    visit.send(Effect::Act(Act::WriteHere(ReplicaId(0))));
+    visit.send(Effect::Act(ClusterAction::WriteHere(ReplicaId(0))));
     visit.force_timeout(4);
     visit.inspect(4, 1);
     assert_eq!(
@@ -137,7 +137,7 @@ fn the_primary_action_alone_completes_an_election_in_both_protocols() {
 #[test]
 fn a_timer_has_the_same_card() {
     let mut visit = Visit::new("");
-    visit.send(Effect::Look(LookMsg::Choose(Some(Chosen::Node(ReplicaId(2))))));
+    visit.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
     visit.send(visit.inspection().timer.unwrap().effect);
     assert_eq!(visit.inspection().primary.unwrap().text, "Force timeout");
     visit.enter();
@@ -147,7 +147,7 @@ fn a_timer_has_the_same_card() {
 
 #[test]
 fn a_question_leaves_the_values_and_hides_the_effect() {
-    let asks = Asks { text: "Does node 3 grant it?".into(), right: "no".into(), others: "yes".into() };
+    let asks = QuestionDraft { text: "Does node 3 grant it?".into(), right: "no".into(), others: "yes".into() };
     let [link, _] = links(two_candidates().page.session().unwrap(), "", &asks);
     let mut visit = Visit::new(link.split_once('#').unwrap().1);
     visit.inspect(2, 3);

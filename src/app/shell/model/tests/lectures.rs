@@ -11,11 +11,11 @@ use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
-use crate::lesson::{Course, Guess, Stage};
+use crate::lesson::{Course, Stage, StudentResponse};
 use crate::scenario::Run;
 use crate::session::Session;
 
@@ -174,7 +174,7 @@ fn a_goal_can_be_solved_after_a_reload_or_skipped() {
     tab.reload();
     assert_eq!(tab.slide().note.unwrap(), "No crashes");
     tab.play(Effect::Time(TimeMsg::PlayPause));
-    assert_eq!(tab.playing().stage(), Stage::Shown(Guess::Did));
+    assert_eq!(tab.playing().stage(), Stage::Shown(StudentResponse::Did));
     tab.turn(true);
     assert!(tab.playing().has_task());
     tab.turn(true);
@@ -219,11 +219,11 @@ fn a_revealed_answer_is_stated_once_with_or_without_the_prose() {
     let asking = unit("log-repair").words.chapters.iter().position(|it| it.then.starts_with("No.")).unwrap();
     let number = u16::try_from(asking + 1).unwrap();
     for step in [chapters("log-repair", number, number), own("No. It is stale."), own("Node 2 is stale.")] {
-        for guess in [Guess::ShowMe, Guess::Choice(0)] {
+        for guess in [StudentResponse::ShowMe, StudentResponse::Choice(0)] {
             let mut tab = BrowserTab::open(&format!("?projector{}", link([step.clone()])));
             tab.send(Effect::SkipBeats);
             let question = tab.slide().question;
-            tab.play(Effect::Lesson(SchoolMsg::Guess(guess)));
+            tab.play(Effect::Lesson(LessonMsg::Guess(guess)));
             tab.send(Effect::SkipBeats);
             for is_hidden in [false, true] {
                 let Card { asked, headline, text, .. } = tab.slide();

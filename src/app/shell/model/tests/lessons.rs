@@ -8,18 +8,18 @@ use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::{Card, Verdict};
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::run::model::tools::Tool::OnNode;
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::app::stage::toolbar::model::buttons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::{self, Unit};
-use crate::lesson::{Guess, LessonStart, Stage};
+use crate::lesson::{LessonStart, Stage, StudentResponse};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::sim::{Action, Command, Durations};
@@ -39,11 +39,11 @@ pub const fn node(number: u8) -> ReplicaId {
 }
 
 pub const fn restart(number: u8) -> PageMsg {
-    PageMsg::Effect(Effect::Act(Act::Start { node: node(number), is_wiped: false }))
+    PageMsg::Effect(Effect::Act(ClusterAction::Start { node: node(number), is_wiped: false }))
 }
 
 pub const fn time_out(number: u8) -> PageMsg {
-    PageMsg::Effect(Effect::Act(Act::TimeOut(node(number))))
+    PageMsg::Effect(Effect::Act(ClusterAction::TimeOut(node(number))))
 }
 
 impl Visit {
@@ -89,7 +89,7 @@ impl Visit {
     }
 
     pub(super) fn is_solved(&self) -> bool {
-        self.stage() == Stage::Shown(Guess::Did)
+        self.stage() == Stage::Shown(StudentResponse::Did)
     }
 
     fn failure(&self) -> Option<Outcome> {
@@ -130,7 +130,9 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
             last_us = plan.at_us;
             if !visit.is_solved() {
                 visit.play(match plan.command {
-                    Action::Command(Command::SetTimeout { replica, .. }) => Effect::Act(Act::TimeOut(replica)),
+                    Action::Command(Command::SetTimeout { replica, .. }) => {
+                        Effect::Act(ClusterAction::TimeOut(replica))
+                    }
                     action => Effect::Perform(vec![action]),
                 });
             }
@@ -147,22 +149,29 @@ fn the_other_solutions_that_the_hints_name_count_too() {
     let fast_disks = PageMsg::Disk(None, DiskAct::SetDurations(Durations::default()));
     for (name, messages) in [
         ("slow-disk", vec![fast_disks]),
-        ("slow-leader", vec![Effect::Act(Act::Crash(node(1))).into()]),
+        ("slow-leader", vec![Effect::Act(ClusterAction::Crash(node(1))).into()]),
         ("power-failure", vec![PageMsg::Disk(None, DiskAct::SetSyncInterval(0))]),
         ("restored-backup", vec![PageMsg::Disk(Some(node(2)), DiskAct::BackUp)]),
-        ("stale-controller", vec![Effect::Act(Act::Crash(node(1))).into()]),
+        ("stale-controller", vec![Effect::Act(ClusterAction::Crash(node(1))).into()]),
         ("log-repair", vec![Effect::Challenge(ChallengeMsg::Choose(1)).into(), time_out(1)]),
         ("who-leads", vec![restart(5), restart(4), time_out(4)]),
-        ("write-done", vec![isolate(2), isolate(3), Effect::Act(Act::Write).into()]),
+        ("write-done", vec![isolate(2), isolate(3), Effect::Act(ClusterAction::Write).into()]),
         (
             "how-many-may-fail",
             vec![
-                Effect::Act(Act::Crash(node(2))).into(),
-                Effect::Act(Act::Crash(node(3))).into(),
-                Effect::Act(Act::Write).into(),
+                Effect::Act(ClusterAction::Crash(node(2))).into(),
+                Effect::Act(ClusterAction::Crash(node(3))).into(),
+                Effect::Act(ClusterAction::Write).into(),
             ],
         ),
-        ("leader-reads", vec![time_out(3), Effect::Act(Act::WriteHere(node(3))).into(), Effect::Act(Act::Read).into()]),
+        (
+            "leader-reads",
+            vec![
+                time_out(3),
+                Effect::Act(ClusterAction::WriteHere(node(3))).into(),
+                Effect::Act(ClusterAction::Read).into(),
+            ],
+        ),
     ] {
         let mut visit = Visit::at_challenge(name);
         messages.into_iter().for_each(|msg| visit.play(msg));
@@ -171,19 +180,19 @@ fn the_other_solutions_that_the_hints_name_count_too() {
 }
 
 pub fn isolate(number: u8) -> PageMsg {
-    PageMsg::Effect(Effect::Act(Act::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false }))
+    PageMsg::Effect(Effect::Act(ClusterAction::CutOff { nodes: ReplicaSet::only(node(number)), with_client: false }))
 }
 
 #[test]
 fn a_failure_says_why_and_lasts_until_it_is_undone() {
     let mut visit = Visit::at_challenge("write-done");
-    visit.play(Effect::Act(Act::WriteHere(node(1))));
+    visit.play(Effect::Act(ClusterAction::WriteHere(node(1))));
     assert_eq!(visit.card().text.plain(&[]), "A fourth node has stored the entry.");
     // The condition of that failure no longer holds once all five nodes have the entry.
     (0..10).for_each(|_| visit.play(Effect::Time(TimeMsg::Step { is_event: true })));
     visit.play(isolate(2));
     assert_eq!((visit.failure(), visit.page.session().unwrap().sim().is_whole()), (Some(Outcome::Failed(0)), true));
-    visit.play(Effect::Branches(crate::app::stage::run::model::branch_message::FuturesMsg::Undo));
+    visit.play(Effect::Branches(crate::app::stage::run::model::branch_message::BranchMsg::Undo));
     assert_eq!(visit.failure(), None);
 
     let mut visit = Visit::at_challenge("who-leads");
@@ -206,12 +215,12 @@ fn every_wrong_setting_plays_until_it_fails() {
 #[test]
 fn only_the_allowed_actions_are_offered_and_accepted() {
     let mut visit = Visit::at_challenge("who-leads");
-    let rows = visit.page.context().actions_on(Chosen::Node(node(1)));
+    let rows = visit.page.context().actions_on(Selected::Node(node(1)));
     assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout"]);
     let toolbar = buttons(visit.page.context(), visit.page.session().unwrap().sim());
     assert_eq!(toolbar.iter().map(|it| &it.text).collect::<Vec<_>>(), ["Restart", "Force timeout"]);
     let before = visit.page.session().unwrap().digests();
-    visit.play(Effect::Act(Act::Crash(node(1))));
+    visit.play(Effect::Act(ClusterAction::Crash(node(1))));
     assert_eq!(visit.page.context().toolbar_hint().unwrap(), "This challenge does not allow that action.");
     visit.play(Effect::Schedule(Some(5_000_000)));
     visit.play(restart(4));
@@ -231,7 +240,7 @@ fn the_inspector_offers_what_a_challenge_needs_without_unfolding() {
         ("redirects-and-leases", &["Write here", "Set clock rate to 25%", "Set clock rate to 400%"]),
         ("who-leads", &["Force timeout"]),
     ] {
-        let rows = Visit::at_challenge(name).page.context().actions_on(Chosen::Node(node(1)));
+        let rows = Visit::at_challenge(name).page.context().actions_on(Selected::Node(node(1)));
         assert_eq!(rows.iter().map(|row| row.text.as_str()).collect::<Vec<_>>(), expected);
     }
     let mut visit = Visit::at_challenge("restart");
@@ -245,9 +254,9 @@ fn a_panel_hides_neither_a_refusal_nor_the_turn() {
     let mut visit = Visit::at_challenge("restored-backup");
     for act in [DiskAct::FailPower, DiskAct::BackUp] {
         visit.send(Effect::ShowDisk(Some(node(2))));
-        assert!(visit.page.context().holds_time());
+        assert!(visit.page.context().suspends_playback());
         visit.play(PageMsg::Disk(Some(node(2)), act));
-        assert!(!visit.page.context().holds_time());
+        assert!(!visit.page.context().suspends_playback());
     }
     assert!(visit.is_solved());
 }
@@ -266,8 +275,8 @@ fn an_increment_is_not_described_as_an_assignment() {
     let visit = Visit::at_challenge("no-answer");
     let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
     let reason = |chosen| describe(visit.page.session().unwrap(), chosen).unwrap().reason.plain(&[]);
-    assert!(reason(Chosen::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
-    assert_eq!(reason(Chosen::Client(0)), "Client, waiting for a response to the increment");
+    assert!(reason(Selected::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
+    assert_eq!(reason(Selected::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
     let text = wording::command(visit.page.session().unwrap(), &request);
     assert_eq!(text, "Client 1 sends a request to increment the counter.");
@@ -282,9 +291,12 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
         visit.play(Effect::Challenge(ChallengeMsg::Hint));
         assert_eq!(&visit.card().text.plain(&[]), hint);
     }
-    visit.play(Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)));
+    visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
-    assert_eq!((visit.stage(), visit.record().status(unit("who-leads"))), (Stage::Shown(Guess::ShowMe), Status::Seen));
+    assert_eq!(
+        (visit.stage(), visit.record().status(unit("who-leads"))),
+        (Stage::Shown(StudentResponse::ShowMe), Status::Seen)
+    );
     assert_eq!(visit.record().next_step(), Some("log-repair"));
     visit.play(Effect::Challenge(ChallengeMsg::Retry));
     assert!(
@@ -308,7 +320,8 @@ fn an_attempt_continues_after_a_reload() {
 #[test]
 fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let mut visit = Visit::new("");
-    let answer = |visit: &mut Visit, choice| visit.answer(Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice))));
+    let answer =
+        |visit: &mut Visit, choice| visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
     let missed = |visit: &Visit| visit.record().missed(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.open_question("write-done", 1, 0);
     answer(&mut visit, 0);
@@ -321,7 +334,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     );
     assert!(result.ends_with("gets a response? /?lesson=write-done&chapter=2"), "{result}");
 
-    visit.play(Effect::Lesson(SchoolMsg::Back));
+    visit.play(Effect::Lesson(LessonMsg::Back));
     answer(&mut visit, 2);
     assert_eq!(visit.card().mistake, None);
     assert_eq!(missed(&visit), [LessonStart { chapter: 1, variant: 1, has_class: false }]);
@@ -333,13 +346,13 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
 #[test]
 fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
     for (name, chapter, chosen, guess) in [
-        ("empty-disk", 0, Chosen::Node(node(3)), Guess::Choice(1)),
-        ("two-leaders", 1, Chosen::EntryOn(node(1), 0), Guess::Choice(0)),
-        ("write-done", 2, Chosen::Node(node(2)), Guess::Node(node(2))),
+        ("empty-disk", 0, Selected::Node(node(3)), StudentResponse::Choice(1)),
+        ("two-leaders", 1, Selected::EntryOn(node(1), 0), StudentResponse::Choice(0)),
+        ("write-done", 2, Selected::Node(node(2)), StudentResponse::Node(node(2))),
     ] {
         let mut visit = Visit::new("");
         visit.open_question(name, chapter, 0);
-        visit.answer(Effect::Look(LookMsg::Choose(Some(chosen))));
+        visit.answer(Effect::Look(ViewMsg::Choose(Some(chosen))));
         assert_eq!(visit.stage(), Stage::Shown(guess), "{name}");
     }
 }
@@ -351,9 +364,9 @@ fn a_write_can_be_selected_by_a_message_that_carries_it() {
             let mut visit = Visit::new("");
             visit.open_question("two-leaders", 1, variant);
             let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
-            let message = Chosen::Message((key.from, key.to, key.number, false));
-            visit.answer(Effect::Look(LookMsg::Choose(Some(message))));
-            assert_eq!(visit.stage(), Stage::Shown(Guess::Choice(choice)));
+            let message = Selected::Message((key.from, key.to, key.number, false));
+            visit.answer(Effect::Look(ViewMsg::Choose(Some(message))));
+            assert_eq!(visit.stage(), Stage::Shown(StudentResponse::Choice(choice)));
         }
     }
 }

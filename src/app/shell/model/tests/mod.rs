@@ -33,7 +33,7 @@ use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::what_if::model::form::Form;
 use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
-use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::ReplicaId;
@@ -50,7 +50,7 @@ impl Visit {
         Self { page: Page::new(fragment, &mut browser), browser }
     }
 
-    pub fn send(&mut self, msg: impl Into<PageMsg>) -> Draws {
+    pub fn send(&mut self, msg: impl Into<PageMsg>) -> Redraw {
         self.page.handle(msg.into(), 0, &mut self.browser)
     }
 
@@ -83,7 +83,7 @@ fn no_message_changes_the_run_behind_an_imported_log() {
         PageMsg::HistoryKey(Direction::Undo, false),
         Effect::ShowDisk(None).into(),
     ] {
-        assert_eq!(visit.send(msg.clone()), Draws::Nothing, "{msg:?}");
+        assert_eq!(visit.send(msg.clone()), Redraw::Nothing, "{msg:?}");
     }
     visit.send(PageMsg::CheckLogs(TraceMsg::Close));
     assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.overlay()), (before, Overlay::None));

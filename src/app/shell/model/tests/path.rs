@@ -3,24 +3,24 @@
 use super::Visit;
 use super::lessons::{UNITS, node, unit};
 use super::tab::BrowserTab;
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::path::NextStep;
 use crate::app::common::model::route::{Route, Screen};
 use crate::app::places::lessons::model::record::Status;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::chapter::model::outline::{LineState, outline};
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::lesson::challenge::Challenge;
-use crate::lesson::{Course, Guess, Stage, path};
+use crate::lesson::{Course, Stage, StudentResponse, path};
 use crate::scenario::Run;
 use crate::sim::{Action, Command, Groups};
 
-const NEXT: Effect = Effect::Lesson(SchoolMsg::Next);
+const NEXT: Effect = Effect::Lesson(LessonMsg::Next);
 
 impl Visit {
     fn advance_until(&mut self, is_there: impl Fn(&Self) -> bool) {
@@ -54,14 +54,14 @@ impl Visit {
         let plans = Run::from_link(&challenge.runs[0]).unwrap().unwrap().plans;
         for &index in &challenge.solution {
             self.play(match plans[index].command {
-                Action::Command(Command::SetTimeout { replica, .. }) => Effect::Act(Act::TimeOut(replica)),
+                Action::Command(Command::SetTimeout { replica, .. }) => Effect::Act(ClusterAction::TimeOut(replica)),
                 action => Effect::Perform(vec![action]),
             });
         }
     }
 
     fn select(&mut self, numbers: &[u8]) {
-        numbers.iter().for_each(|&number| self.play(Effect::Look(LookMsg::Choose(Some(Chosen::Node(node(number)))))));
+        numbers.iter().for_each(|&number| self.play(Effect::Look(ViewMsg::Choose(Some(Selected::Node(node(number)))))));
     }
 
     fn bands(&self) -> Vec<String> {
@@ -140,7 +140,7 @@ fn the_voters_meet_the_holders_that_the_student_chose() {
     visit.select(&[4, 2]);
     assert!(visit.quotation().starts_with("Node 2: “No vote for node 3."));
     visit.play(NEXT);
-    assert_eq!((visit.stage(), visit.bands().len()), (Stage::Shown(Guess::ShowMe), 2));
+    assert_eq!((visit.stage(), visit.bands().len()), (Stage::Shown(StudentResponse::ShowMe), 2));
 }
 
 #[test]
@@ -249,8 +249,8 @@ fn a_step_during_an_open_question_shows_the_answer() {
             visit.send(Effect::SkipBeats);
             if visit.page.school.course().is_some_and(Course::has_question) {
                 visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
-                let given = visit.page.school.course().unwrap().given();
-                assert_eq!(given, Some(Guess::ShowMe), "{} {chapter}", unit.lesson.name);
+                let given = visit.page.school.course().unwrap().given_answer();
+                assert_eq!(given, Some(StudentResponse::ShowMe), "{} {chapter}", unit.lesson.name);
             }
         }
     }
@@ -258,14 +258,14 @@ fn a_step_during_an_open_question_shows_the_answer() {
 
 #[test]
 fn a_read_that_is_not_stale_is_explained() {
-    let read = || Effect::Act(Act::Read);
+    let read = || Effect::Act(ClusterAction::Read);
     let mut visit = Visit::new("");
     visit.begin("leader-reads", 4, 0);
     visit.play(read());
     assert!(visit.card().text.plain(&[]).ends_with("The read returned 1, which is still the latest committed value."));
 
     visit.play(Effect::Challenge(ChallengeMsg::Retry));
-    visit.play(Effect::Act(Act::TimeOut(node(2))));
+    visit.play(Effect::Act(ClusterAction::TimeOut(node(2))));
     visit.send(Effect::perform([Command::Append { replica: node(2), key: 0, value: 2, count: 1 }]));
     visit.play(read());
     let text = visit.card().text.plain(&[]);

@@ -7,9 +7,9 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::narration::model::narrate;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Asks, LookMsg, Overlay};
+use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
 use crate::raft::{Family, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::seeds;
@@ -18,7 +18,7 @@ use crate::sim::{Command, Sim};
 
 /// From version 1.5: nodes 1 and 3 have timed out, and the link asks who wins.
 const TWO_CANDIDATES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA";
-const SEE_WHAT_HAPPENS: Effect = Effect::Lesson(SchoolMsg::Answer(None));
+const SEE_WHAT_HAPPENS: Effect = Effect::Lesson(LessonMsg::Answer(None));
 
 fn position(tab: &BrowserTab) -> u64 {
     tab.page().session().unwrap().position()
@@ -30,7 +30,7 @@ fn headline(tab: &BrowserTab) -> String {
 
 fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::Look(LookMsg::Ask(Asks { text: "What happens?".into(), ..Asks::default() })));
+    tab.send(Effect::Look(ViewMsg::Ask(QuestionDraft { text: "What happens?".into(), ..QuestionDraft::default() })));
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::Walkthrough;
-use crate::lesson::{Course, Guess, Stage};
+use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
@@ -77,7 +77,7 @@ fn collected_grades(lecturer: &Value) -> Value {
 fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
     assert_eq!((tab.moment().as_str(), course(tab).has_task()), (text(&visit["moment"]), true));
     tab.play(time_out(visit["target"].as_u64().unwrap().try_into().unwrap()));
-    assert_eq!(course(tab).stage(), Stage::Shown(Guess::Did));
+    assert_eq!(course(tab).stage(), Stage::Shown(StudentResponse::Did));
 }
 
 #[test]
@@ -144,12 +144,12 @@ fn the_story_keeps_its_repair_and_continues_its_attack() {
         for mut tab in [reloaded(story), new_tab(story, "")] {
             assert_eq!((tab.moment().as_str(), course(&tab).has_task()), (text(&story["moment"]), true));
             tab.play(Effect::Bid(Bidder::Alice, ReplicaId(0)));
-            assert_eq!(course(&tab).stage(), Stage::Shown(Guess::Did));
+            assert_eq!(course(&tab).stage(), Stage::Shown(StudentResponse::Did));
         }
         let tab = reloaded(story);
         let answers: Vec<_> =
             course(&tab).questions().filter_map(|(chapter, _, guess)| Some((chapter, guess?))).collect();
-        assert_eq!(answers, [(7, Guess::Choice(0))]);
+        assert_eq!(answers, [(7, StudentResponse::Choice(0))]);
     }
 }
 
@@ -206,7 +206,7 @@ fn an_attempt_at_the_goal_of_a_lecture_continues() {
         let mut tab = reloaded(lecture);
         assert_eq!((tab.moment().as_str(), course(&tab).place().0), (text(&lecture["moment"]), 1));
         tab.play(Effect::Time(TimeMsg::PlayPause));
-        assert_eq!(course(&tab).stage(), Stage::Shown(Guess::Did));
+        assert_eq!(course(&tab).stage(), Stage::Shown(StudentResponse::Did));
     }
 }
 

@@ -5,16 +5,16 @@ use super::tab::{BrowserTab, Random, STORY};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::raft::ReplicaId;
 use crate::seeds::sample;
 
 fn select(tab: &mut BrowserTab, nodes: &[u8]) {
     for node in nodes {
-        tab.play(Effect::Look(LookMsg::Choose(Some(Chosen::Node(ReplicaId(node - 1))))));
+        tab.play(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 }
 
@@ -41,7 +41,7 @@ fn both_majorities_survive_a_reload_in_either_chapter() {
         select(&mut tab, &[node]);
         assert_survives_reload(&mut tab, &format!("holder {node}"));
     }
-    tab.play(Effect::Lesson(SchoolMsg::Next));
+    tab.play(Effect::Lesson(LessonMsg::Next));
     tab.send(Effect::SkipBeats);
     assert_survives_reload(&mut tab, "no voter");
     for node in [1, 3, 4] {
@@ -69,7 +69,7 @@ fn every_answer_and_attempt_survives_a_reload() {
                 0 if course.has_question() => {
                     tab.play(AppMsg::Key(Key::Shortcut(Shortcut::Digit(random.pick(&[0, 1])))));
                 }
-                _ => tab.play(Effect::Lesson(SchoolMsg::Next)),
+                _ => tab.play(Effect::Lesson(LessonMsg::Next)),
             }
             if tab.page().school.unfinished_passage().is_some() {
                 tab.send(Effect::SkipBeats);

@@ -1,7 +1,7 @@
 //! URLs, the history and reloads.
 
 use super::tab::{BrowserTab, PLACES, Random, run_link};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{LessonLink, Route, Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::why::model::WhyMsg;

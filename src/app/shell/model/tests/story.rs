@@ -8,21 +8,21 @@ use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::{Card, Style, Verdict};
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::story::model::card::story_card;
 use crate::app::stage::story::model::rules::invented_rules;
 use crate::lesson::story::{Activity, Chapter, Vocabulary};
-use crate::lesson::{Guess, Stage};
+use crate::lesson::{Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 
 const FRAME_MS: f64 = 100.0;
-const ALICE: Chosen = Chosen::Client(0);
-const BOB: Chosen = Chosen::Client(1);
+const ALICE: Selected = Selected::Client(0);
+const BOB: Selected = Selected::Client(1);
 
 pub fn chapters() -> &'static [Chapter] {
     &STORY.story.as_ref().unwrap().chapters
@@ -46,32 +46,32 @@ fn rule_count(tab: &BrowserTab) -> usize {
 }
 
 fn next(tab: &mut BrowserTab) {
-    tab.play(Effect::Lesson(SchoolMsg::Next));
+    tab.play(Effect::Lesson(LessonMsg::Next));
 }
 
 pub fn finish_beats(tab: &mut BrowserTab) {
     while tab.page().school.unfinished_passage().is_some() {
-        tab.send(Effect::Lesson(SchoolMsg::Next));
+        tab.send(Effect::Lesson(LessonMsg::Next));
     }
 }
 
-fn node(number: u8) -> Chosen {
-    Chosen::Node(ReplicaId(number - 1))
+fn node(number: u8) -> Selected {
+    Selected::Node(ReplicaId(number - 1))
 }
 
 /// Selects a subject, and returns the entries of its menu.
-pub fn offers(tab: &mut BrowserTab, subject: Chosen) -> Vec<(String, Effect)> {
-    tab.send(Effect::Look(LookMsg::Choose(Some(subject))));
+pub fn offers(tab: &mut BrowserTab, subject: Selected) -> Vec<(String, Effect)> {
+    tab.send(Effect::Look(ViewMsg::Choose(Some(subject))));
     let offers = tab.page().source().menu().map(|menu| menu.offers).unwrap_or_default();
     offers.into_iter().map(|offer| (offer.text, offer.effect)).collect()
 }
 
-fn offer(tab: &mut BrowserTab, subject: Chosen, text: &str) -> Effect {
+fn offer(tab: &mut BrowserTab, subject: Selected, text: &str) -> Effect {
     let all = offers(tab, subject);
     all.iter().find(|(own, _)| own.starts_with(text)).unwrap_or_else(|| panic!("no {text} in {all:?}")).1.clone()
 }
 
-fn act(tab: &mut BrowserTab, subject: Chosen, text: &str) {
+fn act(tab: &mut BrowserTab, subject: Selected, text: &str) {
     let effect = offer(tab, subject, text);
     tab.play(effect);
 }
@@ -132,7 +132,7 @@ fn a_wrong_repair_adds_no_rule_and_leads_back_to_the_choice() {
     for (choice, verdict, rules, following) in
         [(0, Verdict::Incorrect, 0, "copy"), (2, Verdict::Correct, 1, "failures")]
     {
-        tab.send(Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice))));
+        tab.send(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
         assert_eq!((card(&tab).verdict, rule_count(&tab)), (None, 0));
         finish_beats(&mut tab);
         tab.reload();
@@ -147,8 +147,8 @@ fn each_right_repair_stops_at_a_callout_and_marks_its_rule_there() {
     for it in chapters().iter().filter(|it| matches!(it.activity, Activity::Repair { .. })) {
         let mut tab = BrowserTab::open(&url(&it.id));
         finish_beats(&mut tab);
-        let (before, choice) = (rule_count(&tab), it.sound_trial().unwrap());
-        tab.play(Effect::Lesson(SchoolMsg::Guess(Guess::Choice(choice))));
+        let (before, choice) = (rule_count(&tab), it.correct_trial().unwrap());
+        tab.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
         let clip = &it.trials()[choice];
         // The run also waits at each definition.
         for _ in clip.beats[..clip.deciding].iter().filter(|beat| beat.stops) {
@@ -314,8 +314,8 @@ fn word_count<'a>(texts: impl IntoIterator<Item = &'a String>) -> usize {
 #[test]
 fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
     for it in chapters().iter().filter(|it| !matches!(it.activity, Activity::Summary | Activity::Explore(_))) {
-        let choices = (0..it.trials().len()).map(Guess::Choice);
-        for guess in choices.chain(it.trials().is_empty().then_some(Guess::ShowMe)) {
+        let choices = (0..it.trials().len()).map(StudentResponse::Choice);
+        for guess in choices.chain(it.trials().is_empty().then_some(StudentResponse::ShowMe)) {
             let mut tab = BrowserTab::open(&url(&it.id));
             let play_beats = |tab: &mut BrowserTab| loop {
                 assert_shows_nothing_early(tab);
@@ -324,12 +324,12 @@ fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
                 match tab.page().school.unfinished_passage() {
                     None => break,
                     Some(_) if tab.page().is_moving() => tab.send(PageMsg::Tick(250.0)),
-                    Some(_) => tab.send(Effect::Lesson(SchoolMsg::Next)),
+                    Some(_) => tab.send(Effect::Lesson(LessonMsg::Next)),
                 }
             };
             play_beats(&mut tab);
             if it.activity != Activity::Watch {
-                tab.send(Effect::Lesson(SchoolMsg::Guess(guess)));
+                tab.send(Effect::Lesson(LessonMsg::Guess(guess)));
                 play_beats(&mut tab);
                 assert_eq!(tab.page().school.course().unwrap().stage(), Stage::Shown(guess), "{}", it.id);
             }
@@ -353,7 +353,7 @@ fn the_main_path_draws_an_arrow_within_40_words_and_takes_at_most_25_minutes() {
             tab.send(PageMsg::Tick(FRAME_MS));
         } else {
             let forward = card(&tab).buttons.into_iter().find(|it| it.style == Style::Primary).map(|it| it.msg);
-            tab.send(forward.unwrap_or(Effect::Lesson(SchoolMsg::Next)));
+            tab.send(forward.unwrap_or(Effect::Lesson(LessonMsg::Next)));
         }
     }
     let figure = STORY.story.as_ref().unwrap().text.figure.iter().flat_map(|it| &it.rules);

@@ -5,10 +5,10 @@ use super::story::{assert_shows_nothing_early, card, chapters, finish_beats, off
 use super::tab::{BrowserTab, Random};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::course::ChallengeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::lesson::story::Activity;
 use crate::raft::{Payload, Replica, ReplicaId, RoleKind};
 use crate::session::Session;
@@ -176,11 +176,11 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
 
 /// Acts at random until there is a verdict. Between actions, the run plays for a few frames or to the end of the turn.
 fn attack(tab: &mut BrowserTab, random: &mut Random, pauses: bool, callouts: &mut BTreeSet<String>) -> Option<Verdict> {
-    let nodes = tab.page().session()?.sim().ids().map(Chosen::Node);
-    let subjects: Vec<_> = nodes.chain([0, 1].map(Chosen::Client)).collect();
+    let nodes = tab.page().session()?.sim().ids().map(Selected::Node);
+    let subjects: Vec<_> = nodes.chain([0, 1].map(Selected::Client)).collect();
     for turn in (0..12).rev() {
         let all = offers(tab, random.pick(&subjects));
-        let effect = if all.is_empty() { Effect::Look(LookMsg::Choose(None)) } else { random.pick(&all).1 };
+        let effect = if all.is_empty() { Effect::Look(ViewMsg::Choose(None)) } else { random.pick(&all).1 };
         tab.send(effect);
         let frames = if pauses || turn == 0 { 1_000 } else { random.pick(&[0, 0, 2, 5]) };
         let mut checked = None;

@@ -8,7 +8,7 @@ use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::story::Story;
 use crate::lesson::unit::Unit;
@@ -154,7 +154,7 @@ impl BrowserTab {
 
     /// Crashes a node, counted from 1.
     pub fn crash(&mut self, node: u8) {
-        self.send(Effect::Act(Act::Crash(ReplicaId(node - 1))));
+        self.send(Effect::Act(ClusterAction::Crash(ReplicaId(node - 1))));
     }
 
     /// Sends a message, and plays until the run stops.
@@ -178,11 +178,11 @@ pub fn run_link(seed: u64) -> String {
 }
 
 /// Seeded choices.
-pub struct Random(crate::practice::Draws);
+pub struct Random(crate::practice::RandomStream);
 
 impl Random {
     pub fn new(seed: u64) -> Self {
-        Self(crate::practice::Draws::new(seed, 0))
+        Self(crate::practice::RandomStream::new(seed, 0))
     }
 
     pub fn pick<T: Clone>(&mut self, all: &[T]) -> T {

@@ -2,7 +2,7 @@ use super::Visit;
 use crate::app::panels::new_cluster::model::settings::{Network, cluster};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::raft::{Family, ReplicaId};
@@ -126,7 +126,7 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
         assert_eq!((visit.run().sim().replicas(), visit.run().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.narration().map(|it| it.headline), past.0.map(|it| it.headline));
-        visit.send(Effect::Branches(FuturesMsg::Undo));
+        visit.send(Effect::Branches(BranchMsg::Undo));
         assert_eq!((visit.run().sim().replicas(), visit.run().has_future()), (5, false));
     }
 }
@@ -167,7 +167,7 @@ fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
     assert_eq!((visit.run().branches().len(), visit.run().sim().replicas()), (2, 6));
-    visit.send(Effect::Branches(FuturesMsg::Switch(0)));
+    visit.send(Effect::Branches(BranchMsg::Switch(0)));
     visit.send(Effect::Time(TimeMsg::GoToStep(u64::MAX)));
     assert_eq!((visit.run().digests().protocol, visit.run().sim().replicas()), (original, 5));
 }

@@ -5,7 +5,7 @@ use super::tab::{BrowserTab, TOUR};
 use crate::app::common::model::path::NextStep;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::story::{Status, leaders, receipts, values};
 
@@ -51,13 +51,13 @@ fn the_viewer_can_hurry_pause_and_go_back_across_chapters() {
     for expected in &all[1..] {
         for _ in 0..2 {
             if sentence(&tab) != *expected {
-                tab.send(Effect::Lesson(SchoolMsg::Next));
+                tab.send(Effect::Lesson(LessonMsg::Next));
             }
         }
         assert_eq!(sentence(&tab), *expected);
     }
     for expected in all.iter().rev().skip(1) {
-        tab.send(Effect::Lesson(SchoolMsg::Back));
+        tab.send(Effect::Lesson(LessonMsg::Back));
         assert_eq!((sentence(&tab), tab.page().is_moving()), (expected.clone(), false));
     }
     for is_playing in [true, false] {

@@ -4,9 +4,9 @@ use super::tab::{BrowserTab, Random, run_link};
 use crate::app::panels::protocol_view::model::panels::Widths;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
-use crate::app::stage::node_table::view::columns::{Room, State};
+use crate::app::stage::node_table::view::columns::{LogSpace, State};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Viewpoint;
 use crate::app::stage::viewpoint::view::observations::Observations;
@@ -23,7 +23,7 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let page = tab.page();
     assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
     let contents =
-        page.source().contents(&|_| true, Widths { table: Room { width_rem: 30.0, is_large: true }, diagram: 0.0 });
+        page.source().contents(&|_| true, Widths { table: LogSpace { width_rem: 30.0, is_large: true }, diagram: 0.0 });
     let events: Vec<_> = page.source().events().unwrap().into_iter().map(|it| (it.number, it.at_us, it.name)).collect();
     let card = contents
         .inspection
@@ -125,7 +125,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
             assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
             assert_eq!(tab.page().scene.as_ref(), tab.page().scene_beside(), "{url}");
             tab.send(Effect::SkipBeats);
-            tab.play(Effect::Lesson(SchoolMsg::Next));
+            tab.play(Effect::Lesson(LessonMsg::Next));
             assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
         }
     }
@@ -190,7 +190,7 @@ fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
         let seen = Observations::new(&session, replica);
         assert!(session.sim().ids().all(|id| seen.last_heard(id).is_none()), "seed {seed}");
         assert_eq!(seen.events().len() - seen.forgotten(), 2, "seed {seed}");
-        let table = known_table(&session, replica, Room { width_rem: 40.0, is_large: true }, true);
+        let table = known_table(&session, replica, LogSpace { width_rem: 40.0, is_large: true }, true);
         let mut others = table.rows.iter().filter(|row| row.id != replica).flat_map(|row| &row.cells);
         assert!(others.all(|cell| cell.slot.state == State::Unknown), "seed {seed}");
         let own_end = session.sim().status(replica).unwrap().end_offset;

@@ -1,6 +1,6 @@
 //! Shares the one worker between the features. A new job replaces the running one.
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
 use crate::app::common::model::worker::Report;
 use crate::app::panels::state_editor::model::state::HistorySearch;
@@ -12,12 +12,12 @@ use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 
-pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, outside: &mut dyn Outside) {
+pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, outside: &mut dyn PageEnvironment) {
     let effect = page.runs.session().and_then(|session| page.what_if.update(msg, session, outside));
     page.apply_all(effect, outside);
 }
 
-pub fn update_search(page: &mut Page, msg: HuntMsg, outside: &mut dyn Outside) {
+pub fn update_search(page: &mut Page, msg: HuntMsg, outside: &mut dyn PageEnvironment) {
     if matches!(msg, HuntMsg::Go(..) | HuntMsg::Small) {
         page.what_if.interrupt();
         page.what_if.tab = Tab::Search;
@@ -31,7 +31,7 @@ pub fn update_search(page: &mut Page, msg: HuntMsg, outside: &mut dyn Outside) {
 }
 
 /// Starts and stops jobs to suit the screen. An experiment ends by itself, so it continues while the user is elsewhere.
-pub fn schedule(page: &mut Page, outside: &mut dyn Outside) {
+pub fn schedule(page: &mut Page, outside: &mut dyn PageEnvironment) {
     let screen = page.screen();
     if screen == Some(Screen::WhatIf) {
         page.what_if.resume_experiment(outside);
@@ -52,7 +52,7 @@ pub fn schedule(page: &mut Page, outside: &mut dyn Outside) {
 }
 
 /// Passes a report to the feature that started the job. Returns false if it is progress that is not on screen.
-pub fn receive(page: &mut Page, json: &str, now_ms: f64, outside: &mut dyn Outside) -> bool {
+pub fn receive(page: &mut Page, json: &str, now_ms: f64, outside: &mut dyn PageEnvironment) -> bool {
     let is_searching = matches!(page.state_editor.history, HistorySearch::Running(_));
     match Report::parse(json) {
         Some(Report::Shares(shares)) => page.outcomes.receive(shares),

@@ -1,12 +1,12 @@
 //! Runs the worker's tasks.
 
-use crate::app::common::model::worker::{Catch, Job, Report, Task};
+use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::app::common::view::{counterexample, wording};
 use crate::app::panels::state_editor::view::history::captioned;
 use crate::app::places::what_if::model::choice::Choice;
 use crate::app::stage::narration::view::summary::narration;
 use crate::experiment::{self, Design, Study};
-use crate::hunt::{FoundRun, Hunt, Shrink, Wanted};
+use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria};
 use crate::outcome;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
 use crate::scenario::link::LinkError;
@@ -23,9 +23,9 @@ pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), Li
     let family = run.protocol.family();
     match task.job.clone() {
         Job::Search { condition, off, is_here, seed } => {
-            let wanted = Wanted { family: Some(family), off, condition, ..Wanted::default() };
+            let wanted = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
             if let Some(found) =
-                search(&mut Hunt::new(wanted, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
+                search(&mut RandomSearch::new(wanted, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
             {
                 shrink(found, report);
             }
@@ -53,7 +53,7 @@ fn change(name: &str, family: Family) -> Result<&'static str, InputError> {
     names.find(|it| *it == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
-fn search(hunt: &mut Hunt, limit: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
+fn search(hunt: &mut RandomSearch, limit: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
     let mut found = None;
     while found.is_none() && hunt.events() < limit {
         report(Report::Searching { events: hunt.events(), runs: hunt.runs() });
@@ -79,7 +79,7 @@ fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Re
 /// Reports each improvement, and the result.
 fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
     report(Report::Shrinking(describe(&found)));
-    let mut shrink = Shrink::of(found);
+    let mut shrink = RunShrinker::of(found);
     let mut actions = shrink.smallest().run.commands.len();
     while shrink.step() {
         let now = shrink.smallest().run.commands.len();
@@ -90,7 +90,7 @@ fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
     report(Report::Shrunk(describe(shrink.smallest())));
 }
 
-fn describe(found: &FoundRun) -> Catch {
+fn describe(found: &FoundRun) -> Counterexample {
     let run = &found.run;
     let says = Session::from_run(run.clone()).map(|session| {
         let headline = wording::plain(&session, &narration(&session, false).headline);
@@ -99,7 +99,7 @@ fn describe(found: &FoundRun) -> Catch {
         crate::label!("search-violated", property = property, headline = headline)
     });
     let (acts, events) = (run.commands.len(), run.position);
-    Catch { run: run.to_link(), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
+    Counterexample { run: run.to_link(), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
 }
 
 fn play(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {

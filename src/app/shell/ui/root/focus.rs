@@ -13,8 +13,8 @@ use crate::app::places::practice::ui::screen::FEEDBACK;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::effect::{Draws, Effect};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::look::Overlay;
 use gloo_utils::window;
 
@@ -22,7 +22,7 @@ const SEARCH_TARGET: &str = ".search-target";
 
 impl Root {
     /// Gives the model a message of the user's, and moves the focus accordingly.
-    pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Draws {
+    pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let (msg, page) = (msg.into(), self.app.page());
         let (overlay, screen, practice) = (page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
         let (target, is_closing, is_link) =
@@ -96,14 +96,14 @@ impl Root {
     }
 
     /// Returns the focus to the node of an inspector that has closed, unless it went elsewhere.
-    pub(super) fn focus_back(&self, chosen: Chosen) {
+    pub(super) fn focus_back(&self, chosen: Selected) {
         if browser::has_focus() && !browser::has(".inspector:focus") {
             return;
         }
-        if let Chosen::Client(number) = chosen {
+        if let Selected::Client(number) = chosen {
             browser::focus_first(&format!(".named-client[data-client='{number}']"));
         }
-        if let (Chosen::Node(id) | Chosen::Message((_, id, ..)) | Chosen::EntryOn(id, _), Some(scene)) =
+        if let (Selected::Node(id) | Selected::Message((_, id, ..)) | Selected::EntryOn(id, _), Some(scene)) =
             (chosen, &self.app.page().scene)
             && let Some(place) = scene.nodes.iter().position(|node| node.id == id)
             && let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>()

@@ -13,7 +13,7 @@ use crate::app::stage::callout::view::placement::place;
 use crate::app::stage::cluster::ui::term_colours::show_terms;
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::playback::model::player::Pace;
-use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::timeline;
 use crate::raft::ReplicaSet;
 use gloo_render::request_animation_frame;
@@ -29,9 +29,9 @@ const PANEL_MS_PER_NODE: f64 = 20.0;
 const MEASURE_MS: f64 = 200.0;
 
 impl Root {
-    pub(super) fn redraw(&mut self) -> Draws {
+    pub(super) fn redraw(&mut self) -> Redraw {
         self.refresh();
-        Draws::All
+        Redraw::All
     }
 
     /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent.
@@ -74,7 +74,7 @@ impl Root {
         self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
         let source = self.app.page().source();
-        let is_animated = !self.is_tick && !self.is_still();
+        let is_animated = !self.is_tick && !self.prefers_reduced_motion();
         let delivered = if is_animated { source.delivered_since(self.position) } else { Vec::new() };
         self.position = self.app.page().session().map_or(0, |session| session.begun());
         let at_us = self.app.page().playhead_us().unwrap_or(0);
@@ -104,7 +104,7 @@ impl Root {
         nodes.chain(entries).chain(messages).chain(leaders)
     }
 
-    pub(super) fn is_still(&self) -> bool {
+    pub(super) fn prefers_reduced_motion(&self) -> bool {
         self.app.page().choices.is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
     }
 
@@ -125,24 +125,24 @@ impl Root {
         self.measured_ms = if is_due { now_ms } else { self.measured_ms };
         let has_other_size = is_due && self.measure();
         let mut draws =
-            if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Draws::Motion };
+            if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Redraw::Motion };
         if has_other_size {
             draws = self.redraw();
         }
         if self.refresh_panels() {
             show_terms(self.terms_on_screen());
-            draws = Draws::All;
+            draws = Redraw::All;
         }
-        if draws != Draws::All {
+        if draws != Redraw::All {
             self.animate(ctx, now_ms);
         }
-        draws == Draws::All
+        draws == Redraw::All
     }
 
     /// Moves the arrows, timers and clock, and requests another frame if they are still moving.
     pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
         let mut goes_on = self.app.page().is_moving();
-        let is_still = self.is_still();
+        let is_still = self.prefers_reduced_motion();
         if let (Some(at_us), Some(scene), Some(floor)) =
             (self.app.page().playhead_us(), &self.app.page().scene, &self.main.floor)
         {

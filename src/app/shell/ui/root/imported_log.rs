@@ -2,7 +2,7 @@
 
 use super::Root;
 use crate::app::common::view::wording::language;
-use crate::app::places::check_logs::model::state::Traced;
+use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::ui::{report, sidebar};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::ui::drawing::Stage;
@@ -10,7 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 impl Root {
-    pub(super) fn traced(&self, traced: &Traced) -> Html {
+    pub(super) fn imported_log_view(&self, traced: &ImportedLogs) -> Html {
         let on_trace = self.on.page.reform(PageMsg::CheckLogs);
         let notice = self.on.notice(self.app.page());
         let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
@@ -31,7 +31,7 @@ impl Root {
         html! {
             <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
                 { self.header() }
-                { sidebar::traced(traced, replay, &self.narration, notice, &on_trace) }
+                { sidebar::replay_sidebar(traced, replay, &self.narration, notice, &on_trace) }
                 { self.toolbar() }
                 { stage }
                 { self.footer() }

@@ -10,12 +10,12 @@ use crate::app::shell::model::places::NavigationMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut, key_message};
 use crate::app::shell::ui::header::{HeaderMsg, focus_target};
 use crate::app::shell::ui::settings;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::Press;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::effect::{Effect, Redraw};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
@@ -30,27 +30,27 @@ impl Root {
         })
     }
 
-    pub(super) fn press_on_stage(&mut self, press: Press) -> Draws {
+    pub(super) fn handle_cluster_click(&mut self, press: Press) -> Redraw {
         let effect = match press {
-            Press::Point(message) if message == self.pointed_message => return Draws::Nothing,
+            Press::Point(message) if message == self.pointed_message => return Redraw::Nothing,
             Press::Point(message) => {
                 self.pointed_message = message;
-                return Draws::All;
+                return Redraw::All;
             }
             Press::Grab(message) => Effect::Inspect(message.into()),
-            Press::Choose(Chosen::Node(id)) if self.app.page().toolbar.tool().is_some() => {
+            Press::Choose(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }
-            Press::Choose(chosen) => Effect::Look(LookMsg::Choose(Some(chosen))),
+            Press::Choose(chosen) => Effect::Look(ViewMsg::Choose(Some(chosen))),
             Press::Act(act) => Effect::Act(act),
-            Press::Background => Effect::Look(LookMsg::Choose(None)),
+            Press::Background => Effect::Look(ViewMsg::Choose(None)),
         };
         self.send(effect)
     }
 
-    pub(super) fn press(&mut self, key: Key) -> Draws {
+    pub(super) fn press(&mut self, key: Key) -> Redraw {
         match key {
-            Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Draws::All,
+            Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Redraw::All,
             _ if key_message(self.app.page(), key).is_some() => return self.send(AppMsg::Key(key)),
             Key::Enter => {
                 let selector =
@@ -64,10 +64,10 @@ impl Root {
             }
             _ => {}
         }
-        Draws::Nothing
+        Redraw::Nothing
     }
 
-    pub(super) fn press_header(&mut self, msg: HeaderMsg) -> Draws {
+    pub(super) fn press_header(&mut self, msg: HeaderMsg) -> Redraw {
         match msg {
             HeaderMsg::Go(place) => {
                 self.popup = None;
@@ -87,19 +87,19 @@ impl Root {
                 self.send(AppMsg::Language(code));
             }
         }
-        Draws::All
+        Redraw::All
     }
 
-    pub(super) fn follow_notice(&mut self) -> Draws {
+    pub(super) fn follow_notice(&mut self) -> Redraw {
         let msg = match &self.app.page().notice {
-            Some(Notice::OtherFuture(branch)) => Effect::Branches(FuturesMsg::Switch(*branch)),
+            Some(Notice::OtherFuture(branch)) => Effect::Branches(BranchMsg::Switch(*branch)),
             Some(Notice::NotKept) => {
                 downloads::unsaved_runs(&self.app.page().runs);
-                return Draws::Nothing;
+                return Redraw::Nothing;
             }
             Some(Notice::Failed(Failure::AnswersNotSaved)) => {
                 downloads::answers(self.app.page().context());
-                return Draws::Nothing;
+                return Redraw::Nothing;
             }
             Some(Notice::NotYet(_)) => Effect::Time(TimeMsg::WaitOn),
             Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),

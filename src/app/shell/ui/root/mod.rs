@@ -27,12 +27,12 @@ use crate::app::shell::model::app::address::HistoryWork;
 use crate::app::shell::model::app::{App, AppMsg, Download, PracticePage, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::callout::view::placement::Bubble;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
-use crate::app::stage::run::model::effect::{Draws, Effect};
-use crate::app::stage::run::model::look::{LookMsg, Overlay};
+use crate::app::stage::run::model::effect::{Effect, Redraw};
+use crate::app::stage::run::model::look::{Overlay, ViewMsg};
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::lesson::unit::Unit;
@@ -54,7 +54,7 @@ const HIDDEN_GRADING_MS: f64 = 1_000.0;
 
 thread_local! {
     /// The model, between the startup task that creates it and the one that renders it.
-    static BEGUN: std::cell::Cell<Option<App>> = const { std::cell::Cell::new(None) };
+    static STARTUP_APP: std::cell::Cell<Option<App>> = const { std::cell::Cell::new(None) };
 }
 
 /// Creates the model.
@@ -63,7 +63,7 @@ pub fn begin(linked_lesson: Option<Unit>) {
         is_framed: history::is_framed(),
         prefers_reduced_motion: browser::matches("(prefers-reduced-motion: reduce)"),
     };
-    BEGUN.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
+    STARTUP_APP.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
 }
 
 pub struct Root {
@@ -102,7 +102,7 @@ pub struct Root {
     /// The selector of the element to focus after the next render.
     wants_focus: Option<&'static str>,
     /// The subject of the inspector that has just closed.
-    left: Option<Chosen>,
+    left: Option<Selected>,
     /// The panel that the user has just closed.
     closed: Option<Overlay>,
     popup: Option<Popup>,
@@ -124,7 +124,7 @@ impl Component for Root {
     fn create(ctx: &Context<Self>) -> Self {
         let on = Callbacks::new(ctx.link().callback(|msg: RootMsg| msg));
         let mut root = Self {
-            app: BEGUN.take().expect("boot.js calls `begin` first"),
+            app: STARTUP_APP.take().expect("boot.js calls `begin` first"),
             _listeners: listen(&on.root),
             on,
             main: Viewport::default(),
@@ -170,19 +170,19 @@ impl Component for Root {
             RootMsg::App(msg) => self.send(msg),
             RootMsg::Key(key) => self.press(key),
             RootMsg::Activate(element) => {
-                browser::press(&element);
-                Draws::Nothing
+                browser::dispatch_click(&element);
+                Redraw::Nothing
             }
-            RootMsg::Press(press) => self.press_on_stage(press),
-            RootMsg::Sentence(SentenceMsg::Define(term)) => self.send(Effect::Look(LookMsg::Explain(term))),
+            RootMsg::Press(press) => self.handle_cluster_click(press),
+            RootMsg::Sentence(SentenceMsg::Define(term)) => self.send(Effect::Look(ViewMsg::Explain(term))),
             RootMsg::Sentence(SentenceMsg::Highlight(nodes)) => {
                 self.pointed = nodes;
-                Draws::All
+                Redraw::All
             }
             RootMsg::Header(msg) => self.press_header(msg),
             RootMsg::FollowNotice => self.follow_notice(),
             RootMsg::Export(what, from, to) => {
-                match self.app.page().session().map(|session| downloads::take(session, what, &from, &to)) {
+                match self.app.page().session().map(|session| downloads::start_export(session, what, &from, &to)) {
                     Some(Ok(Some((from, to)))) => self.send(PageMsg::Record(from, to)),
                     Some(Err(error)) => self.send(Effect::Notify(Notice::Failed(error))),
                     Some(Ok(None)) | None => self.send(PageMsg::Exported),
@@ -190,17 +190,17 @@ impl Component for Root {
             }
             RootMsg::Printing(is_printing) => {
                 self.is_printing = is_printing;
-                Draws::All
+                Redraw::All
             }
             RootMsg::Resized => self.redraw(),
             RootMsg::HistoryMoved => self.send(AppMsg::Moved(Box::new(history::current_entry()))),
             RootMsg::AddressDue => {
                 self.serve_history();
-                Draws::Nothing
+                Redraw::Nothing
             }
             RootMsg::Panic => panic!("a deliberate panic"),
         };
-        draws == Draws::All
+        draws == Redraw::All
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
@@ -230,16 +230,16 @@ impl Component for Root {
 
 impl Root {
     /// Gives the model a message.
-    fn dispatch(&mut self, msg: impl Into<AppMsg>) -> Draws {
+    fn dispatch(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let msg = msg.into();
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
         let words = word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
         if !self.is_tick {
-            self.app.set_reduced_motion(self.is_still());
+            self.app.set_reduced_motion(self.prefers_reduced_motion());
         }
         let draws = self.app.update(msg, words);
         self.serve_model();
-        if draws == Draws::All {
+        if draws == Redraw::All {
             self.refresh();
         }
         draws

@@ -13,12 +13,12 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::footer::footer;
 use crate::app::stage::callout::ui::annotation;
 use crate::app::stage::cluster::ui::drawing::{Annotation, Stage};
-use crate::app::stage::cluster::view::arrows::CROWDED;
+use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::Asks;
+use crate::app::stage::run::model::look::QuestionDraft;
 use crate::app::stage::run::model::panes::Pane;
 use crate::app::stage::timeline::ui::bar::TimeLine;
 use crate::app::stage::timeline::ui::events::EventStrip;
@@ -67,8 +67,8 @@ impl Root {
                     annotation={menu.or(callout).unwrap_or_default()} clients={self.main.clients.clone()} groups={source.groups()}
                     badges={self.main.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 if !self.main.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for receipts }</div> }
-                { comparison::here(run) }
-                { comparison::beside(run, &self.beside, compared_table, source.controls(), self.pointed, send) }
+                { comparison::current_heading(run) }
+                { comparison::compared_run_view(run, &self.beside, compared_table, source.controls(), self.pointed, send) }
             </>
         }
     }
@@ -136,7 +136,11 @@ impl Root {
             Arrangement::Tabs(_) => "protocol docked tabbed",
             Arrangement::Workspace(_) => "protocol docked workspace",
         };
-        classes!(arrangement, (self.rows() <= FEW_ROWS).then_some("few"), (self.rows() > CROWDED).then_some("dense"))
+        classes!(
+            arrangement,
+            (self.rows() <= FEW_ROWS).then_some("few"),
+            (self.rows() > DETAILED_NODES_MAX).then_some("dense")
+        )
     }
 
     /// The number of table rows for which the styles reserve room.
@@ -145,12 +149,12 @@ impl Root {
     }
 
     /// The content that is printed below the picture: the time, all logs and the link, or a lesson's handout.
-    pub(super) fn sheet(&self, session: &Session) -> Html {
+    pub(super) fn print_sheet(&self, session: &Session) -> Html {
         if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);
         }
         let table = Rc::new(node_table(session, &Request { width_rem: PRINT_REM, ..Request::default() }));
-        let [link, _] = links::links(session, &browser::shared_address(), &Asks::default());
+        let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
         html! {
             <section class="sheet">
                 <p><b>{ plain(&session.base().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>

@@ -6,7 +6,7 @@ use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::{address, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::why;
-use crate::app::places::help::ui::legend::marks;
+use crate::app::places::help::ui::legend::help_page;
 use crate::app::places::lessons::model::record::Record;
 use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::lessons::ui::path::path_end;
@@ -93,7 +93,7 @@ impl Root {
                     { outline.as_deref().map(show_outline) }
                 }
                 if let Some(session) = self.app.page().session().filter(|_| self.is_printing) {
-                    { self.sheet(session) }
+                    { self.print_sheet(session) }
                 }
             </main>
         }
@@ -120,14 +120,16 @@ impl Root {
             });
         }
         let (class, content) = match page.screen()? {
-            Screen::LogReport | Screen::LogReplay => return page.traced.as_deref().map(|traced| self.traced(traced)),
+            Screen::LogReport | Screen::LogReplay => {
+                return page.traced.as_deref().map(|traced| self.imported_log_view(traced));
+            }
             Screen::StateEditor => return None,
             Screen::Welcome => {
                 let on_sandbox =
                     on.app.reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::Follow));
-                ("welcome", html! { <Welcome is_still={self.is_still()} {on_sandbox} /> })
+                ("welcome", html! { <Welcome is_still={self.prefers_reduced_motion()} {on_sandbox} /> })
             }
-            Screen::Help => ("reading marks", marks(page.look.found_term)),
+            Screen::Help => ("reading marks", help_page(page.look.found_term)),
             Screen::CheckLogs => ("reading log-start", check_logs::ui::start::screen(&on.effect)),
             Screen::WhatIf => {
                 let (send, on_search) = (on.page.reform(PageMsg::WhatIf), on.page.reform(PageMsg::FindViolation));

@@ -7,7 +7,7 @@ use super::content::Callout;
 use super::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
 use crate::app::stage::cluster::view::badges::Badges;
-use crate::app::stage::cluster::view::layout::{Floor, Spot};
+use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
 use crate::app::stage::cluster::view::placement::{Point, along, distance, distance_to_segment, float};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -59,8 +59,8 @@ pub struct Bubble {
 }
 
 struct Surroundings<'a> {
-    floor: &'a Floor,
-    speaker: Spot,
+    floor: &'a SceneLayout,
+    speaker: NodePosition,
     /// The areas that must stay visible, besides the nodes.
     reserved: Vec<Rect>,
     routes_ahead: Vec<Rect>,
@@ -159,7 +159,13 @@ fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
 }
 
 /// `None` if the cluster view has no free place for the callout.
-pub fn place(callout: &Callout, scene: &Scene, floor: &Floor, badges: &[Badges], arrows: &Arrows) -> Option<Bubble> {
+pub fn place(
+    callout: &Callout,
+    scene: &Scene,
+    floor: &SceneLayout,
+    badges: &[Badges],
+    arrows: &Arrows,
+) -> Option<Bubble> {
     let speaker = *floor.spots.get(scene.nodes.iter().position(|node| node.id == callout.node)?)?;
     let mut surroundings = Surroundings { floor, speaker, reserved: Vec::new(), routes_ahead: Vec::new() };
     surroundings.add_marks(scene, badges);

@@ -9,7 +9,7 @@ use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
 use crate::sim::Sim;
-use crate::text::{Phrases, Words};
+use crate::text::{Phrases, Terminology};
 
 /// The reason for a decision, and where the picture shows the values that the node compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub(super) struct Speaker<'a> {
 }
 
 impl Speaker<'_> {
-    pub fn words(self) -> &'static Words {
+    pub fn words(self) -> &'static Terminology {
         wording::words(self.session)
     }
 

@@ -6,8 +6,8 @@ use super::placement::{Bubble, LINES_MAX, place};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::ballot_layout::place_ballots;
-use crate::app::stage::cluster::view::layout::Floor;
-use crate::app::stage::cluster::view::placement::Ground;
+use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
@@ -49,8 +49,8 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
         for (area @ (width, height, rem), callout) in
             AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |it| (area, it)))
         {
-            let ground = Ground { width, height, rem, has_nav: false, has_client: true };
-            let mut floor = Floor::with_clients(&scene, &ground, &[], width.min(508.0));
+            let ground = StageArea { width, height, rem, has_nav: false, has_client: true };
+            let mut floor = SceneLayout::with_clients(&scene, &ground, &[], width.min(508.0));
             floor.ballots = place_ballots(&scene, &floor, &badges);
             let layout = Arrows::new(&scene, &floor, session.playhead_us(), &Arrows::default());
             let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {

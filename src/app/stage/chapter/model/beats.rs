@@ -2,7 +2,7 @@
 
 use super::content::{BeatText, Button, Card, Style};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::passage::Passage;
 use crate::label;
@@ -33,7 +33,7 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
     if !passage.is_finished {
         let skip = if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
         let buttons = vec![
-            Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(SchoolMsg::Next) },
+            Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(LessonMsg::Next) },
             Button { style: Style::Secondary, text: skip, msg: Effect::SkipBeats },
         ];
         let Card { title, number, progress, is_walkthrough, successor, lesson, skipped, .. } = card;
@@ -57,7 +57,7 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
         card.buttons.push(Button {
             style: Style::Back,
             text: label!("navigation-previous"),
-            msg: Effect::Lesson(SchoolMsg::Back),
+            msg: Effect::Lesson(LessonMsg::Back),
         });
     }
     Card { text: Sentence::default(), beat: beat_text(passage, course, session), ..card }

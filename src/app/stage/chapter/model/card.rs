@@ -6,19 +6,19 @@ use super::challenge;
 use super::content::{Button, Card, Choice, Style, Verdict};
 use super::majorities::{add_majorities, remaining_majority};
 use crate::app::common::model::path::NextStep;
-use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::counterexample::example;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::{Narration, without_advice};
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg, missing_text};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg, missing_text};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::goal::goal_text;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::walkthrough::Step;
-use crate::lesson::{Course, Guess, Stage, path};
+use crate::lesson::{Course, Stage, StudentResponse, path};
 use crate::raft::Family;
 use crate::scenario::{Chapter, plain};
 use crate::session::{Condition, Session};
@@ -27,7 +27,7 @@ use crate::text::Sentence;
 const LINE_MAX: usize = 80;
 const TEXT_MAX: usize = 2_000;
 
-const fn button(style: Style, text: String, msg: SchoolMsg) -> Button {
+const fn button(style: Style, text: String, msg: LessonMsg) -> Button {
     Button { style, text, msg: Effect::Lesson(msg) }
 }
 
@@ -71,12 +71,12 @@ fn link_question(asked: &Chapter) -> Card {
         text: plain(text, LINE_MAX),
         is_selected: false,
         is_correct: false,
-        msg: Effect::Lesson(SchoolMsg::Answer(Some(index))),
+        msg: Effect::Lesson(LessonMsg::Answer(Some(index))),
     };
     let skip = if asked.choices.is_empty() {
-        button(Style::Primary, label!("lessons-see-what-happens"), SchoolMsg::Answer(None))
+        button(Style::Primary, label!("lessons-see-what-happens"), LessonMsg::Answer(None))
     } else {
-        button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Answer(None))
+        button(Style::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
     };
     Card {
         title: label!("lessons-shared"),
@@ -191,9 +191,10 @@ impl LessonChapter<'_> {
     /// The correct choice, once it has been revealed to a reader who did not select it.
     fn missed_choice(&self) -> Option<&str> {
         match (self.course.stage(), self.course.outcome()) {
-            (Stage::Shown(Guess::ShowMe | Guess::Choice(_)), (Some(Guess::Choice(index)), false)) => {
-                self.course.words().choices.get(index).map(String::as_str)
-            }
+            (
+                Stage::Shown(StudentResponse::ShowMe | StudentResponse::Choice(_)),
+                (Some(StudentResponse::Choice(index)), false),
+            ) => self.course.words().choices.get(index).map(String::as_str),
             _ => None,
         }
     }
@@ -222,7 +223,7 @@ impl LessonChapter<'_> {
             (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::Choose(index)))
         };
         card.settings = words.settings.iter().enumerate().map(setting).collect();
-        let lack = challenge::lack(attempt, words, self.session);
+        let lack = challenge::unmet_goal(attempt, words, self.session);
         if self.has_tried || attempt.hint > 0 || attempt.failure().is_some() {
             card.premise = Some(words.says.clone()).filter(|it| !it.is_empty());
         }
@@ -271,26 +272,29 @@ impl LessonChapter<'_> {
         let graded = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
         Some(match (guess, correct) {
             _ if course.attempt().is_some() && !verdict.is_empty() => (Verdict::Neutral, verdict.clone()),
-            (Guess::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
+            (StudentResponse::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
             (_, Some(answer)) if course.has_other_answers() && !is_correct => {
                 let [given, answer] =
                     [guess, answer].map(|it| wording::plain(self.session, &language().guess(it, &[])));
                 match guess {
-                    Guess::Node(_) => (graded, label!("quiz-nodes-wrong", guess = given, answer = answer)),
-                    Guess::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
-                    Guess::Choice(_) | Guess::Did => (graded, label!("quiz-nodes-answer", answer = answer)),
+                    StudentResponse::Node(_) => (graded, label!("quiz-nodes-wrong", guess = given, answer = answer)),
+                    StudentResponse::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
+                    StudentResponse::Choice(_) | StudentResponse::Did => {
+                        (graded, label!("quiz-nodes-answer", answer = answer))
+                    }
                 }
             }
             _ if course.is_about_nodes() => {
-                let node = |guess| if let Guess::Node(id) = guess { Some(id) } else { None };
-                let given = (guess != Guess::ShowMe).then(|| node(guess));
+                let node = |guess| if let StudentResponse::Node(id) = guess { Some(id) } else { None };
+                let given = (guess != StudentResponse::ShowMe).then(|| node(guess));
                 let sentence = language().guessed(given, correct.and_then(node), is_correct);
                 (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
             }
-            (Guess::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
+            (StudentResponse::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
-                let given = if let Guess::Choice(index) = guess { course.words().choices.get(index) } else { None };
+                let given =
+                    if let StudentResponse::Choice(index) = guess { course.words().choices.get(index) } else { None };
                 let headline = if self.text_states(answer) {
                     given.map(|given| language().you_said(given)).unwrap_or_default()
                 } else {
@@ -308,7 +312,7 @@ impl LessonChapter<'_> {
     fn text_and_rule(&self) -> (Sentence, Option<Sentence>) {
         let Self { session, course, narration, .. } = *self;
         if self.is_playing {
-            let has_changed = last_moment(session).is_some_and(|(step, ..)| step > course.begins());
+            let has_changed = last_notable_change(session).is_some_and(|(step, ..)| step > course.begins());
             return (if has_changed { narration.brief.clone() } else { Sentence::default() }, None);
         }
         let whole = match course.stage() {
@@ -338,20 +342,20 @@ impl LessonChapter<'_> {
             Stage::Guessed(guess) => (Some(guess), None),
             Stage::Shown(guess) => (Some(guess), self.course.outcome().0),
         };
-        let choice = |(guess, text): (Guess, &String)| Choice {
+        let choice = |(guess, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
             is_selected: given == Some(guess),
             is_correct: correct == Some(guess),
-            msg: Effect::Lesson(SchoolMsg::Guess(guess)),
+            msg: Effect::Lesson(LessonMsg::Guess(guess)),
         };
         let placed = self.course.ordering().unwrap_or_default().placed;
         let open = self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed.contains(index));
-        open.map(|(index, text)| choice((Guess::Choice(index), text))).collect()
+        open.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
         let (course, (index, count)) = (self.course, self.course.place());
-        let next = |style, text| Some(button(style, text, SchoolMsg::Next));
+        let next = |style, text| Some(button(style, text, LessonMsg::Next));
         let forward = if self.is_playing {
             course.walkthrough().and(next(Style::Secondary, label!("walkthrough-skip")))
         } else if course.is_goal() {
@@ -359,7 +363,7 @@ impl LessonChapter<'_> {
         } else if course.waits_for_class() {
             next(Style::Primary, label!("lessons-show-the-answer"))
         } else if course.can_reveal() {
-            Some(button(Style::Secondary, label!("lessons-just-show-me"), SchoolMsg::Guess(Guess::ShowMe)))
+            Some(button(Style::Secondary, label!("lessons-just-show-me"), LessonMsg::Guess(StudentResponse::ShowMe)))
         } else if course.is_open() && index + 1 < count {
             next(Style::Secondary, label!("navigation-next-chapter"))
         } else if has_next_lesson || course.is_open() {
@@ -374,7 +378,7 @@ impl LessonChapter<'_> {
             next(Style::Primary, label!("navigation-next-chapter"))
         };
         let undo =
-            Button { style: Style::Secondary, text: label!("page-undo"), msg: Effect::Branches(FuturesMsg::Undo) };
+            Button { style: Style::Secondary, text: label!("page-undo"), msg: Effect::Branches(BranchMsg::Undo) };
         // A failed challenge has this button anyway.
         let can_retry = self.is_resumed && course.attempt().is_none_or(|it| it.failure().is_none());
         let retry = Button {
@@ -382,7 +386,7 @@ impl LessonChapter<'_> {
             text: label!("challenge-retry"),
             msg: Effect::Challenge(ChallengeMsg::Retry),
         };
-        let back = button(Style::Back, label!("navigation-previous"), SchoolMsg::Back);
+        let back = button(Style::Back, label!("navigation-previous"), LessonMsg::Back);
         [
             forward,
             (self.has_tried && self.session.to_undo().is_some()).then_some(undo),

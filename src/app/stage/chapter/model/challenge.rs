@@ -33,7 +33,7 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
 }
 
 /// The unmet part of the goal, if the challenge has a text for it.
-pub fn lack(attempt: &Attempt, words: &ChallengeWords, session: &Session) -> Option<String> {
+pub fn unmet_goal(attempt: &Attempt, words: &ChallengeWords, session: &Session) -> Option<String> {
     let lack = words.lacks.get(attempt.unmet(session)?)?;
     Some(near_miss(&attempt.challenge, session).map_or_else(|| lack.clone(), |reason| language().both(lack, &reason)))
 }

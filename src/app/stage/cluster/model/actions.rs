@@ -7,11 +7,11 @@ use crate::session::Session;
 use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, client_id, client_number};
 
 /// The interval between continuous writes, in microseconds.
-const STEADILY_US: u32 = 1_000_000;
+const WRITE_INTERVAL_US: u32 = 1_000_000;
 
 /// A subject that the user can select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Chosen {
+pub enum Selected {
     Node(ReplicaId),
     Message(FlightName),
     /// A log entry, by offset.
@@ -28,7 +28,7 @@ pub enum Chosen {
 
 /// An action in the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum ClusterAction {
     Crash(ReplicaId),
     /// Restarts a node, with an empty disk if `is_wiped`.
     Start {
@@ -105,36 +105,38 @@ fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8)
 
 /// Converts an action into the commands that perform it, in order. Reads and writes use the first client.
 #[must_use]
-pub fn commands(session: &Session, act: Act) -> Vec<Command> {
+pub fn commands(session: &Session, act: ClusterAction) -> Vec<Command> {
     commands_for_client(session, act, 0)
 }
 
 /// Like [`commands`], with the client that reads or writes.
-pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Vec<Command> {
+pub(crate) fn commands_for_client(session: &Session, act: ClusterAction, client: u8) -> Vec<Command> {
     let sim = session.sim();
     let value = next_value(sim);
     let join_first = || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
     match act {
-        Act::Crash(replica) => vec![Command::Crash { replica, keep_unflushed: false }],
-        Act::Start { node: replica, is_wiped } => vec![Command::Restart { replica, is_wiped }],
-        Act::Resume(replica) => vec![Command::Resume { replica }],
-        Act::TimeOut(replica) => sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect(),
-        Act::SetVoter { node: voter, votes } => {
+        ClusterAction::Crash(replica) => vec![Command::Crash { replica, keep_unflushed: false }],
+        ClusterAction::Start { node: replica, is_wiped } => vec![Command::Restart { replica, is_wiped }],
+        ClusterAction::Resume(replica) => vec![Command::Resume { replica }],
+        ClusterAction::TimeOut(replica) => {
+            sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect()
+        }
+        ClusterAction::SetVoter { node: voter, votes } => {
             let how = if votes { MemberChange::Add } else { MemberChange::Remove };
             let leader =
                 sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how, who: ReplicaSet::only(voter) });
             leader.into_iter().collect()
         }
-        Act::Replace { node, by } => {
+        ClusterAction::Replace { node, by } => {
             let who = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
             let how = MemberChange::Replace;
             sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how, who }).into_iter().collect()
         }
-        Act::HandOver(to) => {
+        ClusterAction::HandOver(to) => {
             sim.leader().map(|(replica, _)| Command::Transfer { replica, to: Some(to) }).into_iter().collect()
         }
-        Act::Read => join_first().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
-        Act::CutOff { nodes, with_client } => {
+        ClusterAction::Read => join_first().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
+        ClusterAction::CutOff { nodes, with_client } => {
             let own = sim.groups().last() + 1;
             let goes = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
             // If there is no client yet, one is added now so that it can be put on this side.
@@ -142,7 +144,7 @@ pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Ve
             let cut = regroup(session, clients, |id, group| if goes(id) { own } else { group });
             join_first().filter(|_| with_client).into_iter().chain([cut]).collect()
         }
-        Act::Join { node, with } => {
+        ClusterAction::Join { node, with } => {
             let groups = sim.groups();
             let (mine, theirs) = (groups.of(node), groups.of(with));
             // The clients move with the last node of their side, because they could otherwise reach no node.
@@ -150,24 +152,24 @@ pub(crate) fn commands_for_client(session: &Session, act: Act, client: u8) -> Ve
             let goes = |id: ReplicaId, group: u8| id == node || is_last && group == mine;
             vec![regroup(session, sim.clients().len(), |id, group| if goes(id, group) { theirs } else { group })]
         }
-        Act::WriteHere(replica) => vec![Command::Append { replica, key: 0, value, count: 1 }],
-        Act::Write => {
+        ClusterAction::WriteHere(replica) => vec![Command::Append { replica, key: 0, value, count: 1 }],
+        ClusterAction::Write => {
             let write = Command::ClientRequest { client, key: 0, value };
             join_first().into_iter().chain([write]).collect()
         }
-        Act::WriteSteadily(is_on) => {
-            let rate = Command::SetRate { client, every_us: if is_on { STEADILY_US } else { 0 } };
+        ClusterAction::WriteSteadily(is_on) => {
+            let rate = Command::SetRate { client, every_us: if is_on { WRITE_INTERVAL_US } else { 0 } };
             join_first().into_iter().chain([rate]).collect()
         }
-        Act::Deliver((from, to, number, is_copy)) => {
+        ClusterAction::Deliver((from, to, number, is_copy)) => {
             vec![Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } }]
         }
-        Act::Hold { message: (from, to, number, is_copy), is_held } => {
+        ClusterAction::Hold { message: (from, to, number, is_copy), is_held } => {
             vec![Command::SetHeld { from, to, number, is_copy, is_held }]
         }
-        Act::Drop((from, to, number, is_copy)) => vec![Command::Drop { from, to, number, is_copy }],
-        Act::Duplicate(name) => duplicate(sim, name).into_iter().collect(),
-        Act::Mend => vec![Command::Heal],
+        ClusterAction::Drop((from, to, number, is_copy)) => vec![Command::Drop { from, to, number, is_copy }],
+        ClusterAction::Duplicate(name) => duplicate(sim, name).into_iter().collect(),
+        ClusterAction::HEAL => vec![Command::Heal],
     }
 }
 

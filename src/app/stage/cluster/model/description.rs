@@ -1,6 +1,6 @@
 //! Names a selected subject, and explains its state.
 
-use super::actions::Chosen;
+use super::actions::Selected;
 use crate::app::common::view::flights::find;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::scene::client;
@@ -36,27 +36,27 @@ fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Senten
 }
 
 /// `None` if the subject no longer exists.
-pub fn describe(session: &Session, subject: Chosen) -> Option<Description> {
+pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
     let (sim, words) = (session.sim(), wording::words(session));
     let entry = |offset| format!("{} {}", capital(words.entry), words.number(offset));
     let (name, reason) = match subject {
-        Chosen::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
-        Chosen::Message(message @ (from, to, ..)) => {
+        Selected::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
+        Selected::Message(message @ (from, to, ..)) => {
             let summary = find(sim, message)?.message.summary();
             let name = wording::plain(session, &language().pending(&message.into(), Some(&summary)));
             (name, origin(session, message).unwrap_or_else(|| language().sender_and_receiver(from, to)))
         }
-        Chosen::Entry(offset) => (entry(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
-        Chosen::EntryOn(id, offset) => (entry(offset), wording::entry(session, id, offset)?),
-        Chosen::Link(from, to) => {
+        Selected::Entry(offset) => (entry(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
+        Selected::EntryOn(id, offset) => (entry(offset), wording::entry(session, id, offset)?),
+        Selected::Link(from, to) => {
             let state = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
             (wording::plain(session, &language().link(from, to)), state.into())
         }
-        Chosen::Client(number) => {
+        Selected::Client(number) => {
             let name = client(session, number)?.name;
             (name.clone(), name.into())
         }
-        Chosen::Water => {
+        Selected::PARTITION => {
             let sides = Some(sides(sim)).filter(|sides| sides.len() > 1)?;
             (label!("page-heal-partition"), language().water(&sides))
         }

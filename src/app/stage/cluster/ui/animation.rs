@@ -11,12 +11,12 @@ use super::frames::{STEP_MS, ease, mark, set};
 use crate::app::common::ui::browser;
 use crate::app::common::view::disk_work::percent;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, CROWDED, Key};
+use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX, Key};
 use crate::app::stage::cluster::view::cargo::Cargoes;
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{fuse, moved, on};
+use crate::app::stage::cluster::view::shapes::{polar_point, timer_arc, translation};
 use crate::sim::FlightName;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -24,17 +24,17 @@ use std::rc::Rc;
 use yew::{Html, NodeRef};
 
 /// How long the arc of a restarted timer takes to grow to its length, in milliseconds.
-const UNROLL_MS: f64 = 450.0;
+const TIMER_GROW_MS: f64 = 450.0;
 /// How long a new arrow grows, in milliseconds.
 const GROW_MS: f64 = 220.0;
 /// How long the nodes may take to make room for another one, in milliseconds.
 const REARRANGE_MS: f64 = 700.0;
 /// Below this remaining fraction, a timer changes colour to show that it is about to expire.
-const SOON: f64 = 0.34;
+const EXPIRING_FRACTION: f64 = 0.34;
 
 /// The animated elements of a node.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FuseRefs {
+pub struct TimerRefs {
     /// The node itself, which can receive the focus.
     pub node: NodeRef,
     /// The arc of its timer.
@@ -56,7 +56,7 @@ pub struct FlightRefs {
 
 /// The animation state of a timer: its deadline, and the real time at which its arc began to grow.
 #[derive(Clone, Copy, Debug, Default)]
-struct Burning {
+struct TimerAnimation {
     due_us: u64,
     since_ms: f64,
     /// The remaining fraction when it was last drawn.
@@ -65,7 +65,7 @@ struct Burning {
 
 /// An arrow's elements, when it appeared, and how much of its route it covers on screen.
 #[derive(Clone, Debug, Default)]
-struct Moving {
+struct ArrowAnimation {
     refs: FlightRefs,
     since_ms: Option<f64>,
     progress: f64,
@@ -73,16 +73,16 @@ struct Moving {
 
 #[derive(Debug, Default)]
 struct Parts {
-    nodes: Vec<FuseRefs>,
-    burning: Vec<Burning>,
+    nodes: Vec<TimerRefs>,
+    burning: Vec<TimerAnimation>,
     /// The start and the end of each node's work, by id.
     work_us: Vec<Option<(u64, u64)>>,
-    flights: BTreeMap<Key, Moving>,
+    flights: BTreeMap<Key, ArrowAnimation>,
     /// The scene and the layout for which `arrows` was computed.
-    prepared: Option<(Scene, Rc<Floor>)>,
+    prepared: Option<(Scene, Rc<SceneLayout>)>,
     arrows: Rc<Arrows>,
     /// Messages that a step has delivered. Their arrows still travel to the receiver.
-    arriving: Vec<(Rc<Arrow>, Moving)>,
+    arriving: Vec<(Rc<Arrow>, ArrowAnimation)>,
     /// When a node was last added.
     rearranged_ms: Option<f64>,
     shipments: Shipments,
@@ -131,7 +131,7 @@ impl Motion {
     }
 
     /// The elements of the node with this index in the scene.
-    pub fn node(&self, place: usize) -> FuseRefs {
+    pub fn node(&self, place: usize) -> TimerRefs {
         self.parts.borrow().nodes.get(place).cloned().unwrap_or_default()
     }
 
@@ -194,7 +194,7 @@ impl Motion {
 
     /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be
     /// animated.
-    pub fn prepare(&self, scene: &Scene, floor: &Rc<Floor>, at_us: u64, delivered: &[MessageId]) {
+    pub fn prepare(&self, scene: &Scene, floor: &Rc<SceneLayout>, at_us: u64, delivered: &[MessageId]) {
         let parts = &mut *self.parts.borrow_mut();
         let same_floor = parts.prepared.as_ref().filter(|(_, known)| known.spots == floor.spots);
         if same_floor.is_some_and(|(known, _)| known == scene) {
@@ -208,21 +208,26 @@ impl Motion {
         }
         parts.prepared = Some((scene.clone(), floor.clone()));
         parts.arrows = Rc::new(Arrows::new(scene, floor, at_us, &previous));
-        parts.nodes.resize_with(scene.nodes.len(), FuseRefs::default);
-        parts.burning.resize(scene.nodes.len(), Burning::default());
+        parts.nodes.resize_with(scene.nodes.len(), TimerRefs::default);
+        parts.burning.resize(scene.nodes.len(), TimerAnimation::default());
         let mut gone = std::mem::take(&mut parts.flights);
         let keys = parts.arrows.arrows.iter().map(|arrow| arrow.key());
         parts.flights = keys
-            .map(|key| (key, gone.remove(&key).unwrap_or_else(|| Moving { since_ms, ..Moving::default() })))
+            .map(|key| {
+                (key, gone.remove(&key).unwrap_or_else(|| ArrowAnimation { since_ms, ..ArrowAnimation::default() }))
+            })
             .collect();
         let arrived =
             previous.arrows.iter().filter(|it| delivered.contains(&(it.flight.from, it.flight.to, it.flight.number)));
         parts.arriving = arrived
             .filter_map(|it| {
-                Some((it.clone(), Moving { progress: gone.get(&it.key())?.progress, ..Moving::default() }))
+                Some((
+                    it.clone(),
+                    ArrowAnimation { progress: gone.get(&it.key())?.progress, ..ArrowAnimation::default() },
+                ))
             })
             .collect();
-        let is_crowded = scene.nodes.len() > CROWDED;
+        let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
         parts.bundles.prepare(if is_crowded { &parts.arrows.arrows } else { &[] });
         let is_forward = since_ms.is_none() && at_us >= previous.at_us;
         parts.shipments.prepare(
@@ -238,7 +243,7 @@ impl Motion {
         if let Some(clock) = self.clock.cast::<web_sys::Element>() {
             clock.set_text_content(Some(time));
         }
-        set(&self.now, "transform", &moved((x, 0.0)));
+        set(&self.now, "transform", &translation((x, 0.0)));
         set(&self.past, "width", &x.max(0.0).to_string());
     }
 
@@ -261,11 +266,11 @@ impl Motion {
 
     /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time. Returns true if an
     /// animation is still running, so that another frame is needed even while the run is paused.
-    pub fn draw(&self, scene: &Scene, floor: &Floor, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+    pub fn draw(&self, scene: &Scene, floor: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
         let is_coarse = is_still && parts.is_playing;
-        let is_busy = parts.is_playing && scene.nodes.len() > CROWDED;
+        let is_busy = parts.is_playing && scene.nodes.len() > DETAILED_NODES_MAX;
         for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
             if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
                 set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
@@ -281,9 +286,9 @@ impl Motion {
             if it.due_us != burning.due_us {
                 // A node's first timer appears without animation.
                 let since_ms = if burning.due_us == 0 { f64::MIN } else { now_ms };
-                *burning = Burning { due_us: it.due_us, since_ms, drawn: 0.0 };
+                *burning = TimerAnimation { due_us: it.due_us, since_ms, drawn: 0.0 };
             }
-            let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / UNROLL_MS) };
+            let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / TIMER_GROW_MS) };
             goes_on |= unrolled < 1.0;
             let left =
                 if is_coarse { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
@@ -293,10 +298,10 @@ impl Motion {
                 continue;
             }
             burning.drawn = left;
-            set(&refs.line, "d", &fuse(ring, radius, left));
-            set(&refs.spark, "transform", &moved(on(ring, 1.0 - left)));
+            set(&refs.line, "d", &timer_arc(ring, radius, left));
+            set(&refs.spark, "transform", &translation(polar_point(ring, 1.0 - left)));
             for element in [&refs.line, &refs.spark] {
-                mark(element, "data-soon", it.left(at_us) < SOON);
+                mark(element, "data-soon", it.left(at_us) < EXPIRING_FRACTION);
             }
         }
         let head_size = (floor.radius * 0.33).clamp(9.0, 1.1 * floor.ground().rem.max(9.0));

@@ -3,10 +3,10 @@
 use super::svg::px;
 use super::term_colours::hue;
 use crate::app::stage::cluster::view::ballot::{Mark, MarkKind, PlacedBallot, Response};
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Rect;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{moved, point};
+use crate::app::stage::cluster::view::shapes::{point, translation};
 use yew::prelude::*;
 
 fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &Mark) -> Html {
@@ -21,7 +21,7 @@ fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) 
     let is_rejection = matches!(kind, MarkKind::Voter(Response::Rejected));
     let corner_radius = if is_rejection { 0.2 * half_height } else { *half_height };
     html! {
-        <g class={classes!("vote", state)} transform={moved(*centre)}>
+        <g class={classes!("vote", state)} transform={translation(*centre)}>
             if *kind != MarkKind::SetName {
                 <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner_radius)} />
             }
@@ -34,11 +34,11 @@ fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) 
 }
 
 /// A screen reader gets each ballot from the description of its node.
-pub fn ballots(scene: &Scene, floor: &Floor) -> Html {
+pub fn ballots(scene: &Scene, floor: &SceneLayout) -> Html {
     let drawn = scene.nodes.iter().zip(&floor.ballots).filter_map(|(node, ballot)| {
         let PlacedBallot { rect, marks } = ballot.as_ref()?;
         Some(html! {
-            <g key={node.id.0} class={classes!("tally", hue(node.term))} transform={moved(rect.centre)}>{ for marks.iter().map(mark) }</g>
+            <g key={node.id.0} class={classes!("tally", hue(node.term))} transform={translation(rect.centre)}>{ for marks.iter().map(mark) }</g>
         })
     });
     html! { <g class="ballots" aria-hidden="true">{ for drawn }</g> }

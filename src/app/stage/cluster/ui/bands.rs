@@ -2,7 +2,7 @@
 
 use super::svg::px;
 use crate::app::stage::cluster::view::bands::{Band, route};
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::point;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ const WIDTH: f64 = 3.3;
 const NARROWING: f64 = 0.5;
 
 /// Draws at most two bands, with their names in the upper corners.
-pub fn bands(all: &[Band], scene: &Scene, floor: &Floor) -> Html {
+pub fn bands(all: &[Band], scene: &Scene, floor: &SceneLayout) -> Html {
     let ground = floor.ground();
     let draw = |(band, index): (&Band, u8)| {
         let members = scene.nodes.iter().zip(&floor.spots).filter(|(node, _)| band.nodes.contains(node.id));

@@ -4,8 +4,8 @@
 use super::frames::set;
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH};
-use crate::app::stage::cluster::view::messages::Manner;
-use crate::app::stage::cluster::view::shapes::{closed, cross_at};
+use crate::app::stage::cluster::view::messages::MessageStyle;
+use crate::app::stage::cluster::view::shapes::{cross_at, polygon_path};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,7 +26,7 @@ pub struct Bundles {
 }
 
 fn style(arrow: &Arrow) -> (u32, bool) {
-    (arrow.flight.term, matches!(arrow.flight.manner, Manner::Answer | Manner::Heard))
+    (arrow.flight.term, matches!(arrow.flight.manner, MessageStyle::RESPONSE | MessageStyle::HEARTBEAT_RESPONSE))
 }
 
 impl Bundles {
@@ -46,7 +46,7 @@ impl Bundles {
         if !arrow.flight.entries.is_empty() {
             let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_WIDTH * head_size / arrow.route.length()).max(0.0));
             let half = 0.3 * head_size;
-            heads.push_str(&closed(&[
+            heads.push_str(&polygon_path(&[
                 (x - half, y - half),
                 (x + half, y - half),
                 (x + half, y + half),

@@ -8,7 +8,7 @@ use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH, Key};
 use crate::app::stage::cluster::view::cargo::{Cargo, Cargoes};
 use crate::app::stage::cluster::view::placement::{Point, along};
-use crate::app::stage::cluster::view::shapes::{moved, text_width};
+use crate::app::stage::cluster::view::shapes::{text_width, translation};
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 use web_sys::Element;
@@ -89,7 +89,7 @@ impl Shipment {
         let place = (self.progress - (ENTRY_WIDTH * head_size + half) / length).max(half / length - 0.1);
         let (at, part) = (route.at(place), cell.map_or(0.0, |_| smooth(part)));
         let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * part;
-        let at = moved(along(at, cell.unwrap_or(at), part));
+        let at = translation(along(at, cell.unwrap_or(at), part));
         set(&self.element, "transform", &format!("{at} scale({scale:.2})"));
     }
 }

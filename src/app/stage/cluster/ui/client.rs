@@ -1,12 +1,12 @@
 //! The clients: an anonymous one inside the ring, or named ones with their receipts.
 
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{Press, px};
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, float};
 use crate::app::stage::cluster::view::scene::Client as Data;
-use crate::app::stage::cluster::view::shapes::{moved, text_width};
+use crate::app::stage::cluster::view::shapes::{text_width, translation};
 use crate::label;
 use yew::prelude::*;
 
@@ -56,7 +56,13 @@ fn receipts(all: &[Receipt], size: f64) -> Html {
 }
 
 /// A seated client has its receipts above it and its name on its outer side. Inside the ring, both are below it.
-pub fn named_client(client: &NamedClient, number: u8, floor: &Floor, is_chosen: bool, on: &Callback<Press>) -> Html {
+pub fn named_client(
+    client: &NamedClient,
+    number: u8,
+    floor: &SceneLayout,
+    is_chosen: bool,
+    on: &Callback<Press>,
+) -> Html {
     let (radius, is_seated) = (floor.client_radius(), floor.seating.is_some());
     let size = floor.seating.map_or(0.8125 * floor.ground().rem, |seating| seating.font_size);
     let beside = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * size) * if number == 0 { -1.0 } else { 1.0 };
@@ -65,17 +71,17 @@ pub fn named_client(client: &NamedClient, number: u8, floor: &Floor, is_chosen: 
     let onclick = client.is_selectable.then(|| {
         on.reform(move |event: MouseEvent| {
             event.stop_propagation();
-            Press::Choose(Chosen::Client(number))
+            Press::Choose(Selected::Client(number))
         })
     });
     let class = classes!("named-client", is_chosen.then_some("chosen"), client.is_referenced.then_some("referenced"));
     html! {
-        <g {class} transform={floor.client_place(number).map(moved)} role={if client.is_selectable { "button" } else { "img" }}
+        <g {class} transform={floor.client_place(number).map(translation)} role={if client.is_selectable { "button" } else { "img" }}
             tabindex={client.is_selectable.then_some("0")} aria-label={client.description()} data-client={number.to_string()} {onclick}>
             <circle class="target" cy={px(-0.1 * radius)} r={px((1.1 * radius).max(22.0))} />
             { figure(radius) }
-            <text class="name" transform={moved(name_at)} font-size={px(size)}>{ client.name.clone() }</text>
-            <g transform={moved((0.0, receipts_y))}>{ receipts(&client.receipts, size) }</g>
+            <text class="name" transform={translation(name_at)} font-size={px(size)}>{ client.name.clone() }</text>
+            <g transform={translation((0.0, receipts_y))}>{ receipts(&client.receipts, size) }</g>
         </g>
     }
 }
@@ -95,11 +101,11 @@ pub fn Client(props: &ClientProps) -> Html {
     let ClientProps { client, at, radius, rem, is_chosen, on_press } = props;
     let onclick = on_press.reform(|event: MouseEvent| {
         event.stop_propagation();
-        Press::Choose(Chosen::Client(0))
+        Press::Choose(Selected::Client(0))
     });
     let state = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
     html! {
-        <g class={classes!("client", is_chosen.then_some("chosen"))} transform={moved(*at)}>
+        <g class={classes!("client", is_chosen.then_some("chosen"))} transform={translation(*at)}>
             <g class="person" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
                 <circle class="target" r={px(radius.max(TARGET / 2.0))} />
                 { figure(*radius) }

@@ -5,9 +5,9 @@
 
 use super::animation::Motion;
 use super::svg::{Press, px};
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::arrows::Route;
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::sim::FlightName;
@@ -23,10 +23,10 @@ const FINGER_REACH: f64 = 18.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DragProps {
-    pub floor: Rc<Floor>,
+    pub floor: Rc<SceneLayout>,
     pub scene: Rc<Scene>,
     pub motion: Motion,
-    pub selected: Option<Chosen>,
+    pub selected: Option<Selected>,
     pub on_press: Callback<Press>,
 }
 
@@ -92,9 +92,9 @@ impl DragProps {
 impl MessageDrag {
     fn tap(&mut self, Gesture { start, reach, messages, .. }: &Gesture, props: &DragProps) {
         let is_repeated = self.tapped.replace(*start).is_some_and(|last| distance(last, *start) <= *reach);
-        let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Chosen::Message(it)));
+        let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Selected::Message(it)));
         let next = messages.get(current.map_or(0, |index| (index + 1) % messages.len()));
-        props.on_press.emit(next.map_or(Press::Background, |&it| Press::Choose(Chosen::Message(it))));
+        props.on_press.emit(next.map_or(Press::Background, |&it| Press::Choose(Selected::Message(it))));
     }
 }
 
@@ -132,7 +132,7 @@ impl Component for MessageDrag {
                 gesture.is_down = false;
                 if let Some(message) = props.arrived(gesture) {
                     props.on_press.emit(Press::Grab(message));
-                    props.on_press.emit(Press::Act(Act::Deliver(message)));
+                    props.on_press.emit(Press::Act(ClusterAction::Deliver(message)));
                 }
             }
             (name, gesture) => {

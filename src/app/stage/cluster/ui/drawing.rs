@@ -9,15 +9,15 @@ use super::lasso::Lasso;
 use super::message::{MessageArrow, MessageHead, MessageLabel};
 use super::node::Node;
 use crate::app::common::ui::browser;
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::ui::svg::{Press, px};
-use crate::app::stage::cluster::view::arrows::{Arrow, CROWDED};
+use crate::app::stage::cluster::view::arrows::{Arrow, DETAILED_NODES_MAX};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::scene::{Link, Scene};
-use crate::app::stage::cluster::view::shapes::{cross, moved, point};
+use crate::app::stage::cluster::view::shapes::{cross, point, translation};
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::FlightName;
@@ -37,10 +37,10 @@ pub struct StageProps {
     /// The names of the nodes, by id.
     #[prop_or_default]
     pub names: Rc<[String]>,
-    pub floor: Rc<Floor>,
+    pub floor: Rc<SceneLayout>,
     /// The references through which the frame loop animates messages and timers.
     pub motion: Motion,
-    pub chosen: Option<Chosen>,
+    pub chosen: Option<Selected>,
     /// The nodes whose names are under the pointer in a sentence.
     pub pointed: ReplicaSet,
     /// The message whose arrow or row is under the pointer.
@@ -95,7 +95,7 @@ pub fn Stage(props: &StageProps) -> Html {
         annotation,
         on_press,
     } = props;
-    let is_chosen = |thing: Chosen| *chosen == Some(thing);
+    let is_chosen = |thing: Selected| *chosen == Some(thing);
 
     let node = |(place, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
         let (refs, badges) = (motion.node(place), badges.get(node.id.index()).cloned().unwrap_or_default());
@@ -105,7 +105,7 @@ pub fn Stage(props: &StageProps) -> Html {
             <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} spot={floor.spots[place]} rem={floor.ground().rem} refs={refs}
                 is_upper={floor.is_upper(place)} has_room_below={scene.nodes.len() <= 2} has_margin={floor.has_margin(place)} side={floor.letter(place)}
                 {badges} {vote} is_referenced={referenced.contains(node.id)}
-                is_chosen={is_chosen(Chosen::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
+                is_chosen={is_chosen(Selected::Node(node.id)) || pointed.contains(node.id)} flag={(*flag == Some(node.id)).then(|| floor.spots[place].at.0 + floor.radius + 3.2 * floor.ground().rem > floor.ground().width)} on_press={on_press.clone()} />
         }
     };
     let layout = motion.arrows();
@@ -113,7 +113,7 @@ pub fn Stage(props: &StageProps) -> Html {
         let (from, to, number, is_copy, is_lost) = arrow.key();
         u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
     };
-    let is_selected = |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_chosen(Chosen::Message(name)));
+    let is_selected = |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_chosen(Selected::Message(name)));
     let is_pointed = |arrow: &Arrow| pointed_message.is_some() && arrow.flight.name == *pointed_message;
     let arrow = |it: &Rc<Arrow>| {
         html! { <MessageArrow key={key(it)} is_pointed={is_pointed(it)} arrow={it.clone()} refs={motion.flight(it)} is_chosen={is_selected(it)} on_press={on_press.clone()} /> }
@@ -130,13 +130,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let hidden = layout.unplaced + filtered;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
-    let is_crowded = scene.nodes.len() > CROWDED;
+    let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
     let has_elements = |it: &&Rc<Arrow>| {
         !is_crowded || is_selected(it) || is_pointed(it) || it.flight.is_touched || it.flight.held.is_some()
     };
 
     html! {
-        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::leave_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.stage()} onmousedown={|event: MouseEvent| browser::clear_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
             { bands(groups, scene, floor) }
             { cuts(floor, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, floor, link)) }
@@ -144,17 +144,17 @@ pub fn Stage(props: &StageProps) -> Html {
             { motion.bundles() }
             <g class="arrows">{ for layout.arrows.iter().filter(has_elements).map(arrow) }</g>
             <g>{ for arriving }</g>
-            <>{ for clients.iter().zip(0..).map(|(it, number)| named_client(it, number, floor, is_chosen(Chosen::Client(number)), on_press)) }</>
+            <>{ for clients.iter().zip(0..).map(|(it, number)| named_client(it, number, floor, is_chosen(Selected::Client(number)), on_press)) }</>
             if let (Some(client), Some(at), true) = (&scene.client, floor.client, clients.is_empty()) {
                 <Client client={client.clone()} at={at} rem={floor.ground().rem} radius={floor.client_radius()}
-                    is_chosen={is_chosen(Chosen::Client(0))} on_press={on_press.clone()} />
+                    is_chosen={is_chosen(Selected::Client(0))} on_press={on_press.clone()} />
             }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
             { ballots(scene, floor) }
             <g aria-hidden="true">{ for layout.labelled(scene, floor, &is_selected).iter().map(label) }</g>
             <g class="heads">{ for layout.arrows.iter().filter(has_elements).map(head) }</g>
             { for layout.overflow.iter().map(|&(at, count)| html! {
-                <text class="overflow" transform={moved(at)} y="4">{ format!("+{count}") }</text>
+                <text class="overflow" transform={translation(at)} y="4">{ format!("+{count}") }</text>
             }) }
             if hidden > 0 {
                 <text class="overflow total" x="12" y={px(floor.ground().height - 6.0)}>{ label!("arrow-hidden", count = hidden) }</text>
@@ -166,18 +166,18 @@ pub fn Stage(props: &StageProps) -> Html {
             { annotation.foreground.clone() }
             if size.is_none() {
                 <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen} on_press={on_press.clone()} />
-                <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(Act::CutOff { nodes, with_client }))} />
+                <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(ClusterAction::CutOff { nodes, with_client }))} />
             }
         </svg>
     }
 }
 
 /// The cuts of a partition. Selecting one explains it and offers to heal it.
-fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
+fn cuts(floor: &SceneLayout, on_press: Option<&Callback<Press>>) -> Html {
     let onclick = on_press.map(|on_press| {
         on_press.reform(|event: MouseEvent| {
             event.stop_propagation();
-            Press::Choose(Chosen::Water)
+            Press::Choose(Selected::PARTITION)
         })
     });
     html! {
@@ -186,7 +186,7 @@ fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
                 <path class="band" d={floor.cuts.path()} />
                 <path class="seam" d={floor.cuts.path()} />
                 if let Some(at) = floor.cuts.caption {
-                    <text class="caption" transform={moved(at)} y="4">{ label!("legend-partition") }</text>
+                    <text class="caption" transform={translation(at)} y="4">{ label!("legend-partition") }</text>
                 }
             </g>
         }
@@ -194,14 +194,14 @@ fn cuts(floor: &Floor, on_press: Option<&Callback<Press>>) -> Html {
 }
 
 /// Draws a slow link with its latency, or a blocked link with a cross.
-fn link_line(scene: &Scene, floor: &Floor, link: &Link) -> Option<Html> {
+fn link_line(scene: &Scene, floor: &SceneLayout, link: &Link) -> Option<Html> {
     let (from, to) = floor.link(scene, link.from, link.to)?;
     let at = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
     Some(match &link.takes {
         Some(takes) => html! {
             <g class="link" aria-hidden="true">
                 <path class="slow" d={format!("M{}L{}", point(from), point(to))} />
-                <g transform={moved(floor.delay_place(scene, link)?)}>
+                <g transform={translation(floor.delay_place(scene, link)?)}>
                     <text class="wait" y="4.5">{ takes.clone() }</text>
                 </g>
             </g>
@@ -209,7 +209,7 @@ fn link_line(scene: &Scene, floor: &Floor, link: &Link) -> Option<Html> {
         None => html! {
             <g class="link" aria-hidden="true">
                 <path class="slow" d={format!("M{}L{}", point(from), point(at(0.5)))} />
-                <path class="lost" transform={moved(at(0.5))} d={cross(6.0)} />
+                <path class="lost" transform={translation(at(0.5))} d={cross(6.0)} />
             </g>
         },
     })

@@ -2,7 +2,7 @@
 //!
 //! The line starts on the background and ends wherever the pointer is released. `Escape` or a second finger cancels it.
 
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::point;
@@ -18,7 +18,7 @@ const SHORTEST: f64 = 30.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LassoProps {
-    pub floor: Rc<Floor>,
+    pub floor: Rc<SceneLayout>,
     pub scene: Rc<Scene>,
     /// Receives the nodes to partition from the rest, and whether the client is on their side.
     pub on_cut: Callback<(ReplicaSet, bool)>,
@@ -52,7 +52,7 @@ impl Component for Lasso {
         };
         let _listeners = [
             listen("pointerdown", |event| {
-                let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| is_on_paper(event)) else {
+                let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| is_on_background(event)) else {
                     return Some(LassoMsg::Drop);
                 };
                 // Otherwise the browser would select the words that the line passes.
@@ -80,7 +80,7 @@ impl Component for Lasso {
                 let far = |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
                 if line.iter().any(|point| far(point) > SHORTEST) {
                     let LassoProps { floor, scene, on_cut } = ctx.props();
-                    caught(scene, floor, &line).into_iter().for_each(|caught| on_cut.emit(caught));
+                    separated_nodes(scene, floor, &line).into_iter().for_each(|caught| on_cut.emit(caught));
                 }
             }
             LassoMsg::Drop => self.line.clear(),
@@ -112,7 +112,7 @@ fn stage_of(event: &Event) -> Option<Element> {
 }
 
 /// Whether a line can start here: in a cluster view, and not on a button or a message label.
-fn is_on_paper(event: &PointerEvent) -> bool {
+fn is_on_background(event: &PointerEvent) -> bool {
     let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
     let is_thing =
         target.is_some_and(|it| it.closest("[role=button], .message-label").is_ok_and(|thing| thing.is_some()));
@@ -121,7 +121,7 @@ fn is_on_paper(event: &PointerEvent) -> bool {
 
 /// The nodes that a line separates from the rest, and whether the client is on their side. `None` if that would be no
 /// node or all nodes.
-fn caught(scene: &Scene, floor: &Floor, line: &[Point]) -> Option<(ReplicaSet, bool)> {
+fn separated_nodes(scene: &Scene, floor: &SceneLayout, line: &[Point]) -> Option<(ReplicaSet, bool)> {
     let (places, with_client) = floor.caught(line);
     let nodes: ReplicaSet = places.into_iter().map(|place| scene.nodes[place].id).collect();
     (!nodes.is_empty() && floor.spots.len() > nodes.len() as usize).then_some((nodes, with_client))

@@ -1,12 +1,12 @@
 //! Messages as arrows with labels. The frame loop moves the arrowheads.
 
 use super::animation::FlightRefs;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{Press, px};
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::arrows::Arrow;
-use crate::app::stage::cluster::view::messages::Manner;
-use crate::app::stage::cluster::view::shapes::{cross, moved};
+use crate::app::stage::cluster::view::messages::MessageStyle;
+use crate::app::stage::cluster::view::shapes::{cross, translation};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -29,10 +29,10 @@ impl MessageProps {
     fn classes(&self, own: &'static str) -> Classes {
         let flight = &self.arrow.flight;
         let manner = match flight.manner {
-            Manner::Ask => "ask",
-            Manner::Answer => "answer",
-            Manner::Beat => "beat",
-            Manner::Heard => "heard",
+            MessageStyle::REQUEST => "ask",
+            MessageStyle::RESPONSE => "answer",
+            MessageStyle::HEARTBEAT => "beat",
+            MessageStyle::HEARTBEAT_RESPONSE => "heard",
         };
         classes!(
             own,
@@ -50,7 +50,7 @@ impl MessageProps {
         let (name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
         Some(Callback::from(move |event: MouseEvent| {
             if event.detail() == 0 {
-                on_press.emit(Press::Choose(Chosen::Message(name)));
+                on_press.emit(Press::Choose(Selected::Message(name)));
             }
         }))
     }
@@ -82,7 +82,7 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
                 <path class="arrowhead" ref={refs.head.clone()} />
             }
             if flight.lost.is_some() {
-                <path class="lost" transform={moved(route.at(*end))} d={cross(6.0)} />
+                <path class="lost" transform={translation(route.at(*end))} d={cross(6.0)} />
             }
         </g>
     }
@@ -99,7 +99,7 @@ pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(label) = &props.arrow.label else { return html! {} };
     let (flight, (x, y)) = (&props.arrow.flight, label.rect.half);
     html! {
-        <g class={props.classes("message-label")} transform={moved(label.rect.centre)} font-size={px(label.font_size)}
+        <g class={props.classes("message-label")} transform={translation(label.rect.centre)} font-size={px(label.font_size)}
             data-link={format!("{}→{}", flight.from, flight.to)} onpointerover={props.point(true)} onpointerout={props.point(false)}>
             <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(y)} />
             <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.detail, label.title).trim().to_owned() }</text>

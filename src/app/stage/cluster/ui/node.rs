@@ -1,16 +1,16 @@
 //! A node, with its role, election timer, term and votes.
 
-use super::animation::FuseRefs;
+use super::animation::TimerRefs;
 use crate::app::common::view::wording::term_letter;
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::cluster::ui::svg::{Press, look, px};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::ui::svg::{Press, px, role_class};
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
-use crate::app::stage::cluster::view::layout::Spot;
+use crate::app::stage::cluster::view::layout::NodePosition;
 use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node as Data};
-use crate::app::stage::cluster::view::shapes::{bars, long, moved, shape, spark, text_width};
+use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, text_width, timer_tip, translation};
 use crate::label;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ pub struct NodeProps {
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
     pub has_margin: bool,
-    pub spot: Spot,
+    pub spot: NodePosition,
     pub rem: f64,
     /// Whether it is in the upper half of the ring, and has room for a caption above it.
     pub is_upper: bool,
@@ -36,7 +36,7 @@ pub struct NodeProps {
     pub has_room_below: bool,
     /// The letter of its side of a partition.
     pub side: Option<char>,
-    pub refs: FuseRefs,
+    pub refs: TimerRefs,
     pub is_chosen: bool,
     /// Whether the text of a lesson is about it.
     pub is_referenced: bool,
@@ -73,7 +73,7 @@ pub fn Node(props: &NodeProps) -> Html {
     } else {
         format!("{}{}", term_letter(node.term_word), node.term)
     };
-    let chosen = Chosen::Node(node.id);
+    let chosen = Selected::Node(node.id);
     let press = on_press.reform(move |event: MouseEvent| {
         event.stop_propagation();
         Press::Choose(chosen)
@@ -81,7 +81,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let outline = shape(node.role, if node.fuse.is_some() { it.ring + radius * 0.14 } else { radius * 1.13 });
     let class = classes!(
         "node",
-        look(node.role),
+        role_class(node.role),
         hue(node.term),
         node.is_observer.then_some("observes"),
         is_chosen.then_some("chosen"),
@@ -111,7 +111,7 @@ pub fn Node(props: &NodeProps) -> Html {
         [nameplate.map(|name| ("nameplate", name)), badges.clock.as_ref().map(|rate| ("nameplate clock-rate", rate))];
     let plates: Vec<_> = plates.into_iter().flatten().collect();
     let level = |level: usize| {
-        moved((0.0, -radius - 0.25 * rem - PLATE_REM * rem * f64::from(u8::try_from(level).unwrap_or(0))))
+        translation((0.0, -radius - 0.25 * rem - PLATE_REM * rem * f64::from(u8::try_from(level).unwrap_or(0))))
     };
     let has_tally = node.votes.is_some() || badges.ballot.is_some();
     let word_width = text_width(node.word) * TEXT_REM * rem;
@@ -133,21 +133,21 @@ pub fn Node(props: &NodeProps) -> Html {
     let caption = caption.or(vote_caption);
     let has_plate = !plates.is_empty() || vote_plate.is_some() || badges.work.is_some() || badges.note.is_some();
     let caption_y = if *is_upper && !has_plate && !has_tally { -it.ring - 0.3 * rem } else { tag_y + 1.4 * rem };
-    let id_size = (radius * (0.76 - 0.13 * (long(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
+    let id_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
-        <g {class} ref={refs.node.clone()} transform={moved(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
+        <g {class} ref={refs.node.clone()} transform={translation(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
             aria-description={description} data-node={node.id.to_string()} onclick={press}>
             <circle class="target" r={px(it.outer.max(22.0))} />
             if node.fuse.is_some() {
                 <path class="fuse" ref={refs.line.clone()} />
-                <path class="spark" ref={refs.spark.clone()} d={spark(radius)} />
+                <path class="spark" ref={refs.spark.clone()} d={timer_tip(radius)} />
             }
             <path class="outline" d={outline} />
             // A new shape is a new element, so that its entry animation plays.
             <path key={node.word} class="body" d={shape(node.role, radius)} />
             <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
             if node.is_paused {
-                <path class="bars" transform={moved(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={bars(radius * 0.3)} />
+                <path class="bars" transform={translation(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
             } else if word_fits {
                 <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
@@ -162,10 +162,10 @@ pub fn Node(props: &NodeProps) -> Html {
                 { reserve_box(name, value, radius, rem) }
             }
             if let Some(note) = &badges.note {
-                <g class="nameplate fact" transform={moved((0.0, -it.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
+                <g class="nameplate fact" transform={translation((0.0, -it.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
             }
             if node.term != NO_TERM {
-                <g class="tag" transform={moved((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
+                <g class="tag" transform={translation((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
             }
             { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
                 <g {class} transform={level(index)}>
@@ -176,7 +176,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <text class={classes!("caption", (role == Some(caption)).then_some("role-name"))} y={px(caption_y)}>{ caption.to_owned() }</text>
             }
             if let Some(letter) = side {
-                <g class="side" transform={moved((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
+                <g class="side" transform={translation((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
             }
             if let Some(work) = &badges.work {
                 <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
@@ -189,7 +189,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ plate(text, rem, true) }</g>
             }
             if let Some(points_left) = *flag {
-                { flag_of(spot, rem, points_left) }
+                { answer_flag(spot, rem, points_left) }
             }
         </g>
     }
@@ -223,12 +223,12 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
 }
 
 /// The value that a node stores, below the node or on its lower edge.
-fn value_box(value: &str, spot: &Spot, rem: f64, is_below: bool) -> Html {
+fn value_box(value: &str, spot: &NodePosition, rem: f64, is_below: bool) -> Html {
     let size = (0.36 * spot.radius).max(0.8125 * rem);
     let (x, y) = if is_below { (2.1 * size, 0.9 * size) } else { ((text_width(value) / 2.0 + 0.5) * size, 0.7 * size) };
     let centre = if is_below { spot.measures.ring + 0.5 * size + y } else { spot.radius + 0.2 * size };
     html! {
-        <g class="stored-value" transform={moved((0.0, centre))}>
+        <g class="stored-value" transform={translation((0.0, centre))}>
             <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(0.4 * size)} />
             <text y={px(0.33 * size)} font-size={px(size)}>{ value.to_owned() }</text>
         </g>
@@ -240,7 +240,7 @@ fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
     let size = (0.28 * radius).max(0.8125 * rem);
     let half = 2.5 * size;
     html! {
-        <g class="reserve" transform={moved((1.5 * radius + half, 0.6 * radius))} font-size={px(size)}>
+        <g class="reserve" transform={translation((1.5 * radius + half, 0.6 * radius))} font-size={px(size)}>
             <rect x={px(-half)} y={px(-0.7 * half)} width={px(2.0 * half)} height={px(1.4 * half)} rx={px(0.4 * size)} />
             <text y={px(-0.3 * size)}>{ name.to_owned() }</text>
             <text class="content" y={px(size)}>{ value.to_owned() }</text>
@@ -263,7 +263,7 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
 }
 
 /// The flag on the node that the student chose. Near the top edge it is drawn lower, so that it is not clipped.
-fn flag_of(spot: &Spot, rem: f64, points_left: bool) -> Html {
+fn answer_flag(spot: &NodePosition, rem: f64, points_left: bool) -> Html {
     let (side, d, x) = if points_left {
         (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")
     } else {

@@ -5,7 +5,7 @@ use super::drawing::Stage;
 use super::svg::Press;
 use super::viewport::Viewport;
 use crate::app::common::ui::browser;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::picture::Picture;
@@ -130,8 +130,8 @@ impl Component for Ring {
         let motion = self.viewport.motion.clone();
         let (on_node, on_message) = (on_select.clone().unwrap_or_default(), on_message.clone());
         let on_press = Callback::from(move |press| match press {
-            Press::Choose(Chosen::Node(id)) => on_node.emit(id),
-            Press::Choose(Chosen::Message(name)) => on_message.emit(name),
+            Press::Choose(Selected::Node(id)) => on_node.emit(id),
+            Press::Choose(Selected::Message(name)) => on_message.emit(name),
             _ => {}
         });
         html! {

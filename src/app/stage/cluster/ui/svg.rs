@@ -1,6 +1,6 @@
 //! Classes and elements that the SVG drawings share.
 
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::raft::RoleKind;
 use crate::sim::FlightName;
 
@@ -8,8 +8,8 @@ use crate::sim::FlightName;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press {
     /// Selects a subject.
-    Choose(Chosen),
-    Act(Act),
+    Choose(Selected),
+    Act(ClusterAction),
     /// The pointer is on this message, or has left it.
     Point(Option<FlightName>),
     /// The user has begun to drag a message.
@@ -19,7 +19,7 @@ pub enum Press {
 }
 
 /// The CSS class of a role. `None` is a node that is down.
-pub const fn look(role: Option<RoleKind>) -> &'static str {
+pub const fn role_class(role: Option<RoleKind>) -> &'static str {
     match role {
         None => "down",
         Some(RoleKind::Unattached) => "unattached",

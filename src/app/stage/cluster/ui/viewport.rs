@@ -6,8 +6,8 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::badges::{Badges, are_captioned};
 use crate::app::stage::cluster::view::ballot_layout::place_ballots;
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::cluster::view::layout::Floor;
-use crate::app::stage::cluster::view::placement::Ground;
+use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
@@ -16,11 +16,11 @@ use std::rc::Rc;
 pub struct Viewport {
     pub motion: Motion,
     /// The layout, once the size of the cluster view is known.
-    pub floor: Option<Rc<Floor>>,
+    pub floor: Option<Rc<SceneLayout>>,
     /// By node id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
-    ground: Option<Ground>,
+    ground: Option<StageArea>,
     /// The width for which the ring is laid out, which can be less than that of the drawing area.
     ring_width: f64,
 }
@@ -32,7 +32,7 @@ impl Viewport {
         if let Some(ground) = &self.ground
             && !self.floor.as_ref().is_some_and(|it| it.suits(scene, ground) && it.seating.is_some() == needs_seating)
         {
-            self.floor = Some(Rc::new(Floor::with_clients(scene, ground, &self.clients, self.ring_width)));
+            self.floor = Some(Rc::new(SceneLayout::with_clients(scene, ground, &self.clients, self.ring_width)));
         }
         let Some(floor) = &mut self.floor else { return };
         let with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
@@ -49,7 +49,7 @@ impl Viewport {
     pub fn measure(&mut self) -> bool {
         let Some(stage) = self.motion.stage().cast::<web_sys::SvgElement>() else { return false };
         let place = stage.get_bounding_client_rect();
-        let ground = Ground {
+        let ground = StageArea {
             width: place.width(),
             height: place.height(),
             rem: browser::rem(),

@@ -3,7 +3,7 @@
 
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership};
-use super::layout::{Floor, Spot};
+use super::layout::{NodePosition, SceneLayout};
 use super::placement::{Rect, WORDS_FROM_REM, float};
 use super::scene::node_label;
 use crate::app::common::view::disk_work::work_badge;
@@ -49,7 +49,8 @@ pub struct Badges {
 impl Badges {
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
         let in_words = |message: &str, voters: Option<ReplicaSet>| {
-            let names: Vec<_> = voters.unwrap_or_default().iter().map(|id| wording::short(session, id)).collect();
+            let names: Vec<_> =
+                voters.unwrap_or_default().iter().map(|id| wording::short_node_name(session, id)).collect();
             if names.is_empty() { String::new() } else { label!(message, nodes = names.join(", ")) }
         };
         Self {
@@ -67,8 +68,8 @@ impl Badges {
     }
 
     /// The areas of the text around a node, apart from its ballot.
-    pub fn text_areas(&self, floor: &Floor, place: usize) -> Vec<Rect> {
-        let (Spot { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
+    pub fn text_areas(&self, floor: &SceneLayout, place: usize) -> Vec<Rect> {
+        let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
         let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
         let has_words = radius >= WORDS_FROM_REM * rem;
         let tag_y = radius.max(if has_words { 1.6 } else { 1.15 } * rem);

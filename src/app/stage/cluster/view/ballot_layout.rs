@@ -2,7 +2,7 @@
 
 use super::badges::Badges;
 use super::ballot::{Ballot, Mark, MarkKind, PlacedBallot, Response};
-use super::layout::{Floor, Spot};
+use super::layout::{NodePosition, SceneLayout};
 use super::placement::{CLEAR_LINKS_MAX, Point, Rect, along, float};
 use super::scene::Scene;
 use super::shapes::text_width;
@@ -94,8 +94,8 @@ fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<Mark>, Point) {
 }
 
 /// The places around a node, the preferred one first. A place at the edge is moved into the picture.
-fn places(floor: &Floor, place: usize, badges: &Badges, half: Point) -> [Rect; 8] {
-    let (Spot { at: (x, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
+fn places(floor: &SceneLayout, place: usize, badges: &Badges, half: Point) -> [Rect; 8] {
+    let (NodePosition { at: (x, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
     let outward = if x < ground.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
     let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * ground.rem;
     let (above, below) = ((x, top), (x, y + measures.foot + half.1 + 1.0));
@@ -111,10 +111,10 @@ fn places(floor: &Floor, place: usize, badges: &Badges, half: Point) -> [Rect; 8
     centres.map(|(x, y)| Rect { centre: (within(x, half.0, ground.width), within(y, half.1, ground.height)), half })
 }
 
-fn crossed_links(floor: &Floor, rect: Rect) -> usize {
+fn crossed_links(floor: &SceneLayout, rect: Rect) -> usize {
     let spots = if floor.spots.len() <= CLEAR_LINKS_MAX { &floor.spots[..] } else { &[] };
     let links = spots.iter().enumerate().flat_map(|(index, from)| spots[..index].iter().map(move |to| (from, to)));
-    let crosses = |(from, to): &(&Spot, &Spot)| {
+    let crosses = |(from, to): &(&NodePosition, &NodePosition)| {
         let points = (1..LINK_SAMPLES).map(|step| along(from.at, to.at, f64::from(step) / f64::from(LINK_SAMPLES)));
         points.into_iter().any(|point| rect.distance(point) < 0.25 * floor.radius)
     };
@@ -122,7 +122,7 @@ fn crossed_links(floor: &Floor, rect: Rect) -> usize {
 }
 
 /// The ballot of each node of the scene. Its place does not depend on who has responded, so it holds still.
-pub fn place_ballots(scene: &Scene, floor: &Floor, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
+pub fn place_ballots(scene: &Scene, floor: &SceneLayout, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
     if badges.iter().all(|node| node.ballot.is_none()) {
         return Vec::new();
     }

@@ -4,7 +4,7 @@ use super::scene::{Node, is_voter};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::Sim;
-use crate::text::Words;
+use crate::text::Terminology;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caption {
@@ -42,7 +42,7 @@ impl Caption {
 }
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
-pub fn membership(sim: &Sim, words: &Words, id: ReplicaId) -> Option<Caption> {
+pub fn membership(sim: &Sim, words: &Terminology, id: ReplicaId) -> Option<Caption> {
     let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
     Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
         Some([true, true]) => Caption::OldAndNewVoter,

@@ -1,8 +1,8 @@
 //! The log entries that travel with the messages.
 
-use super::arrows::CROWDED;
+use super::arrows::DETAILED_NODES_MAX;
 use super::messages::Flight;
-use crate::app::common::view::rpc::{MessageId, carried};
+use crate::app::common::view::rpc::{MessageId, carried_entries};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{entry_on, is_same};
 use crate::label;
@@ -34,11 +34,11 @@ impl Cargo {
 /// The entries of all messages in flight; none in a large cluster, which has no room for them.
 pub fn cargoes(session: &Session) -> Cargoes {
     let (sim, prefix) = (session.sim(), wording::term_prefix(wording::words(session)));
-    if usize::from(sim.replicas()) > CROWDED {
+    if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
         return Cargoes::new();
     }
     let all = sim.flights().filter_map(|(key, flight)| {
-        let records = carried(&flight.message, key.from)?;
+        let records = carried_entries(&flight.message, key.from)?;
         let (first, rest) = records.entries().split_first()?;
         let words = wording::words(session);
         let text = match first.payload {

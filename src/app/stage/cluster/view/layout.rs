@@ -1,20 +1,20 @@
-//! Lays out a scene. Layout is slow, so the page reuses a [`Floor`] until the nodes, the partition or the size change.
+//! Lays out a scene. Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
 
 use super::ballot::PlacedBallot;
 use super::clients::NamedClient;
 use super::messages::Flight;
-use super::partitions::{Cuts, Group, Islands};
-use super::placement::{Ground, Measures, Point, Rect, SMALL, usual};
+use super::partitions::{Group, PartitionLines, SideOutlines};
+use super::placement::{Measures, Point, Rect, SMALL_RADIUS, StageArea, default_measures};
 use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange_within};
 use super::scene::{Link, Scene};
-use super::seating::Seating;
+use super::seating::ClientPlacement;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
 use std::f64::consts::TAU;
 
 /// The position and the size of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spot {
+pub struct NodePosition {
     /// Its centre.
     pub at: Point,
     pub radius: f64,
@@ -51,7 +51,7 @@ impl Track {
 /// The inputs of a layout.
 #[derive(Clone, Debug, PartialEq)]
 struct Plan {
-    ground: Ground,
+    ground: StageArea,
     /// The position of each node of the scene on the ring, which follows their ids and not their roles.
     positions: Vec<usize>,
     groups: Vec<Group>,
@@ -60,10 +60,10 @@ struct Plan {
 
 /// The positions of everything in a scene but its messages.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Floor {
+pub struct SceneLayout {
     plan: Plan,
     /// The nodes, in the order of the scene.
-    pub spots: Vec<Spot>,
+    pub spots: Vec<NodePosition>,
     /// The radius of a node.
     pub radius: f64,
     /// The radius of an observer, which is the same.
@@ -71,12 +71,12 @@ pub struct Floor {
     /// The position of the client; `None` if the nodes are arranged in rows, which leave no space for it.
     pub client: Option<Point>,
     /// The outlines of the sides of a partition. The page draws dividing lines instead.
-    pub islands: Islands,
+    pub islands: SideOutlines,
     /// Always empty. Captions name the old and the new voters.
     pub lists: Vec<String>,
     /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
-    pub(crate) cuts: Cuts,
+    pub(crate) cuts: PartitionLines,
     /// The nodes that show their clock rate or their work, which labels must not cover.
     pub(crate) badged: ReplicaSet,
     /// Whether every node has a caption even without a margin, as in the view of one node.
@@ -86,11 +86,11 @@ pub struct Floor {
     /// The ballot of each node of the scene. Empty if there is none.
     pub(crate) ballots: Vec<Option<PlacedBallot>>,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
-    pub(crate) seating: Option<Seating>,
+    pub(crate) seating: Option<ClientPlacement>,
 }
 
 impl Plan {
-    fn of(scene: &Scene, ground: &Ground) -> Self {
+    fn of(scene: &Scene, ground: &StageArea) -> Self {
         let position = |id: ReplicaId| scene.nodes.iter().filter(|other| other.id < id).count();
         Self {
             ground: *ground,
@@ -123,27 +123,27 @@ pub(crate) fn rim((x, y): Point, ring: f64, radius: f64) -> f64 {
 
 /// The least length of a drawn line that partitions the network by passing between nodes, as a fraction of the shorter
 /// side of the cluster view.
-const KNIFE: f64 = 0.35;
+const DIVIDING_LINE_MIN: f64 = 0.35;
 /// The least distance of a message from the straight line between its two nodes.
-const ASIDE: f64 = 6.0;
+const PATH_OFFSET_MIN: f64 = 6.0;
 
-impl Floor {
-    pub(crate) fn new(scene: &Scene, ground: &Ground) -> Self {
+impl SceneLayout {
+    pub(crate) fn new(scene: &Scene, ground: &StageArea) -> Self {
         Self::with_clients(scene, ground, &[], ground.width)
     }
 
     /// The ring is laid out for `ring_width`, and centred in the drawing area.
-    pub(crate) fn with_clients(scene: &Scene, ground: &Ground, clients: &[NamedClient], ring_width: f64) -> Self {
+    pub(crate) fn with_clients(scene: &Scene, ground: &StageArea, clients: &[NamedClient], ring_width: f64) -> Self {
         let plan = Plan::of(scene, ground);
         let (sides, open) = plan.sides();
         let (places, cuts, seating) = if let [left, right] = clients {
-            let (seating, places) = Seating::arrange(sides.len(), ground);
+            let (seating, places) = ClientPlacement::arrange(sides.len(), ground);
             let client_sides = [left, right].map(|client| sides.get(client.neighbour.index()).copied().unwrap_or(0));
             let cuts = seating.cuts(&sides, client_sides, &places, ground);
             (places, cuts, Some(seating))
         } else {
             let (places, ring) = arrange_within(sides.len(), ground, ring_width);
-            let mut cuts = Cuts::new(&sides, open, ring.as_ref(), &places, ground);
+            let mut cuts = PartitionLines::new(&sides, open, ring.as_ref(), &places, ground);
             if sides.len() == 2 && !plan.has_client {
                 cuts.straighten();
             }
@@ -156,14 +156,14 @@ impl Floor {
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
             // A flag beside the node needs room for three letters.
             let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > ground.width };
-            Spot { at: (x, y), radius, measures: usual(radius, rem), outward, is_left }
+            NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
         Self {
             spots: plan.positions.iter().map(spot).collect(),
             radius,
             low_radius: radius,
             client: places.client,
-            islands: Islands::default(),
+            islands: SideOutlines::default(),
             lists: Vec::new(),
             mend: None,
             cuts,
@@ -183,7 +183,7 @@ impl Floor {
 
     /// Whether a node is in the upper half of the ring, and has room for a caption above it.
     pub(crate) fn is_upper(&self, node: usize) -> bool {
-        let (Spot { at: (_, y), measures, .. }, ground) = (self.spots[node], self.ground());
+        let (NodePosition { at: (_, y), measures, .. }, ground) = (self.spots[node], self.ground());
         y < 0.45 * ground.height && y - measures.ring >= ground.rem
     }
 
@@ -216,18 +216,18 @@ impl Floor {
 
     /// The areas that the two clients and their receipts can cover.
     pub(crate) fn seated_areas(&self) -> impl Iterator<Item = Rect> {
-        self.seating.iter().flat_map(Seating::areas)
+        self.seating.iter().flat_map(ClientPlacement::areas)
     }
 
     /// Whether this layout is still valid for a scene and a drawing area.
     #[must_use]
-    pub fn suits(&self, scene: &Scene, ground: &Ground) -> bool {
+    pub fn suits(&self, scene: &Scene, ground: &StageArea) -> bool {
         self.plan == Plan::of(scene, ground)
     }
 
     /// The size of the drawing area, and the font size.
     #[must_use]
-    pub const fn ground(&self) -> &Ground {
+    pub const fn ground(&self) -> &StageArea {
         &self.plan.ground
     }
 
@@ -244,8 +244,8 @@ impl Floor {
     #[must_use]
     pub fn track(&self, scene: &Scene, flight: &Flight) -> Option<Track> {
         let (from, to) = (self.end(scene, flight.from)?, self.end(scene, flight.to)?);
-        let is_wide = self.radius >= SMALL && (!flight.says.is_empty() || !flight.entries.is_empty());
-        let track = line(from, to, self.radius, if is_wide { self.radius * 0.25 } else { ASIDE })?;
+        let is_wide = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
+        let track = line(from, to, self.radius, if is_wide { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
         let ends = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
@@ -283,8 +283,8 @@ impl Floor {
         };
         let around = all(&|at, radius| is_inside(line, at) || touches(line, at, radius));
         let (Some(&from), Some(&to)) = (line.first(), line.last()) else { return around };
-        let Ground { width, height, .. } = self.plan.ground;
-        let is_long = (to.0 - from.0).hypot(to.1 - from.1) > width.min(height) * KNIFE;
+        let StageArea { width, height, .. } = self.plan.ground;
+        let is_long = (to.0 - from.0).hypot(to.1 - from.1) > width.min(height) * DIVIDING_LINE_MIN;
         if !around.0.is_empty() || !is_long {
             return around;
         }
@@ -320,7 +320,7 @@ fn line(a: (Point, f64), b: (Point, f64), radius: f64, wide: f64) -> Option<Trac
         return None;
     }
     let (x, y) = ((bx - ax) / whole, (by - ay) / whole);
-    let aside = (radius * 0.14).max(ASIDE);
+    let aside = (radius * 0.14).max(PATH_OFFSET_MIN);
     let start = rim((x, y), a.1, radius);
     let end = whole - rim((-x, -y), b.1, radius) - wide;
     let at = |far: f64| (ax - y * aside + x * far, ay + x * aside + y * far);

@@ -2,7 +2,7 @@
 
 use crate::app::common::view::checks::Check;
 use crate::app::common::view::message_filter::kind;
-use crate::app::common::view::rpc::{Namer, Rpc, carried, describe};
+use crate::app::common::view::rpc::{Namer, Rpc, carried_entries, describe};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// The style in which a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Manner {
+pub enum MessageStyle {
     /// A request, drawn solid.
     Ask,
     /// A reply, drawn dashed with a hollow arrowhead.
@@ -31,7 +31,7 @@ pub struct Flight {
     pub to: ReplicaId,
     /// Its number on the link.
     pub number: u32,
-    pub manner: Manner,
+    pub manner: MessageStyle,
     /// The RPC name and term. A reply has its outcome on a second line.
     pub says: String,
     /// Its accessible name.
@@ -71,13 +71,13 @@ impl Flight {
     }
 }
 
-fn manner(summary: &MessageSummary<AnyKind>) -> Manner {
+fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
     let is_quiet = summary.traffic() == Traffic::Quiet;
     match summary.verdict {
-        Verdict::Asks if is_quiet && summary.kind.rpc() == Some("AppendEntries") => Manner::Beat,
-        Verdict::Asks => Manner::Ask,
-        Verdict::Plain if is_quiet => Manner::Heard,
-        _ => Manner::Answer,
+        Verdict::Asks if is_quiet && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::HEARTBEAT,
+        Verdict::Asks => MessageStyle::REQUEST,
+        Verdict::Plain if is_quiet => MessageStyle::HEARTBEAT_RESPONSE,
+        _ => MessageStyle::RESPONSE,
     }
 }
 
@@ -93,7 +93,7 @@ pub(crate) fn flight(
         from: ends.0,
         to: ends.1,
         number,
-        manner: manner(summary),
+        manner: message_style(summary),
         says: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
         entries: Vec::new(),
         term: summary.epoch,
@@ -109,11 +109,11 @@ pub(crate) fn flight(
 }
 
 /// The number of recent actions that are searched for changes to a message.
-const COMMANDS_BACK: usize = 30;
+const RECENT_ACTIONS_MAX: usize = 30;
 
 /// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
-fn is_touched(session: &Session, name: FlightName) -> bool {
-    session.actions().iter().rev().take(COMMANDS_BACK).any(|placed| match placed.command.as_command() {
+fn was_manipulated(session: &Session, name: FlightName) -> bool {
+    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|placed| match placed.command.as_command() {
         Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == name,
         Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == name,
         Some(Command::Swap { one, other }) => [one, other].contains(&name),
@@ -129,7 +129,7 @@ fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
     let last = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
         placed.step == *step && matches!(placed.command.as_command(), Some(Command::Drop { .. }))
     });
-    last.take(COMMANDS_BACK).filter_map(move |(placed, _)| {
+    last.take(RECENT_ACTIONS_MAX).filter_map(move |(placed, _)| {
         let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
         let sent = session.sent().find_map(|event| match event.what {
             TraceEventKind::Sent { to: whom, number: n, at_us, summary, .. }
@@ -161,14 +161,14 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
                 let flown_us = since_us.saturating_sub(it.sent_us);
                 u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
             });
-            let rpc = namer.mail((key.from, key.to, key.number), &it.message);
+            let rpc = namer.name_message((key.from, key.to, key.number), &it.message);
             let mut flies = flight(&rpc, (key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
             if let Some(check) = flies.is_no.then(|| Check::of(sim, key.from, key.to, &it.message)).flatten() {
                 flies.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
             }
             let name = (key.from, key.to, key.number, key.is_copy);
-            let is_touched = is_touched(session, name);
-            let records = carried(&it.message, key.from);
+            let is_touched = was_manipulated(session, name);
+            let records = carried_entries(&it.message, key.from);
             let entries = records.iter().flat_map(|records| records.entries()).map(|entry| entry.epoch).collect();
             let label = describe(session, &rpc, key.from, key.to);
             Flight { name: Some(name), is_touched, label, held, entries, ..flies }

@@ -1,8 +1,8 @@
 //! Draws a network partition as dividing lines, called cuts, around arcs of the ring, so that no node has to move.
 
-use super::placement::{Ground, Places, Point, along, distance, float};
+use super::placement::{Placement, Point, StageArea, along, distance, float};
 use super::ring::Ring;
-use super::shapes::{on, point};
+use super::shapes::{point, polar_point};
 use std::f64::consts::TAU;
 
 /// The number of straight pieces of a cut.
@@ -23,22 +23,22 @@ pub struct Group {
 
 /// The outline of a side. The page does not draw it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Island {
+pub struct SideOutline {
     pub(crate) line: Vec<Point>,
     pub(crate) moat: Vec<Point>,
 }
 
 /// The outlines of all sides, the largest first.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Islands {
-    pub all: Vec<Island>,
+pub struct SideOutlines {
+    pub all: Vec<SideOutline>,
     /// The width of the margin around each.
     pub water: f64,
 }
 
 /// A partition as it is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Cuts {
+pub struct PartitionLines {
     lines: Vec<Vec<Point>>,
     /// The letter of each position's side. Empty if a single cut separates two sides, or if there is no partition.
     pub letters: Vec<char>,
@@ -67,16 +67,16 @@ fn around(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
         return curve(&[start, hub, end]);
     }
     let bend = |step: usize| {
-        let (x, y) = on(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
+        let (x, y) = polar_point(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
         (hub.0 + x * ring.half.0, hub.1 + y * ring.half.1)
     };
     curve(&[start, bend(0), bend(1), bend(2), bend(3), end])
 }
 
-impl Cuts {
+impl PartitionLines {
     /// `sides` has the side of each position of the ring. Every stretch is cut off, except those on the side of
     /// the ring's inside, which is `open` unless the client is alone.
-    pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Places, ground: &Ground) -> Self {
+    pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Placement, ground: &StageArea) -> Self {
         let (count, is_client_alone) = (sides.len(), !sides.contains(&open));
         let size = |side: &usize| sides.iter().filter(|&it| it == side).count();
         let open = sides.iter().copied().max_by_key(size).filter(|_| is_client_alone).unwrap_or(open);
@@ -98,13 +98,13 @@ impl Cuts {
         let mut lines: Vec<_> = stretches.map(|(&start, &next)| around(ring, edge(start), edge(next))).collect();
         if is_client_alone {
             let (hub, size) = (ring.hub(), 0.75 * places.radius);
-            let circle = (0..=SEGMENTS).map(|step| on(size, float(step) / float(SEGMENTS)));
+            let circle = (0..=SEGMENTS).map(|step| polar_point(size, float(step) / float(SEGMENTS)));
             lines.push(circle.map(|(x, y)| (hub.0 + x, hub.1 + y)).collect());
         }
         Self { letters, ..Self::of_lines(lines, places, ground) }
     }
 
-    pub(super) fn of_lines(lines: Vec<Vec<Point>>, places: &Places, ground: &Ground) -> Self {
+    pub(super) fn of_lines(lines: Vec<Vec<Point>>, places: &Placement, ground: &StageArea) -> Self {
         Self { caption: caption_place(&lines, places, ground), lines, letters: Vec::new() }
     }
 
@@ -137,7 +137,7 @@ impl Cuts {
 }
 
 /// The end of a cut at which the caption is clear of all nodes.
-fn caption_place(lines: &[Vec<Point>], places: &Places, ground: &Ground) -> Option<Point> {
+fn caption_place(lines: &[Vec<Point>], places: &Placement, ground: &StageArea) -> Option<Point> {
     let half = (CAPTION_HALF_REM.0 * ground.rem, CAPTION_HALF_REM.1 * ground.rem);
     let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
     let inside =

@@ -1,9 +1,9 @@
 //! The points, areas and node measures of the cluster view. Lengths are CSS pixels, and `rem` is the root font size.
 
 /// A node with at least this radius has room for all its parts.
-pub const FULL: f64 = 46.0;
+pub const FULL_RADIUS: f64 = 46.0;
 /// Below this radius the word for the role does not fit inside a node.
-pub const SMALL: f64 = 31.0;
+pub const SMALL_RADIUS: f64 = 31.0;
 /// Below this radius, in rem, a node shows its role by shape alone.
 pub(crate) const WORDS_FROM_REM: f64 = 1.5;
 /// With up to this many nodes, no link passes through a third node.
@@ -14,7 +14,7 @@ pub type Point = (f64, f64);
 
 /// The drawing area of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Ground {
+pub struct StageArea {
     pub width: f64,
     pub height: f64,
     /// The root font size.
@@ -27,7 +27,7 @@ pub struct Ground {
 
 /// The nodes to place. The voters are numbered from 0, and the observers follow them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Crowd {
+pub struct NodesToPlace {
     /// The number of voters.
     pub voters: usize,
     /// The number of observers.
@@ -38,7 +38,7 @@ pub struct Crowd {
 
 /// The positions and sizes of the nodes and the client.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Places {
+pub struct Placement {
     /// The centre of each node, observers last.
     pub spots: Vec<Point>,
     /// The radius of a voter.
@@ -94,12 +94,12 @@ pub fn measures(radius: f64, rem: f64, has_large_places: bool) -> Measures {
 
 /// Whether logs show four large entries, as they do on small nodes and with a large font.
 #[must_use]
-pub fn has_large_places(radius: f64, rem: f64) -> bool {
-    radius < FULL || rem > 24.0
+pub fn has_large_entries(radius: f64, rem: f64) -> bool {
+    radius < FULL_RADIUS || rem > 24.0
 }
 
-pub(crate) fn usual(radius: f64, rem: f64) -> Measures {
-    measures(radius, rem, has_large_places(radius, rem))
+pub(crate) fn default_measures(radius: f64, rem: f64) -> Measures {
+    measures(radius, rem, has_large_entries(radius, rem))
 }
 
 pub(crate) fn distance(a: Point, b: Point) -> f64 {

@@ -3,10 +3,10 @@
 //! Partitions and membership are drawn on top of the ring.
 
 use super::placement::{
-    CLEAR_LINKS_MAX, Crowd, Ground, Places, Point, SMALL, WORDS_FROM_REM, clearance, distance, distance_to_segment,
-    float, usual,
+    CLEAR_LINKS_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_FROM_REM, clearance,
+    default_measures, distance, distance_to_segment, float,
 };
-use super::shapes::on;
+use super::shapes::polar_point;
 
 /// Below this radius, the nodes of a large cluster are arranged in rows instead of a ring.
 const RING_RADIUS_MIN: f64 = 12.0;
@@ -30,9 +30,9 @@ pub(crate) struct Ring {
 
 impl Ring {
     /// The largest ring on which nodes of a radius stay inside the area.
-    fn fit(count: usize, ground: &Ground, radius: f64, stretch: f64) -> Option<Self> {
-        let Ground { width, height, rem, .. } = *ground;
-        let it = usual(radius, rem);
+    fn fit(count: usize, ground: &StageArea, radius: f64, stretch: f64) -> Option<Self> {
+        let StageArea { width, height, rem, .. } = *ground;
+        let it = default_measures(radius, rem);
         let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
         // The lowest nodes keep room for a vote even in a smaller area.
         let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
@@ -59,7 +59,7 @@ impl Ring {
         let aside = position - 0.5;
         let turn =
             if self.count == 2 { aside * (0.5 + aside.abs()) / 3.0 } else { position / float(self.count.max(1)) };
-        let (x, y) = on(scale, turn);
+        let (x, y) = polar_point(scale, turn);
         (self.centre.0 + x * self.half.0, self.centre.1 + y * self.half.1)
     }
 
@@ -79,22 +79,22 @@ impl Ring {
 }
 
 /// Places nodes in rows, as large as they fit.
-fn rows(count: usize, ground: &Ground) -> Places {
-    let Ground { width, height, rem, .. } = *ground;
+fn rows(count: usize, ground: &StageArea) -> Placement {
+    let StageArea { width, height, rem, .. } = *ground;
     let grid = |columns: usize| {
         let cell = (width / float(columns), height / float(count.div_ceil(columns)));
         let fits = |&radius: &f64| {
-            let it = usual(radius, rem);
+            let it = default_measures(radius, rem);
             2.0 * it.outer + 4.0 <= cell.0 && it.outer + it.foot + 4.0 <= cell.1
         };
-        (radii(SMALL - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell)
+        (radii(SMALL_RADIUS - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell)
     };
     let (radius, columns, cell) = (2..=count).map(grid).fold(grid(1), |best, it| if it.0 > best.0 { it } else { best });
-    let it = usual(radius, rem);
+    let it = default_measures(radius, rem);
     let spot = |index: usize| {
         ((float(index % columns) + 0.5) * cell.0, (float(index / columns) + 0.5) * cell.1 + (it.outer - it.foot) / 2.0)
     };
-    Places { spots: (0..count).map(spot).collect(), radius, low_radius: radius, client: None }
+    Placement { spots: (0..count).map(spot).collect(), radius, low_radius: radius, client: None }
 }
 
 /// The radii from `largest` down to `smallest`.
@@ -105,7 +105,7 @@ fn radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
 /// Whether neighbours leave room for an arrow, and in a small cluster, whether every link passes clear of other nodes.
 fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
     let spots = ring.spots();
-    let (count, it) = (spots.len(), usual(radius, rem));
+    let (count, it) = (spots.len(), default_measures(radius, rem));
     let is_small = count <= CLEAR_LINKS_MAX;
     let apart = it.outer + it.foot.min(it.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
     (0..count).all(|index| {
@@ -118,7 +118,7 @@ fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
 }
 
 /// The ring with the largest nodes, among those that are at most `stretch` times as wide as high.
-fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f64)> {
+fn largest_ring(count: usize, ground: &StageArea, stretch: f64) -> Option<(Ring, f64)> {
     let share = match count {
         0..3 => 0.17,
         3 => 0.11,
@@ -135,7 +135,7 @@ fn largest_ring(count: usize, ground: &Ground, stretch: f64) -> Option<(Ring, f6
 }
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
-fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
+fn arrange(count: usize, ground: &StageArea) -> (Placement, Option<Ring>) {
     let mut best = largest_ring(count, ground, 1.0);
     // A ring is round, unless the area is so low that its arrows would be too short to read.
     if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * ground.rem) {
@@ -145,13 +145,13 @@ fn arrange(count: usize, ground: &Ground) -> (Places, Option<Ring>) {
         }
     }
     let Some((ring, radius)) = best else { return (rows(count, ground), None) };
-    (Places { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
+    (Placement { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
 }
 
 /// Like [`arrange`], but uses only `width` in the middle of the drawing area.
-pub(super) fn arrange_within(count: usize, ground: &Ground, width: f64) -> (Places, Option<Ring>) {
+pub(super) fn arrange_within(count: usize, ground: &StageArea, width: f64) -> (Placement, Option<Ring>) {
     let margin = (ground.width - width).max(0.0) / 2.0;
-    let (mut places, mut ring) = arrange(count, &Ground { width: width.min(ground.width), ..*ground });
+    let (mut places, mut ring) = arrange(count, &StageArea { width: width.min(ground.width), ..*ground });
     let centre = ring.as_mut().map(|ring| &mut ring.centre);
     places.spots.iter_mut().chain(&mut places.client).chain(centre).for_each(|(x, _)| *x += margin);
     (places, ring)
@@ -159,9 +159,10 @@ pub(super) fn arrange_within(count: usize, ground: &Ground, width: f64) -> (Plac
 
 /// Places all nodes.
 #[must_use]
-pub fn place(crowd: &Crowd, ground: &Ground) -> Places {
+pub fn place(crowd: &NodesToPlace, ground: &StageArea) -> Placement {
     let top = if ground.has_nav { ground.rem * NAV_HEIGHT } else { 0.0 };
-    let (mut places, _) = arrange(crowd.voters + crowd.observers, &Ground { height: ground.height - top, ..*ground });
+    let (mut places, _) =
+        arrange(crowd.voters + crowd.observers, &StageArea { height: ground.height - top, ..*ground });
     places.spots.iter_mut().chain(&mut places.client).for_each(|(_, y)| *y += top);
     places
 }

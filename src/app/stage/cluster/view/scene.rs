@@ -5,7 +5,7 @@
 
 use super::messages::{Flight, flights};
 use super::partitions::Group;
-use crate::app::common::view::message_filter::Kinds;
+use crate::app::common::view::message_filter::TrafficKinds;
 use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Timer, TimerKind};
@@ -14,25 +14,25 @@ use crate::sim::{ClientOperation, Sim, client_id};
 use std::rc::Rc;
 
 /// The most entries that a log shows under a node.
-pub const LOG_PLACES: usize = 6;
+pub const LOG_ENTRIES_MAX: usize = 6;
 /// The term of a node or a message that is drawn without one, as before the first election. The released fields
 /// cannot become optional. Only drawing code may test for it.
 pub(crate) const NO_TERM: u32 = 0;
 /// The longest name, in letters, that a node shows instead of its number.
-const SHORT_NAME: usize = 4;
+const SHORT_NAME_MAX: usize = 4;
 /// How many of the newest entries of a log are searched for the highest value written.
 const RECENT_ENTRIES: u64 = 50;
 
 /// The timer that is drawn as an arc around a node. It shows how much of a timeout remains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fuse {
+pub struct TimerRing {
     /// When the timeout ends, in global microseconds.
     pub due_us: u64,
     /// The longest timeout that the settings allow, in microseconds. It is drawn as a full circle.
     pub whole_us: u64,
 }
 
-impl Fuse {
+impl TimerRing {
     /// The time remaining at `at_us`, as a fraction of the longest timeout, from 0 to 1.
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]
@@ -43,7 +43,7 @@ impl Fuse {
 
 /// An entry in the log under a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct LogCell {
     pub term: u32,
     /// Whether the node knows that the entry is committed.
     pub is_done: bool,
@@ -55,9 +55,9 @@ pub struct Place {
 
 /// The log under a node. All nodes show the same offsets: the last ones at which any node has an entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Strip {
+pub struct LogStrip {
     /// The entries at those offsets; `None` where this node has no entry.
-    pub places: Vec<Option<Place>>,
+    pub places: Vec<Option<LogCell>>,
     /// The first of those offsets.
     pub first: u64,
     /// How many entries the node lacks.
@@ -88,10 +88,10 @@ pub struct Node {
     /// The protocol's word for a term.
     pub term_word: &'static str,
     /// Its timer, if one is running.
-    pub fuse: Option<Fuse>,
+    pub fuse: Option<TimerRing>,
     /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
-    pub log: Strip,
+    pub log: LogStrip,
 }
 
 impl Scene {
@@ -111,7 +111,7 @@ impl Scene {
 
     /// The scene without the messages of the hidden kinds.
     #[must_use]
-    pub fn without(mut self, hidden: Kinds) -> Self {
+    pub fn without(mut self, hidden: TrafficKinds) -> Self {
         self.flights.retain(|flight| !hidden.has(flight.kind));
         self
     }
@@ -184,7 +184,7 @@ fn log_of(sim: &Sim, id: ReplicaId) -> Option<&Log> {
 
 /// The timer that is drawn around a node. For a leader, it is the CheckQuorum timer. For any other voter, it is the
 /// timer that starts an election.
-fn fuse(sim: &Sim, id: ReplicaId) -> Option<Fuse> {
+fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
     let replica = sim.replica(id)?;
     let settings = &sim.settings().protocol;
 
@@ -193,11 +193,11 @@ fn fuse(sim: &Sim, id: ReplicaId) -> Option<Fuse> {
     let (timers, clock) = sim.timers(id)?;
     let at_us = timers.get(timer).at_us;
     let whole_us = settings.longest_timeout_us();
-    (at_us != NEVER).then(|| Fuse { due_us: clock.global_us(at_us), whole_us })
+    (at_us != NEVER).then(|| TimerRing { due_us: clock.global_us(at_us), whole_us })
 }
 
 /// A node's timeout and its side of a partition, in words.
-fn hint(session: &Session, id: ReplicaId, timer: Option<Fuse>) -> String {
+fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
     let with = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
@@ -209,7 +209,7 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<Fuse>) -> String {
 
 /// The text in a node: its number, or its name if that is short.
 pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
-    let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME).contains(&name.chars().count()));
+    let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME_MAX).contains(&name.chars().count()));
     short.cloned().unwrap_or_else(|| id.to_string())
 }
 
@@ -229,7 +229,7 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
         term_word: wording::words(session).epoch,
         fuse: None,
         votes: None,
-        log: Strip::default(),
+        log: LogStrip::default(),
     }
 }
 
@@ -243,7 +243,7 @@ pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
 
 fn node(session: &Session, id: ReplicaId) -> Node {
     let sim = session.sim();
-    let timer = fuse(sim, id).filter(|_| sim.voters().contains(id));
+    let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));
     let is_broken = sim.violations().iter().any(|it| it.replica == id || it.other == Some(id));
     Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..local_node(session, id, is_voter(sim, id)) }
 }
@@ -259,7 +259,9 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
     let is_observer = !is_voter;
     let word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => wording::words(session).observer,
-        None if sim.fault(id).is_some() => crate::text::fluent::constant(wording::tongue().code, "value-failed"),
+        None if sim.fault(id).is_some() => {
+            crate::text::fluent::constant(wording::selected_language().code, "value-failed")
+        }
         _ => language().condition(words, role, sim.ended(id)),
     };
     let votes = match (role, replica) {
@@ -281,9 +283,9 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
         is_broken: false,
         term,
         term_word: words.epoch,
-        fuse: fuse(sim, id).filter(|_| is_voter),
+        fuse: node_timer(sim, id).filter(|_| is_voter),
         votes,
-        log: Strip::default(),
+        log: LogStrip::default(),
     }
 }
 
@@ -373,7 +375,7 @@ pub fn scene(session: &Session) -> Scene {
     let nodes: Vec<Rc<Node>> = order.iter().map(|&id| Rc::new(node(session, id))).collect();
     let observers = nodes.iter().filter(|node| node.is_observer).count();
     let groups = groups(sim, &order);
-    let (altered, _) = wording::altered(session);
+    let (altered, _) = wording::changed_rules_notice(session);
     Scene {
         nodes,
         observers,

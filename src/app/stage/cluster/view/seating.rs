@@ -3,9 +3,9 @@
 //! Together they form a convex polygon, so every client reaches every node in a straight line, and one cut can
 //! separate any node, with one client, from the rest.
 
-use super::partitions::{Cuts, curve};
-use super::placement::{Ground, Places, Point, Rect, along, distance, float};
-use super::shapes::on;
+use super::partitions::{PartitionLines, curve};
+use super::placement::{Placement, Point, Rect, StageArea, along, distance, float};
+use super::shapes::polar_point;
 
 /// The following lengths are in units of the font size of a receipt.
 const RECEIPTS_HALF_WIDTH: f64 = 6.0;
@@ -15,14 +15,14 @@ const PICTURE_HEIGHT: f64 = 33.0;
 const CLIENT_DISTANCE_MAX: f64 = 19.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seating {
+pub struct ClientPlacement {
     /// The centre of each client's figure, left first.
     pub clients: [Point; 2],
     pub font_size: f64,
 }
 
-fn node_places(count: usize, ground: &Ground, seating: &Seating, bottom: f64) -> (Vec<Point>, f64) {
-    let (Ground { width, rem, .. }, unit, top) = (*ground, seating.font_size, seating.clients[0].1);
+fn node_places(count: usize, ground: &StageArea, seating: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
+    let (StageArea { width, rem, .. }, unit, top) = (*ground, seating.font_size, seating.clients[0].1);
     let middle = width / 2.0;
     if count <= 2 {
         // The stored value is drawn below the node.
@@ -38,7 +38,7 @@ fn node_places(count: usize, ground: &Ground, seating: &Seating, bottom: f64) ->
     // The others are on the lower part of a ring.
     let gap = if count == 3 { 0.36 } else { 0.27 };
     let arc: Vec<Point> =
-        (0..count - 1).map(|at| on(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();
+        (0..count - 1).map(|at| polar_point(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();
     let depth = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
     let half_width = (middle - 2.1 * radius).min(float(count) * 1.15 * radius);
     let others =
@@ -51,16 +51,16 @@ fn centroid(points: &[Point]) -> Point {
     (x / float(points.len()), y / float(points.len()))
 }
 
-impl Seating {
-    pub(super) fn arrange(count: usize, ground: &Ground) -> (Self, Places) {
-        let Ground { width, height, rem, .. } = *ground;
+impl ClientPlacement {
+    pub(super) fn arrange(count: usize, ground: &StageArea) -> (Self, Placement) {
+        let StageArea { width, height, rem, .. } = *ground;
         let unit = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
         let margin = (height - PICTURE_HEIGHT * unit).max(0.0) / 2.0;
         let aside = (width / 2.0 - RECEIPTS_HALF_WIDTH * unit - 2.0).min(CLIENT_DISTANCE_MAX * unit);
         let y = margin + (RECEIPTS_HEIGHT + FIGURE_RADIUS) * unit;
         let seating = Self { clients: [(width / 2.0 - aside, y), (width / 2.0 + aside, y)], font_size: unit };
         let (spots, radius) = node_places(count, ground, &seating, height - margin);
-        (seating, Places { spots, radius, low_radius: radius, client: None })
+        (seating, Placement { spots, radius, low_radius: radius, client: None })
     }
 
     pub const fn figure_radius(&self) -> f64 {
@@ -79,7 +79,13 @@ impl Seating {
     }
 
     /// `sides` has the side of each node, and `client_sides` that of each client.
-    pub(super) fn cuts(&self, sides: &[usize], client_sides: [usize; 2], places: &Places, ground: &Ground) -> Cuts {
+    pub(super) fn cuts(
+        &self,
+        sides: &[usize],
+        client_sides: [usize; 2],
+        places: &Placement,
+        ground: &StageArea,
+    ) -> PartitionLines {
         let [left, right] = [0, 1].map(|index| (self.clients[index], client_sides[index]));
         let mut clockwise: Vec<_> = places.spots.iter().copied().zip(sides.iter().copied()).collect();
         if clockwise.len() == 2 {
@@ -111,7 +117,7 @@ impl Seating {
             }
             all => all.iter().map(|&[start, gate]| curve(&[start, gate, hub])).collect(),
         };
-        Cuts::of_lines(lines, places, ground)
+        PartitionLines::of_lines(lines, places, ground)
     }
 }
 
@@ -125,9 +131,9 @@ mod tests {
         let partitions: [(&[usize], _); 4] =
             [(&[0, 1], [0, 1]), (&[0, 1, 1], [0, 1]), (&[0, 1, 0], [0, 1]), (&[1, 1, 0], [0, 1])];
         for (width, height) in [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (310.0, 340.0)] {
-            let ground = Ground { width, height, rem: 16.0, has_nav: false, has_client: true };
+            let ground = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
             for (sides, client_sides) in partitions {
-                let (seating, places) = Seating::arrange(sides.len(), &ground);
+                let (seating, places) = ClientPlacement::arrange(sides.len(), &ground);
                 let cuts = seating.cuts(sides, client_sides, &places, &ground);
                 let nodes = places.spots.iter().copied().zip(sides.iter().copied());
                 let all: Vec<_> = nodes.clone().chain(seating.clients.into_iter().zip(client_sides)).collect();

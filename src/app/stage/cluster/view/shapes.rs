@@ -16,7 +16,7 @@ pub fn px(value: f64) -> f64 {
 
 /// The point at a distance from the origin and at an angle in turns: 0 is 12 o'clock, and 0.25 is 3 o'clock.
 #[must_use]
-pub fn on(radius: f64, turn: f64) -> Point {
+pub fn polar_point(radius: f64, turn: f64) -> Point {
     let (sine, cosine) = (turn * TAU).sin_cos();
     (radius * sine, -radius * cosine)
 }
@@ -42,13 +42,13 @@ fn write_length(text: &mut String, value: f64) {
 
 /// The SVG transform that moves a group to a point.
 #[must_use]
-pub fn moved(at: Point) -> String {
+pub fn translation(at: Point) -> String {
     format!("translate({})", point(at))
 }
 
 /// The SVG path of a polygon.
 #[must_use]
-pub fn closed(line: &[Point]) -> String {
+pub fn polygon_path(line: &[Point]) -> String {
     let points: Vec<String> = line.iter().map(|&at| point(at)).collect();
     format!("M{}Z", points.join("L"))
 }
@@ -58,8 +58,8 @@ pub fn closed(line: &[Point]) -> String {
 pub fn shape(role: Option<RoleKind>, radius: f64) -> String {
     match role {
         Some(RoleKind::Candidate | RoleKind::Prospective) => {
-            let corners: Vec<Point> = (0..6).map(|corner| on(radius * 1.1, f64::from(corner) / 6.0)).collect();
-            closed(&corners)
+            let corners: Vec<Point> = (0..6).map(|corner| polar_point(radius * 1.1, f64::from(corner) / 6.0)).collect();
+            polygon_path(&corners)
         }
         Some(RoleKind::Leader | RoleKind::Resigned) => square(radius * 0.91, radius * 0.26),
         Some(RoleKind::Follower | RoleKind::Unattached) | None => circle(radius),
@@ -83,13 +83,13 @@ fn square(side: f64, corner: f64) -> String {
 /// The arc of a node's timer. `left` is the remaining fraction, from 0 to 1. The arc shrinks clockwise towards 12
 /// o'clock, where it bends into the node.
 #[must_use]
-pub fn fuse(ring: f64, radius: f64, left: f64) -> String {
+pub fn timer_arc(ring: f64, radius: f64, left: f64) -> String {
     let bend = radius * 0.12;
     let large = u8::from(left > 0.5);
     let r = px(ring);
     format!(
         "M{}A{r} {r} 0 {large} 1 {} {}Q0 {} 0 {}V{}",
-        point(on(ring, 1.0 - left)),
+        point(polar_point(ring, 1.0 - left)),
         px(-bend),
         px(-ring * 0.995),
         -r,
@@ -100,23 +100,24 @@ pub fn fuse(ring: f64, radius: f64, left: f64) -> String {
 
 /// The star that marks the moving end of a timer's arc.
 #[must_use]
-pub fn spark(radius: f64) -> String {
+pub fn timer_tip(radius: f64) -> String {
     let size = (radius * 0.1).max(3.2);
     let reach = |corner: i32| size * if corner % 2 == 1 { 0.62 } else { 1.25 };
-    let corners: Vec<Point> = (0..16).map(|corner| on(reach(corner), f64::from(corner) / 16.0)).collect();
-    closed(&corners)
+    let corners: Vec<Point> = (0..16).map(|corner| polar_point(reach(corner), f64::from(corner) / 16.0)).collect();
+    polygon_path(&corners)
 }
 
 /// Three short rays outside a ring, at the angle `outward`, in turns.
 #[must_use]
 pub fn rays(ring: f64, outward: f64) -> String {
-    let ray = |turn: f64| format!("M{}L{}", point(on(ring + 10.0, turn)), point(on(ring + 22.0, turn)));
+    let ray =
+        |turn: f64| format!("M{}L{}", point(polar_point(ring + 10.0, turn)), point(polar_point(ring + 22.0, turn)));
     [-0.045, 0.0, 0.045].map(|aside| ray(outward + aside)).concat()
 }
 
 /// The two bars that mark a paused node. `size` is their height.
 #[must_use]
-pub fn bars(size: f64) -> String {
+pub fn pause_bars(size: f64) -> String {
     let (aside, high) = (px(size * 0.33), px(size));
     format!("M{} 0v{high}M{aside} 0v{high}", -aside)
 }
@@ -135,26 +136,26 @@ pub(crate) fn cross_at((x, y): Point, half: f64) -> String {
 
 /// The width and half the height of a label with rounded ends. `letters` is the font size.
 #[must_use]
-pub fn pill(words: &str, letters: f64) -> (f64, f64) {
-    (long(words) * 0.46 * letters + 1.3 * letters, 0.8 * letters)
+pub fn pill_size(words: &str, letters: f64) -> (f64, f64) {
+    (text_columns(words) * 0.46 * letters + 1.3 * letters, 0.8 * letters)
 }
 
 /// The width of a text in columns. A Latin letter takes one, and a Chinese, Japanese or Korean character takes two.
 #[must_use]
-pub fn long(text: &str) -> f64 {
+pub fn text_columns(text: &str) -> f64 {
     f64::from(u32::try_from(text.width()).unwrap_or(u32::MAX))
 }
 
 /// An estimate of the width of a label, in units of its font size.
 pub(crate) fn text_width(text: &str) -> f64 {
     let wide = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
-    0.51 * long(text) + wide.map(|_| 0.17).sum::<f64>()
+    0.51 * text_columns(text) + wide.map(|_| 0.17).sum::<f64>()
 }
 
 /// An arrowhead whose tip points in a direction, given as a unit vector.
 pub(crate) fn arrowhead(tip: Point, (x, y): Point, size: f64) -> String {
     let corner = |side: f64| (tip.0 - size * (x + side * y), tip.1 - size * (y - side * x));
-    closed(&[tip, corner(0.42), corner(-0.42)])
+    polygon_path(&[tip, corner(0.42), corner(-0.42)])
 }
 
 #[cfg(test)]
@@ -164,14 +165,14 @@ mod tests {
     #[test]
     fn a_fuse_ends_where_so_much_of_a_turn_is_left() {
         // With a quarter remaining, the arc starts at 9 o'clock.
-        assert!(fuse(100.0, 80.0, 0.25).starts_with("M-100 0A100 100 0 0 1"), "{}", fuse(100.0, 80.0, 0.25));
-        assert!(fuse(100.0, 80.0, 0.75).starts_with("M100 0A100 100 0 1 1"));
+        assert!(timer_arc(100.0, 80.0, 0.25).starts_with("M-100 0A100 100 0 0 1"), "{}", timer_arc(100.0, 80.0, 0.25));
+        assert!(timer_arc(100.0, 80.0, 0.75).starts_with("M100 0A100 100 0 1 1"));
     }
 
     #[test]
     fn lengths_are_written_in_tenths() {
         assert_eq!([(-0.04, -0.26), (12.0, -7.999)].map(point), ["0 -0.3", "12 -8"]);
-        assert!((long("yes 好的") - 8.0).abs() < 0.1);
+        assert!((text_columns("yes 好的") - 8.0).abs() < 0.1);
         assert_eq!([0.04, -0.04, 1.25, -7.999].map(px).map(|length| length.to_string()), ["0", "0", "1.3", "-8"]);
     }
 }

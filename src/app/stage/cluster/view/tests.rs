@@ -4,8 +4,8 @@ use super::arrows::Arrows;
 use super::badges::{Badges, badges};
 use super::ballot::Ballot;
 use super::ballot_layout::place_ballots;
-use super::layout::Floor;
-use super::placement::{Ground, Point, distance};
+use super::layout::SceneLayout;
+use super::placement::{Point, StageArea, distance};
 use super::scene::{Scene, scene};
 use crate::raft::{Family, ReplicaId, ReplicaSet, Voters};
 use crate::scenario::Run;
@@ -25,8 +25,8 @@ const AREAS: [Point; 8] = [
     (320.0, 170.0),
 ];
 
-fn ground((width, height): Point) -> Ground {
-    Ground { width, height, rem: 16.0, has_nav: false, has_client: true }
+fn ground((width, height): Point) -> StageArea {
+    StageArea { width, height, rem: 16.0, has_nav: false, has_client: true }
 }
 
 fn elected(family: Family, replicas: u8) -> Session {
@@ -37,7 +37,7 @@ fn elected(family: Family, replicas: u8) -> Session {
     session
 }
 
-fn places(scene: &Scene, floor: &Floor) -> Vec<(ReplicaId, Point, f64)> {
+fn places(scene: &Scene, floor: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
     let mut all: Vec<_> =
         scene.nodes.iter().zip(&floor.spots).map(|(node, spot)| (node.id, spot.at, spot.radius)).collect();
     all.sort_by_key(|&(id, ..)| id);
@@ -47,7 +47,7 @@ fn places(scene: &Scene, floor: &Floor) -> Vec<(ReplicaId, Point, f64)> {
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
-        let floor = Floor::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
+        let floor = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
         let from_centre = |index: usize| distance(floor.spots[index].at, floor.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
         assert!(floor.radius >= least, "{replicas} nodes: {}", floor.radius);
@@ -60,7 +60,7 @@ fn no_arrow_passes_through_a_third_node() {
     let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
     for (replicas, area) in cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0) {
         let mut scene = scene(&elected(Family::PAPER, replicas));
-        let (floor, template) = (Floor::new(&scene, &ground(area)), (*scene.flights[0]).clone());
+        let (floor, template) = (SceneLayout::new(&scene, &ground(area)), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
         let links = ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|(from, to)| from != to);
         let flights = links.flat_map(|(from, to)| (0..3).map(move |number| (from, to, number)));
@@ -83,7 +83,7 @@ fn no_arrow_passes_through_a_third_node() {
 fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
     for (replicas, area) in (2..=7).flat_map(|replicas| [AREAS[0], AREAS[5]].map(|area| (replicas, area))) {
         let whole = elected(Family::PAPER, replicas);
-        let before = places(&scene(&whole), &Floor::new(&scene(&whole), &ground(area)));
+        let before = places(&scene(&whole), &SceneLayout::new(&scene(&whole), &ground(area)));
         let sides: u32 = if replicas > 5 { 2 } else { 3 };
         for code in 1..sides.pow(replicas.into()) {
             let side = |node: usize| u8::try_from(code / sides.pow(u32::try_from(node).unwrap()) % sides).unwrap();
@@ -93,7 +93,7 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
             session.act(Command::Partition { groups }).unwrap();
             let scene = scene(&session);
             let (floor, context) =
-                (Floor::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
+                (SceneLayout::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
             assert_eq!(places(&scene, &floor), before, "{context}");
             for (one, spot) in floor.spots.iter().enumerate() {
                 let crossings = |to: Point| floor.cuts.crossings(spot.at, to).count();
@@ -122,7 +122,7 @@ fn the_ballots_of_any_two_candidates_cover_neither_each_other_nor_a_node() {
                 session.act(Command::RunNow { event: session.sim().campaign(id).unwrap() }).unwrap();
             }
             let (scene, context) = (scene(&session), format!("{pair:?} of {replicas} in {area:?}"));
-            let floor = Floor::new(&scene, &ground(area));
+            let floor = SceneLayout::new(&scene, &ground(area));
             let ballots: Vec<_> =
                 place_ballots(&scene, &floor, &badges(&session, false)).into_iter().flatten().collect();
             let [one, other] = &ballots[..] else { panic!("{context}") };
@@ -141,7 +141,7 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
         let scene = scene(&Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap());
         let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
         let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
-        let placed = place_ballots(&scene, &Floor::new(&scene, &ground(AREAS[0])), &badges).remove(0).unwrap();
+        let placed = place_ballots(&scene, &SceneLayout::new(&scene, &ground(AREAS[0])), &badges).remove(0).unwrap();
         placed.marks.into_iter().map(|mark| mark.text).collect::<Vec<_>>().join(" ")
     };
     let new_voters = ReplicaSet::first(5).without(ReplicaSet::first(2));
@@ -152,10 +152,10 @@ fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
 #[test]
 fn a_node_keeps_its_position_when_it_stops_being_a_voter() {
     let mut scene = scene(&elected(Family::KAFKA, 5));
-    let before = places(&scene, &Floor::new(&scene, &ground(AREAS[0])));
+    let before = places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0])));
     scene.nodes[1..].rotate_left(1);
     scene.observers = 1;
-    assert_eq!(places(&scene, &Floor::new(&scene, &ground(AREAS[0]))), before);
+    assert_eq!(places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]))), before);
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_picture_has_one_name_for_a_message_type() {
                 None => drop(session.step()),
             }
             let scene = scene(&session);
-            layout = Arrows::new(&scene, &Floor::new(&scene, &ground(area)), 0, &layout);
+            layout = Arrows::new(&scene, &SceneLayout::new(&scene, &ground(area)), 0, &layout);
             let labels = layout.arrows.iter().filter_map(|arrow| Some((&arrow.flight, &arrow.label.as_ref()?.title)));
             let requests: Vec<_> = labels.filter(|(flight, _)| !flight.says.contains('\n')).collect();
             let first_word = |text: &str| text.split(' ').next().unwrap().to_owned();

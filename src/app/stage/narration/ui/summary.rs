@@ -1,15 +1,15 @@
 //! The headline and the description of the current moment.
 
-use crate::app::common::ui::sentence::{SentenceMsg, says};
+use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard, repeated_outcome};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::Narration as Data;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
-use crate::app::stage::run::model::course::SchoolMsg;
+use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
@@ -80,7 +80,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
     } = props;
     let says = |sentence: &crate::text::Sentence| {
         html! {
-            { says(sentence, names, on_sentence) }
+            { render_sentence(sentence, names, on_sentence) }
         }
     };
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
@@ -122,13 +122,13 @@ pub fn Narration(props: &NarrationProps) -> Html {
                     <button class="text-button" type="button" onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-continue") }</button>
                 }
                 if let Some(undo) = undo {
-                    <button class="button" type="button" onclick={on.reform(|_| Effect::Branches(FuturesMsg::Undo))}>{ undo.clone() }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
                     <a class="button quiet" href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</a>
                 }
                 if *has_lesson {
-                    <button class="button" type="button" onclick={on.reform(|_| Effect::Lesson(SchoolMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</button>
+                    <button class="button" type="button" onclick={on.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</button>
                 }
             </p>
             if *invites {

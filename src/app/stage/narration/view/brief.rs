@@ -6,7 +6,7 @@ use crate::explain::{Change, Write, is_forced_timeout};
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, StepTrace, TraceEvent, TraceEventKind, client_id};
-use crate::text::{Around, Sentence};
+use crate::text::{ChangeContext, Sentence};
 use crate::tr;
 
 /// Whether a running node knows that another entry is committed at this entry's offset.
@@ -17,7 +17,7 @@ pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
 }
 
 /// The node that a change is about.
-fn place(change: Change) -> Option<ReplicaId> {
+fn changed_node(change: Change) -> Option<ReplicaId> {
     match change {
         Change::Elected { leader: id, .. }
         | Change::Committed { leader: id, .. }
@@ -36,7 +36,7 @@ fn place(change: Change) -> Option<ReplicaId> {
     }
 }
 
-pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
+pub(super) fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext {
     let sim = session.sim();
     let voters = match change {
         // A leader of a later term may have another configuration.
@@ -47,8 +47,8 @@ pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
         _ if sim.leader().is_none() => sim.voters(),
         _ => sim.committers(),
     };
-    let status = place(change).and_then(|id| sim.status(id));
-    let log = place(change).and_then(|id| sim.log(id));
+    let status = changed_node(change).and_then(|id| sim.status(id));
+    let log = changed_node(change).and_then(|id| sim.log(id));
     let last = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
     let newest = last.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
     let write = match newest {
@@ -58,11 +58,11 @@ pub(super) fn around(session: &Session, step: u64, change: Change) -> Around {
     let knows = status.and_then(|status| status.leader);
     let runs = |leader: &ReplicaId| sim.replica(*leader).is_some();
     let left: ReplicaSet = sim.ids().filter(|&id| runs(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
-    Around {
+    ChangeContext {
         need: voters.needed_with(left),
         of: voters.all().len(),
         left: left.len(),
-        role: place(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
+        role: changed_node(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),
         leader: knows.filter(runs),
         late: knows.filter(|leader| !runs(leader)),
@@ -128,7 +128,7 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout
 /// started.
-fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &Around) -> Option<Sentence> {
+fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &ChangeContext) -> Option<Sentence> {
     let language = wording::language();
     let words = wording::words(session);
     let phrases = wording::step_phrases(session, trace);
@@ -205,7 +205,7 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
 
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
-    let around = around(session, step, change);
+    let around = change_context(session, step, change);
     let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
     loss.or_else(|| specific_brief(session, change, trace, &around))
         .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &around))

@@ -1,7 +1,7 @@
 //! The headline of an election in which a node has lost, or several can still win.
 
 use crate::app::common::view::wording::{self, language};
-use crate::outcome::standing::{Hindrance, Standing, standing};
+use crate::outcome::standing::{CandidateStatus, VoteObstacle, standing};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
@@ -14,30 +14,30 @@ fn about(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
     tr!(message, nodes = phrases.each_node(nodes), count = nodes.len()).capital()
 }
 
-fn reason(session: &Session, hindrance: Hindrance, voters: ReplicaSet) -> Sentence {
+fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sentence {
     let (phrases, count) = (wording::phrases(session), voters.len());
     let nodes =
         if count <= NAMED_VOTERS_MAX { phrases.each_node(voters) } else { tr!("headline-voter-count", count = count) };
     let rivals: ReplicaSet = voters.iter().filter_map(|voter| session.sim().status(voter)?.voted).collect();
     let message = match hindrance {
-        Hindrance::VotedForRival if rivals.len() == 1 => {
+        VoteObstacle::VotedForRival if rivals.len() == 1 => {
             return tr!("election-voted-for", nodes = nodes, rival = phrases.nodes(rivals));
         }
-        Hindrance::VotedForRival => "election-voted-for-others",
-        Hindrance::LogAhead => "election-logs-ahead",
-        Hindrance::LaterTerm => "election-later-term",
-        Hindrance::HasLeader => "election-has-leader",
-        Hindrance::Rejected => "election-rejected",
-        Hindrance::Down => "election-down",
-        Hindrance::Unreachable => "election-unreachable",
-        Hindrance::Silent => "election-silent",
+        VoteObstacle::VotedForRival => "election-voted-for-others",
+        VoteObstacle::LogAhead => "election-logs-ahead",
+        VoteObstacle::LaterTerm => "election-later-term",
+        VoteObstacle::HasLeader => "election-has-leader",
+        VoteObstacle::Rejected => "election-rejected",
+        VoteObstacle::Down => "election-down",
+        VoteObstacle::Unreachable => "election-unreachable",
+        VoteObstacle::Silent => "election-silent",
     };
     tr!(message, nodes = nodes, count = count, term_word = phrases.1.epoch)
 }
 
-fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &Standing) -> Sentence {
+fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &CandidateStatus) -> Sentence {
     let reasons = match standing {
-        Standing::TooFewVotes(reasons) => {
+        CandidateStatus::TooFewVotes(reasons) => {
             let clauses = reasons.iter().map(|&(hindrance, voters)| reason(session, hindrance, voters));
             clauses.reduce(|first, second| tr!("election-and", first = first, second = second)).unwrap_or_default()
         }
@@ -48,11 +48,11 @@ fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &Stand
     tr!(message, node = language().who(id), term = term, reasons = reasons).capital()
 }
 
-fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Standing)]) -> Sentence {
+fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
     if let [(id, standing)] = losers {
         return one_defeat(session, role, *id, standing);
     }
-    let are_behind = losers.iter().all(|(_, standing)| *standing == Standing::LogBehind);
+    let are_behind = losers.iter().all(|(_, standing)| *standing == CandidateStatus::LogBehind);
     let message = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
     about(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
 }
@@ -80,8 +80,8 @@ pub(super) fn standings(session: &Session, role: RoleKind) -> Option<Sentence> {
         sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.role == role));
     let (open, losers): (Vec<_>, Vec<_>) = contenders
         .map(|id| (id, standing(session, id)))
-        .partition(|(_, standing)| matches!(standing, Standing::CanWin | Standing::Unknown));
-    let can_all_win = open.iter().all(|(_, standing)| *standing == Standing::CanWin);
+        .partition(|(_, standing)| matches!(standing, CandidateStatus::CanWin | CandidateStatus::Unknown));
+    let can_all_win = open.iter().all(|(_, standing)| *standing == CandidateStatus::CanWin);
     let remaining: ReplicaSet = open.iter().map(|&(id, _)| id).collect();
     let second = match losers.as_slice() {
         [] if remaining.len() < 2 || !can_all_win => return None,

@@ -13,7 +13,7 @@ use crate::explain::{Change, Headline, Write, commits_older_by_count, headline, 
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
 use crate::sim::{Property, Sim, Violation};
-use crate::text::{Part, Phrases, Sentence, Thing};
+use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
 
 pub(super) struct Summary {
@@ -46,7 +46,7 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
     let all = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
     let voting: ReplicaSet = all.iter().filter(|&id| sim.is_voter(id)).collect();
     let name = language().write(write.key, write.value);
-    let write = Sentence::from(Part::Thing(Thing::Entry(write.offset), name.into()));
+    let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), name.into()));
     let copies = if all == voting {
         tr!("headline-voter-count", count = voting.len())
     } else {
@@ -95,7 +95,7 @@ fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> O
         return None;
     }
     let write = (known..sim.committed_log().end_offset()).rev().find_map(|offset| match log.get(offset)?.payload {
-        Payload::Set { key, value } => Some(Part::Thing(Thing::Entry(offset), language().write(key, value).into())),
+        Payload::Set { key, value } => Some(Part::Thing(Referent::Entry(offset), language().write(key, value).into())),
         _ => None,
     })?;
     let (write, leader) = (Sentence::from(write), language().who(leader));

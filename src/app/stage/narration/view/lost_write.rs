@@ -7,7 +7,7 @@ use crate::explain::{Change, committed_entry, is_superseded, stored_log};
 use crate::raft::{Entry, Log, Payload, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Outcome, Sim, TraceEventKind, client_number};
-use crate::text::{Part, Phrases, Sentence, Thing};
+use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
 
 /// A write is no longer reported once a log has grown by this many entries since the conflict.
@@ -94,7 +94,8 @@ impl LostWrite {
     }
 
     pub(super) fn headline(self) -> Sentence {
-        let write = Sentence::from(Part::Thing(Thing::Entry(self.offset), name(self.entry).unwrap_or_default().into()));
+        let write =
+            Sentence::from(Part::Thing(Referent::Entry(self.offset), name(self.entry).unwrap_or_default().into()));
         match self.status {
             Status::AwaitsHeal => tr!("headline-lost-after-heal", write = write),
             Status::AwaitsRepair => tr!("headline-will-be-lost", write = write),

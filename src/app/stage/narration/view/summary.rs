@@ -1,9 +1,9 @@
 //! The headline, and a sentence about the last change. Both depend only on the run and the position.
 
-use super::brief::{around, brief};
+use super::brief::{brief, change_context};
 use super::headline::{Summary, summary};
 use super::stall::{Safeguard, finding};
-use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::wording;
 use crate::explain::Change;
 use crate::explain::stall::Stall;
@@ -29,12 +29,12 @@ pub struct Narration {
 }
 
 fn stall(session: &Session) -> Option<Stall> {
-    summary(session, last_moment(session).map(|(_, change, _)| change)).stall
+    summary(session, last_notable_change(session).map(|(_, change, _)| change)).stall
 }
 
 /// Whether the headline reports a lost write, which the line below it then explains.
 pub(crate) fn explains_lost_write(session: &Session) -> bool {
-    summary(session, last_moment(session).map(|(_, change, _)| change)).loss.is_some()
+    summary(session, last_notable_change(session).map(|(_, change, _)| change)).loss.is_some()
 }
 
 /// The headline without its advice, if it reports a stall.
@@ -52,7 +52,7 @@ pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
 #[must_use]
 pub fn narration(session: &Session, is_single: bool) -> Narration {
     let (language, words) = (wording::language(), wording::words(session));
-    let last = last_moment(session);
+    let last = last_notable_change(session);
     let Summary { text: headline, lesson, loss, .. } = summary(session, last.map(|(_, change, _)| change));
     let broken = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
@@ -61,7 +61,7 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     // The usual sentence about replication or a commit would seem to describe the lost write.
     let loss = loss.filter(|_| match last {
         None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
-        Some((step, change @ Change::Log(_), _)) => !around(session, step, change).is_in_vain,
+        Some((step, change @ Change::Log(_), _)) => !change_context(session, step, change).is_in_vain,
         Some(_) => false,
     });
     let brief = match last {

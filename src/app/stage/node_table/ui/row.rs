@@ -2,13 +2,13 @@
 
 use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::controls::send;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::term_colours::hue;
 use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
@@ -41,8 +41,8 @@ pub struct RowProps {
     pub on: Option<Callback<Effect>>,
 }
 
-fn select(chosen: Chosen, on: &Callback<Effect>) -> Callback<MouseEvent> {
-    send(Effect::Look(LookMsg::Choose(Some(chosen))), on)
+fn select(chosen: Selected, on: &Callback<Effect>) -> Callback<MouseEvent> {
+    send(Effect::Look(ViewMsg::Choose(Some(chosen))), on)
 }
 
 fn variable(cell: &StateCell, class: Classes) -> Html {
@@ -87,7 +87,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
             data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
             if let Some(on) = on.as_ref().filter(|_| cell.slot.term.is_some()) {
                 <button {class} type="button" tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={select(Chosen::EntryOn(*id, cell.column.first), on)}>{ content }</button>
+                    onclick={select(Selected::EntryOn(*id, cell.column.first), on)}>{ content }</button>
             } else {
                 <span {class}>{ content }</span>
             }
@@ -120,7 +120,7 @@ pub fn NodeRow(RowProps { row, is_active, is_referenced, deciding, style, spare,
     html! {
         <tr data-row={row.id.to_string()} class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}>
             // The keyboard selects a node in the cluster view.
-            <th scope="row" onclick={on.as_ref().map(|on| select(Chosen::Node(row.id), on))}><span>{ row.name.clone() }</span></th>
+            <th scope="row" onclick={on.as_ref().map(|on| select(Selected::Node(row.id), on))}><span>{ row.name.clone() }</span></th>
             { for row.role.iter().map(|cell| variable(cell, classes!("value", "role"))) }
             { for row.leading.iter().enumerate().map(value) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>

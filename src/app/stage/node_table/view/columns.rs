@@ -137,7 +137,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
 
 /// The space for the log.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Room {
+pub struct LogSpace {
     pub width_rem: f64,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
@@ -159,7 +159,7 @@ struct Selection<'a> {
     logs: &'a dyn Logs,
     end: u64,
     has_commands: bool,
-    room: Room,
+    room: LogSpace,
     widths: BTreeMap<u64, f64>,
 }
 
@@ -224,7 +224,7 @@ impl Selection<'_> {
 }
 
 /// The columns for the offsets below `end`.
-pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: Room) -> Choice {
+pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: LogSpace) -> Choice {
     let spare = |used_rem: f64| {
         (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= room.width_rem).count()
     };

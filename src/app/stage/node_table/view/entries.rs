@@ -76,7 +76,7 @@ impl<'a> RunLogs<'a> {
     }
 
     fn list(&self, nodes: ReplicaSet) -> String {
-        nodes.iter().map(|id| wording::short(self.session, id)).collect::<Vec<_>>().join(",")
+        nodes.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
     }
 
     /// Whether a node has applied a session's command without effect, because its log has it earlier too.
@@ -136,7 +136,7 @@ impl Logs for RunLogs<'_> {
             Some(Payload::Members { voters, learners, .. }) => self.configuration(log, offset, voters, learners),
             Some(Payload::Voters { members, .. }) => label!("table-voters", nodes = self.list(members)),
             Some(Payload::LeaderChange { leader, .. }) if is_full => {
-                label!("table-leader-change", node = wording::short(self.session, leader))
+                label!("table-leader-change", node = wording::short_node_name(self.session, leader))
             }
             Some(Payload::Register) if is_full => label!("table-open-session", session = offset + 1),
             Some(payload @ Payload::Add { session: session @ 1.., number, .. }) => {

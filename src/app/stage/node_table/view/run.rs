@@ -3,12 +3,12 @@
 use super::entries::RunLogs;
 use super::table::{Mark, NodeTable, Outline};
 use super::variables::Reader;
-use crate::app::common::view::changes::last_moment;
+use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::checks::{Check, current_check};
-use crate::app::common::view::rpc::carried;
+use crate::app::common::view::rpc::carried_entries;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::cluster::view::arrows::CROWDED;
+use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::explain::{Change, entry_on, is_same, stored_log};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
@@ -76,7 +76,7 @@ pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)>
 
 /// The node whose log the narration describes.
 fn last_log_change(session: &Session) -> Option<ReplicaId> {
-    match last_moment(session)? {
+    match last_notable_change(session)? {
         (_, Change::Log(node) | Change::Cut(node), _) => Some(node),
         _ => None,
     }
@@ -87,8 +87,8 @@ fn message_marks(sim: &Sim, name @ (from, ..): FlightName) -> Vec<(ReplicaId, u6
     let Some((_, flight)) = sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name) else {
         return Vec::new();
     };
-    let entries =
-        carried(&flight.message, from).map(|records| records.base()..records.base() + records.entries().len() as u64);
+    let entries = carried_entries(&flight.message, from)
+        .map(|records| records.base()..records.base() + records.entries().len() as u64);
     entries.into_iter().flatten().map(|offset| (from, offset, Mark::Carried)).collect()
 }
 
@@ -141,7 +141,7 @@ fn tallies(session: &Session) -> Vec<String> {
 fn check_sentence(session: &Session, check: &Check) -> String {
     let words = wording::words(session);
     let (place, number) = (words.place, words.number(check.offset));
-    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::short(session, check.checker));
+    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::short_node_name(session, check.checker));
     let result = match check.terms.1.map(|term| format!("{} {term}", words.epoch)) {
         _ if !check.is_answered => label!("table-check-pending", node = node, term = own),
         None => label!("table-check-missing", node = node),
@@ -194,7 +194,7 @@ pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
 
     // In a large cluster some repair is nearly always under way, so only the selected message counts.
     let is_pointed_out =
-        request.message.is_some() || request.framed.is_none() && usize::from(sim.replicas()) <= CROWDED;
+        request.message.is_some() || request.framed.is_none() && usize::from(sim.replicas()) <= DETAILED_NODES_MAX;
     let check = is_pointed_out.then(|| current_check(sim, request.message, last_log_change(session))).flatten();
     let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, Mark::Checked)));
     let framed = request.framed.into_iter().flatten().map(|&(id, offset)| (id, offset, Mark::Framed));

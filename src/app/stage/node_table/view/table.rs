@@ -1,11 +1,11 @@
 //! The content of a node table, and how it is assembled from any source of logs.
 
-use super::columns::{Choice, Column, ENTRY_MIN_REM, ENTRY_REM, Logs, Room, Slot, State, choose, float, text_rem};
+use super::columns::{Choice, Column, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, State, choose, float, text_rem};
 use super::variables::{ABSENT, StateCell, Variable};
 use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::common::view::wording::term_prefix;
 use crate::raft::ReplicaId;
-use crate::text::Words;
+use crate::text::Terminology;
 use std::rc::Rc;
 
 const ROLES_REM: f64 = 3.75;
@@ -124,7 +124,7 @@ fn column_rem((key, variable): &(&str, Variable)) -> f64 {
 }
 
 impl NodeTable {
-    pub fn new(words: &Words, mut outline: Outline, logs: &dyn Logs, width_rem: f64) -> Self {
+    pub fn new(words: &Terminology, mut outline: Outline, logs: &dyn Logs, width_rem: f64) -> Self {
         let names = outline.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
         let total = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
         let marked_end = outline.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
@@ -159,7 +159,7 @@ impl NodeTable {
                 (roles, room) = (None, without_machine.max(whole));
             }
         }
-        let room = Room { width_rem: room, is_large: outline.is_large };
+        let room = LogSpace { width_rem: room, is_large: outline.is_large };
         let Choice { columns, has_commands, spare, used_rem } =
             choose(logs, end, &outline.focus, outline.is_browsing, room);
         let content_rem = width_rem - room.width_rem + used_rem;
@@ -215,7 +215,7 @@ impl NodeTable {
     }
 
     /// A table of bare terms, as in an exam question. Each log has a name and the offset of its first entry.
-    pub fn of_terms(words: &Words, logs: &[(String, u64, &[u32])]) -> Self {
+    pub fn of_terms(words: &Terminology, logs: &[(String, u64, &[u32])]) -> Self {
         let nodes = (0..).map(ReplicaId).zip(logs.iter().map(|(name, ..)| name.clone())).collect();
         let terms = Terms(logs);
         // Nothing may be folded, because the reader has no other way to see it.

@@ -58,7 +58,7 @@ impl Reader<'_> {
     }
 
     pub fn nodes(self) -> Vec<(ReplicaId, String)> {
-        self.session.sim().ids().map(|id| (id, wording::short(self.session, id))).collect()
+        self.session.sim().ids().map(|id| (id, wording::short_node_name(self.session, id))).collect()
     }
 
     pub fn roles(self) -> Variable {
@@ -103,8 +103,9 @@ impl Reader<'_> {
 
     /// The voters according to each node's own log.
     pub fn voters(self) -> Variable {
-        let list =
-            |set: ReplicaSet| set.iter().map(|id| wording::short(self.session, id)).collect::<Vec<_>>().join(",");
+        let list = |set: ReplicaSet| {
+            set.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
+        };
         self.read(label!("table-configuration"), |sim, id| {
             let voters = sim.votes(id)?.voters;
             let text = voters.both().map_or_else(|| list(voters.all()), |sets| sets.map(list).join(" + "));
@@ -175,7 +176,7 @@ impl Reader<'_> {
             };
             let name = |key: &str| {
                 let leader = leader.filter(|_| leaders.len() > 1)?;
-                Some(label!("state-of-leader", variable = key, leader = wording::short(session, leader)))
+                Some(label!("state-of-leader", variable = key, leader = wording::short_node_name(session, leader)))
             };
             if is_paper {
                 add("nextIndex", name("nextIndex"), &|sim, id| Some(words.number(peer(sim, id)?.next?).to_string()));

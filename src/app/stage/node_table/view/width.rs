@@ -3,7 +3,7 @@
 //! There are only a few widths, so that the ring seldom moves.
 
 use super::run::{Request, longest_log, node_table};
-use crate::app::stage::cluster::view::arrows::CROWDED;
+use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::session::Session;
 
 /// The widths for which the styles have a rule, including the table's margins, in rem.
@@ -24,7 +24,7 @@ impl TableWidth {
     /// The narrowest width that shows all of a table with these columns.
     pub fn of(session: &Session, request: Request<'_>) -> Self {
         // A large cluster has too many events to measure its table at each.
-        if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > CROWDED {
+        if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
             return Self::Full;
         }
         let needed_rem = node_table(session, &Request { width_rem: 100.0, is_large: true, ..request }).content_rem;

@@ -1,11 +1,13 @@
 //! Plays, steps and seeks a run.
 //!
 //! Playback speeds up while the cluster is idle, slows down while messages are in flight, and pauses briefly at each
-//! change. The player has no clock: [`Time::tick`] receives the elapsed real time.
+//! change. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_ms};
-use super::speed::{float, speed, stands_ms, words_ms};
-use super::stepping::{STEPS_A_SEARCH, pass_repeats, search_rule, step_back, step_back_over_repeats, step_forward};
+use super::speed::{change_pause_ms, float, speed, words_ms};
+use super::stepping::{
+    SEARCH_STEPS_PER_FRAME, search_rule, step_back, step_back_over_repeats, step_forward, step_over_repeats,
+};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -20,19 +22,19 @@ use crate::text::Notice;
 /// The time constant with which playback accelerates, in milliseconds.
 const SPEED_UP_MS: f64 = 150.0;
 /// The pause after a user action, in milliseconds. It gives the user time to look from the button to the cluster.
-const LOOK_MS: f64 = 300.0;
+const ACTION_PAUSE_MS: f64 = 300.0;
 /// The fast-forward speed in virtual microseconds per real millisecond, which is ten times real time.
-const FAST: f64 = 10_000.0;
+const FAST_FORWARD_US_PER_MS: f64 = 10_000.0;
 /// Playback to a position fast-forwards if the position is more than this many events away, or once it has played for
 /// the following number of milliseconds.
-const LONG_WAY: u64 = 90;
-const LONG_WAY_MS: f64 = 12_000.0;
+const FAST_FORWARD_ABOVE_EVENTS: u64 = 90;
+const FAST_FORWARD_AFTER_MS: f64 = 12_000.0;
 /// The most steps in one tick, so that the page stays responsive.
-const STEPS_A_TICK: u32 = 400;
+const STEPS_PER_TICK: u32 = 400;
 /// The virtual time after which a search asks whether to continue, in microseconds.
-const PATIENCE_US: u64 = 60_000_000;
+const SEARCH_LIMIT_US: u64 = 60_000_000;
 /// The most real time that one tick accounts for, in milliseconds. A page that was suspended resumes where it stopped.
-const TICK_MS: f64 = 250.0;
+const TICK_MAX_MS: f64 = 250.0;
 
 /// In the view of one node: how long its longest timeout takes to play, and the pause at each of its events, in
 /// milliseconds.
@@ -115,7 +117,7 @@ pub enum TimeMsg {
 
 /// The playback state.
 #[derive(Clone, Debug, Default)]
-pub struct Time {
+pub struct PlaybackState {
     /// `None` while paused.
     goal: Option<Goal>,
     pace: Pace,
@@ -144,13 +146,13 @@ pub struct Time {
 
 /// The result of one frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ticked {
+pub struct FrameResult {
     /// Whether an event ran, or the scene has changed without one.
     pub has_stepped: bool,
     pub notice: Option<Notice>,
 }
 
-impl Time {
+impl PlaybackState {
     /// Whether playback continues until the user pauses it.
     #[must_use]
     pub const fn is_playing(&self) -> bool {
@@ -190,7 +192,7 @@ impl Time {
 
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues.
     pub const fn look_first(&mut self) {
-        self.stands_ms = LOOK_MS;
+        self.stands_ms = ACTION_PAUSE_MS;
         self.speed = 0.0;
         self.is_single = false;
     }
@@ -260,7 +262,7 @@ impl Time {
             TimeMsg::PlayTo(step) => {
                 self.play();
                 self.watched_ms = 0.0;
-                self.hurries = step.saturating_sub(session.position()) > LONG_WAY;
+                self.hurries = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
                 self.goal = Some(Goal::Position(step));
             }
             TimeMsg::Task => {
@@ -273,16 +275,16 @@ impl Time {
                 self.is_single = false;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
-            TimeMsg::Until(until) => return self.wait_for(Target::Condition(until), session),
-            TimeMsg::UntilRule(rule) => return self.wait_for(Target::Rule(rule), session),
-            TimeMsg::WaitOn => return self.awaited.and_then(|until| self.wait_for(until, session)),
+            TimeMsg::Until(until) => return self.start_search(Target::Condition(until), session),
+            TimeMsg::UntilRule(rule) => return self.start_search(Target::Rule(rule), session),
+            TimeMsg::WaitOn => return self.awaited.and_then(|until| self.start_search(until, session)),
             TimeMsg::Pace(pace) => self.pace = pace,
         }
         None
     }
 
     /// Starts a search for a target. The search can be undone like an action.
-    fn wait_for(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
+    fn start_search(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
         self.stop();
         self.is_single = false;
         if matches!(until, Target::Condition(condition) if !session.can_come(condition)) {
@@ -290,7 +292,7 @@ impl Time {
         }
         session.mark_place();
         self.awaited = Some(until);
-        self.goal = Some(Goal::Until(until, session.position(), session.playhead_us().saturating_add(PATIENCE_US)));
+        self.goal = Some(Goal::Until(until, session.position(), session.playhead_us().saturating_add(SEARCH_LIMIT_US)));
         None
     }
 
@@ -304,23 +306,23 @@ impl Time {
             step_forward(session, self.viewer)
         };
         if has_stepped && !is_event && self.groups_repeats {
-            pass_repeats(session);
+            step_over_repeats(session);
         }
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
     }
 
     /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen, and `words` is the number of
     /// words in the narration.
-    pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> Ticked {
+    pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> FrameResult {
         if let Some(Goal::Until(until, since, latest_us)) = self.goal {
             return self.search(until, since, latest_us, session);
         }
         if matches!(self.goal, Some(Goal::Position(_))) && self.callouts.position.is_none() {
             self.watched_ms += elapsed_ms;
-            self.hurries |= self.watched_ms > LONG_WAY_MS;
+            self.hurries |= self.watched_ms > FAST_FORWARD_AFTER_MS;
         }
-        let mut ticked = Ticked::default();
-        let mut left_ms = elapsed_ms.min(TICK_MS);
+        let mut ticked = FrameResult::default();
+        let mut left_ms = elapsed_ms.min(TICK_MAX_MS);
         let mut steps = 0;
         while let Some(goal) = self.goal.filter(|_| left_ms > 0.0) {
             if self.stands_ms > 0.0 {
@@ -345,11 +347,11 @@ impl Time {
                 break;
             }
             let wanted = match self.viewer {
-                _ if self.is_fast() => FAST,
+                _ if self.is_fast() => FAST_FORWARD_US_PER_MS,
                 Some(_) => float(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
                 None => speed(session, scene),
             };
-            self.gather(wanted, left_ms);
+            self.approach_speed(wanted, left_ms);
             let redraw_us = self.redraw_us.filter(|&at_us| here_us < at_us && at_us < due_us);
             let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(here_us));
             let reach_us = left_ms * self.speed;
@@ -386,9 +388,9 @@ impl Time {
             } else if decision.is_some_and(|decision| self.callouts.admit(&decision, session)) {
                 self.pause_for_callout(session);
             } else if let Some(change) = change.filter(|_| !self.is_fast()) {
-                self.stand(change, words);
+                self.pause_at_change(change, words);
             }
-            if steps >= STEPS_A_TICK {
+            if steps >= STEPS_PER_TICK {
                 break;
             }
         }
@@ -396,24 +398,24 @@ impl Time {
     }
 
     /// Runs one frame of a search at full speed, and stops at its target or its time limit.
-    fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> Ticked {
+    fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> FrameResult {
         let found = match until {
-            Target::Condition(condition) => session.search(condition, since, STEPS_A_SEARCH),
+            Target::Condition(condition) => session.search(condition, since, SEARCH_STEPS_PER_FRAME),
             Target::Rule(rule) => search_rule(rule, latest_us, session),
         };
         let is_late = session.playhead_us() >= latest_us;
         if found == Search::Going && !is_late {
-            return Ticked { has_stepped: true, notice: None };
+            return FrameResult { has_stepped: true, notice: None };
         }
         session.look_back();
         self.stop();
         let notice = match found {
-            Search::Going => Some(Notice::NotYet(PATIENCE_US)),
+            Search::Going => Some(Notice::NotYet(SEARCH_LIMIT_US)),
             Search::Ended if session.is_full() => Some(Notice::Full),
             Search::Ended if session.next_due_us() == NEVER => Some(Notice::NothingLeft),
             Search::Ended | Search::Found => None,
         };
-        Ticked { has_stepped: true, notice }
+        FrameResult { has_stepped: true, notice }
     }
 
     const fn is_fast(&self) -> bool {
@@ -421,8 +423,8 @@ impl Time {
     }
 
     /// Starts the automatic pause at a change.
-    fn stand(&mut self, change: Change, words: usize) {
-        self.stands_ms = stands_ms(change);
+    fn pause_at_change(&mut self, change: Change, words: usize) {
+        self.stands_ms = change_pause_ms(change);
         if self.stands_ms > 0.0 {
             self.speed = 0.0;
         }
@@ -432,7 +434,7 @@ impl Time {
     }
 
     /// Moves the speed towards `wanted`. Playback slows down immediately, but accelerates gradually.
-    fn gather(&mut self, wanted: f64, left_ms: f64) {
+    fn approach_speed(&mut self, wanted: f64, left_ms: f64) {
         let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
         self.speed = wanted.min(self.speed + (wanted - self.speed) * part);
     }
@@ -444,7 +446,7 @@ mod tests {
     use crate::app::stage::cluster::view::scene::scene;
 
     /// Plays until a time has passed or something holds, in frames of 16 ms; how long it took, in milliseconds.
-    fn play(time: &mut Time, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
+    fn play(time: &mut PlaybackState, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
         let mut lasted_ms = 0.0;
         while !until(session) {
             assert!(lasted_ms < 60_000.0, "nothing came of it in a minute");
@@ -457,7 +459,7 @@ mod tests {
 
     #[test]
     fn the_first_election_can_be_followed() {
-        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
         time.update(TimeMsg::PlayPause, &mut session);
         let waited = play(&mut time, &mut session, |it| it.sim().flights().next().is_some());
         assert!((1_000.0..4_000.0).contains(&waited), "somebody asks after {waited} ms");
@@ -467,7 +469,7 @@ mod tests {
 
     #[test]
     fn a_step_goes_to_the_next_moment_and_stands_there_and_back_goes_where_it_came_from() {
-        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
         let mut moments = vec![session.position()];
         for _ in 0..12 {
             time.update(TimeMsg::Step { is_event: false }, &mut session);
@@ -487,7 +489,7 @@ mod tests {
 
     #[test]
     fn ten_presses_are_ten_events_without_waiting() {
-        let (mut time, mut session) = (Time::default(), Session::newcomer());
+        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
         for _ in 0..10 {
             time.update(TimeMsg::Step { is_event: true }, &mut session);
         }

@@ -13,11 +13,11 @@ use unicode_width::UnicodeWidthChar;
 /// first leader is elected, for one after that, and for routine messages such as heartbeats.
 const FLIGHT_MS: [f64; 3] = [900.0, 600.0, 400.0];
 /// The most real time that an idle period takes, in milliseconds: without a leader, and with one.
-const WAIT_MS: [f64; 2] = [2_500.0, 1_200.0];
+const IDLE_MAX_MS: [f64; 2] = [2_500.0, 1_200.0];
 /// The factor by which an idle period is slowed down, up to the limit above.
-const WAIT_SLOWER: f64 = 5.0;
+const IDLE_SLOWDOWN: f64 = 5.0;
 /// The length of the automatic pause at a change, in milliseconds.
-pub(crate) const fn stands_ms(change: Change) -> f64 {
+pub(crate) const fn change_pause_ms(change: Change) -> f64 {
     match change {
         Change::Elected { .. } | Change::Cut(_) => 700.0,
         Change::Campaigns(_) => 500.0,
@@ -29,7 +29,7 @@ pub(crate) const fn stands_ms(change: Change) -> f64 {
 }
 
 /// Whether a message is worth watching: it is not routine, lost or held.
-fn is_news(flight: &Rc<Flight>) -> bool {
+fn is_worth_watching(flight: &Rc<Flight>) -> bool {
     !flight.is_quiet && flight.lost.is_none() && flight.held.is_none()
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
     let has_led = session.marks().iter().any(|mark| {
         mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
     });
-    if let Some(flight_us) = shortest(&mut flying().filter(|it| is_news(it))) {
+    if let Some(flight_us) = shortest(&mut flying().filter(|it| is_worth_watching(it))) {
         return flight_us / FLIGHT_MS[usize::from(has_led)];
     }
     if let Some(flight_us) = shortest(&mut flying()) {
@@ -56,8 +56,8 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
     }
     let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
     // With a leader, the next event is usually a heartbeat.
-    let most_ms = WAIT_MS[usize::from(session.leader().is_some())];
-    gap_us / (gap_us / 1_000.0 * WAIT_SLOWER).min(most_ms).max(1.0)
+    let most_ms = IDLE_MAX_MS[usize::from(session.leader().is_some())];
+    gap_us / (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(most_ms).max(1.0)
 }
 
 /// How long a reader needs for this many words, in milliseconds.

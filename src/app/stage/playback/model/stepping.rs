@@ -1,7 +1,7 @@
 //! Moves at once to the next or the previous event of interest.
 
 use super::repeats::Repeat;
-use crate::app::common::view::changes::{STEPS_BACK, change_at, last_moment};
+use crate::app::common::view::changes::{STEPS_BACK, change_at, last_notable_change};
 use crate::app::common::view::observation::is_event_of;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
@@ -9,7 +9,7 @@ use crate::raft::checks::{ProtocolRule, record};
 use crate::session::{Search, Session};
 
 /// The most steps that a search takes in one frame.
-pub(super) const STEPS_A_SEARCH: u32 = 4_000;
+pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 
 /// Goes to the next change, notable decision or violation, or else to the next event of `only_node`. Returns false if
 /// no event is left.
@@ -17,7 +17,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
     let (start, violations) = (session.position(), session.sim().violations().len());
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
     let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
-    for _ in 0..=STEPS_A_SEARCH {
+    for _ in 0..=SEARCH_STEPS_PER_FRAME {
         let (true, decision) = Decision::step(session) else { break };
         let is_of_interest = match only_node {
             Some(node) => is_event_of(session.last_step(), node),
@@ -38,19 +38,19 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
 /// Goes to the previous change or notable decision.
 pub(super) fn step_back(session: &mut Session) {
     session.step_back();
-    let change = last_moment(session).map_or(0, |(step, ..)| step);
+    let change = last_notable_change(session).map_or(0, |(step, ..)| step);
     let decisions = Decision::since(session, change.max(session.position().saturating_sub(STEPS_BACK)));
     let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
     session.seek(notable.map_or(change, |(position, _)| position));
 }
 
 /// Continues for as long as the next step would repeat the outcome of the last one.
-pub(super) fn pass_repeats(session: &mut Session) {
+pub(super) fn step_over_repeats(session: &mut Session) {
     let Some(kind) = Repeat::last(session) else { return };
     // Stepping the session itself would record events that the user has not seen.
     let (mut probe, mut end) = (session.clone(), session.position());
     let violations = session.sim().violations().len();
-    while probe.position() < session.position() + u64::from(STEPS_A_SEARCH)
+    while probe.position() < session.position() + u64::from(SEARCH_STEPS_PER_FRAME)
         && step_forward(&mut probe, None)
         && Repeat::last(&probe) == Some(kind)
         && probe.sim().violations().len() == violations
@@ -72,7 +72,7 @@ pub(super) fn step_back_over_repeats(session: &mut Session) {
 /// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
 pub(super) fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
     let violations = session.sim().violations().len();
-    for _ in 0..STEPS_A_SEARCH {
+    for _ in 0..SEARCH_STEPS_PER_FRAME {
         let (has_stepped, checks) = record(|| session.step());
         if checks.iter().any(|check| check.rule == rule) {
             return Search::Found;

@@ -5,7 +5,7 @@ use crate::label;
 use yew::prelude::*;
 
 /// The icon of a button, as a path in a 16 by 16 box.
-pub fn sign(d: &'static str) -> Html {
+pub fn button_icon(d: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
 }
 
@@ -40,15 +40,15 @@ pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on, 
         <div class="moves">
             <button class="button" type="button" aria-label={label!("page-step-back")} aria-disabled={is_first.then_some("true")}
                 onclick={press(TimeMsg::Back { is_event: false })}>
-                { sign("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
+                { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
             </button>
             <button class={classes!("button", "play", is_next.then_some("primary next"))} type="button" aria-label={name.clone()}
                 onclick={press(TimeMsg::PlayPause)}>
-                { sign(shape) }<span class="caption">{ name }</span>
+                { button_icon(shape) }<span class="caption">{ name }</span>
             </button>
             <button class={classes!("button", is_stepping.then_some("primary next"))} type="button" aria-label={label!("page-step")}
                 aria-disabled={is_last.then_some("true")} onclick={press(TimeMsg::Step { is_event: false })}>
-                <span class="caption">{ label!("page-step") }</span>{ sign("M4 2V14L11 8ZM11 2H13V14H11Z") }
+                <span class="caption">{ label!("page-step") }</span>{ button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }
             </button>
             { children.clone() }
         </div>

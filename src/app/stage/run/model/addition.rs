@@ -66,7 +66,7 @@ impl Refusal {
             Self::Stuck(Phase::Election) => label!("add-node-no-leader"),
             Self::Stuck(Phase::CatchUp) => label!("add-node-no-catch-up"),
             Self::Stuck(Phase::FirstCommit | Phase::Configuration) => label!("add-node-no-commit"),
-            Self::Rejected(error) => wording::plain(session, &wording::cannot(error)),
+            Self::Rejected(error) => wording::plain(session, &wording::action_error(error)),
         }
     }
 }
@@ -116,7 +116,7 @@ impl Addition {
             let (now_us, asking) = (run.playhead_us(), (run.leader(), request));
             let is_pending = |&(last, at_us): &(_, u64)| last == asking && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
             if let Some(request) = request.filter(|_| !asked.as_ref().is_some_and(is_pending)) {
-                run.act_without_undo(request)?;
+                run.perform_without_undo(request)?;
                 asked = Some((asking, now_us));
             } else if now_us > last_us || run.position() > last_position || !run.step() {
                 return Err(Refusal::Stuck(phase));

@@ -1,10 +1,10 @@
 //! The messages of *Branches*.
 
-use super::comparison::Which;
+use super::comparison::ComparisonTarget;
 
 /// Undo, redo, and the actions on branches. Each number is a branch id.
 #[derive(Clone, Debug)]
-pub enum FuturesMsg {
+pub enum BranchMsg {
     Undo,
     Redo,
     Switch(u32),
@@ -12,5 +12,5 @@ pub enum FuturesMsg {
     Name(u32, String),
     Remove(u32),
     /// Shows a second run side by side, or closes it.
-    Compare(Option<Which>),
+    Compare(Option<ComparisonTarget>),
 }

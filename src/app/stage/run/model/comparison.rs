@@ -5,11 +5,11 @@ use crate::executor::NEVER;
 use crate::session::Session;
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
-const STEPS_AT_ONCE: u32 = 2_000;
+const STEPS_PER_CALL: u32 = 2_000;
 
 /// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Which {
+pub enum ComparisonTarget {
     /// A branch, by id.
     Future(u32),
     /// The same run under the other protocol.
@@ -18,30 +18,30 @@ pub enum Which {
 
 /// A second run, shown side by side with the current one.
 #[derive(Clone, Debug)]
-pub struct Beside {
-    which: Which,
+pub struct ComparedRun {
+    which: ComparisonTarget,
     session: Box<Session>,
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
-    /// Whether it is the second run of a chapter, which [`Which`] cannot name.
+    /// Whether it is the second run of a chapter, which [`ComparisonTarget`] cannot name.
     is_pair: bool,
 }
 
-fn open(session: &Session, which: Which) -> Option<Session> {
+fn open(session: &Session, which: ComparisonTarget) -> Option<Session> {
     match which {
-        Which::Future(id) => session.beside(id),
-        Which::Protocol => {
+        ComparisonTarget::Future(id) => session.beside(id),
+        ComparisonTarget::Protocol => {
             let record = session.run();
             Session::from_run(record.under(record.protocol.family().other()).into_new_run()).ok()
         }
     }
 }
 
-impl Beside {
+impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
-    pub fn new(session: &Session, which: Which) -> Option<Self> {
+    pub fn new(session: &Session, which: ComparisonTarget) -> Option<Self> {
         let other = open(session, which)?;
         let mut beside =
             Self { which, scene: scene(&other), session: Box::new(other), is_behind: false, is_pair: false };
@@ -51,7 +51,7 @@ impl Beside {
 
     pub(crate) fn pair(other: Session) -> Self {
         Self {
-            which: Which::Future(0),
+            which: ComparisonTarget::Future(0),
             scene: scene(&other),
             session: Box::new(other),
             is_behind: false,
@@ -65,7 +65,7 @@ impl Beside {
 
     /// The branch or protocol that is being compared.
     #[must_use]
-    pub const fn which(&self) -> Which {
+    pub const fn which(&self) -> ComparisonTarget {
         self.which
     }
 
@@ -112,7 +112,7 @@ impl Beside {
             other.seek_time(at_us);
         }
         let is_due = |other: &Session| other.next_due_us() <= at_us && other.next_due_us() != NEVER;
-        for _ in 0..STEPS_AT_ONCE {
+        for _ in 0..STEPS_PER_CALL {
             if !is_due(other) || !other.step() {
                 break;
             }
@@ -123,8 +123,8 @@ impl Beside {
 
     /// Rebuilds the other protocol's run so that it has the same actions as `session`. A compared branch is unaffected.
     pub fn renew(&mut self, session: &Session) {
-        if self.which == Which::Protocol
-            && let Some(beside) = Self::new(session, Which::Protocol)
+        if self.which == ComparisonTarget::Protocol
+            && let Some(beside) = Self::new(session, ComparisonTarget::Protocol)
         {
             *self = beside;
         }

@@ -1,13 +1,13 @@
 //! Read-only access to the current run and its shared state.
 
-use super::comparison::Beside;
-use super::course::School;
-use super::look::Look;
+use super::comparison::ComparedRun;
+use super::course::LessonPlayer;
+use super::look::ViewState;
 use super::panes::ProtocolView;
 use super::tools::Toolbar;
 use crate::app::common::view::wording;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::playback::model::player::Time;
+use crate::app::stage::playback::model::player::PlaybackState;
 use crate::label;
 use crate::lesson::StoryPlace;
 use crate::lesson::challenge::{Attempt, Tool};
@@ -21,13 +21,13 @@ use crate::sim::Action;
 pub struct RunContext<'a> {
     /// `None` while a run is opening, or an imported log hides it.
     pub session: Option<&'a Session>,
-    pub time: &'a Time,
-    pub look: &'a Look,
+    pub time: &'a PlaybackState,
+    pub look: &'a ViewState,
     pub protocol: &'a ProtocolView,
-    pub school: &'a School,
+    pub school: &'a LessonPlayer,
     pub toolbar: &'a Toolbar,
     /// The run that is shown side by side.
-    pub beside: Option<&'a Beside>,
+    pub beside: Option<&'a ComparedRun>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
     pub callout: Option<&'a Callout>,

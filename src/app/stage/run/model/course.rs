@@ -1,19 +1,19 @@
 //! The current lesson. A manual action pauses it and enters the sandbox; resuming restores the lesson's own run.
 
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::label;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, Lesson, LessonStart, Origin, Words};
+use crate::lesson::{Course, Lesson, LessonStart, LessonWording, Origin, StudentResponse};
 use crate::session::Session;
 
 /// A message for the lesson player.
 #[derive(Clone, Debug)]
-pub enum SchoolMsg {
-    Begin(Box<(Lesson, Words)>, LessonStart),
+pub enum LessonMsg {
+    Begin(Box<(Lesson, LessonWording)>, LessonStart),
     /// The requested lesson does not exist or failed to load.
     Missing,
     /// Answers or skips the question.
-    Guess(Guess),
+    Guess(StudentResponse),
     /// Goes to the next chapter, or to the sandbox after the last one.
     Next,
     /// Reopens the question, or goes to the previous chapter.
@@ -28,7 +28,7 @@ pub enum SchoolMsg {
 
 /// The state of the lesson player.
 #[derive(Clone, Debug, Default)]
-pub struct School {
+pub struct LessonPlayer {
     pub(super) course: Option<Course>,
     /// The paused lesson.
     pub(super) left: Option<Course>,
@@ -48,7 +48,7 @@ pub struct School {
     pub(super) is_playing_figure: bool,
 }
 
-impl School {
+impl LessonPlayer {
     /// The current lesson.
     #[must_use]
     pub const fn course(&self) -> Option<&Course> {
@@ -105,7 +105,7 @@ impl School {
     }
 
     /// Replaces the text of the current or paused lesson with its text in `lessons`, and keeps the progress.
-    pub fn translate(&mut self, lessons: &[(Lesson, Words)]) {
+    pub fn translate(&mut self, lessons: &[(Lesson, LessonWording)]) {
         for course in self.course.iter_mut().chain(&mut self.left) {
             if let Some((_, words)) = lessons.iter().find(|(lesson, _)| lesson.name == course.name()) {
                 course.translate(words);
@@ -168,7 +168,7 @@ pub fn missing_text(origin: &Origin) -> Option<String> {
 
 /// The lessons whose chapters have been read.
 #[must_use]
-pub fn finished(outside: &dyn Outside) -> Vec<String> {
+pub fn finished_lessons(outside: &dyn PageEnvironment) -> Vec<String> {
     outside.read(Slot::Lessons).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 

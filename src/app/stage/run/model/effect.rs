@@ -1,12 +1,12 @@
 //! The requests that a feature can make of the current run. Components emit effects, updates return them, and the shell
 //! applies them.
 
-use super::branch_message::FuturesMsg;
-use super::course::{ChallengeMsg, SchoolMsg};
-use super::look::{LookMsg, Overlay};
+use super::branch_message::BranchMsg;
+use super::course::{ChallengeMsg, LessonMsg};
+use super::look::{Overlay, ViewMsg};
 use super::panes::{Pane, ProtocolMsg};
 use super::tools::ToolbarMsg;
-use crate::app::stage::cluster::model::actions::Act;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::look::Viewpoint;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -20,7 +20,7 @@ use crate::text::{Failure, Notice};
 
 /// The part of the page that must be redrawn after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Draws {
+pub enum Redraw {
     Nothing,
     /// Only the animated parts: message arrows, election timers and the clock.
     Motion,
@@ -64,7 +64,7 @@ pub enum Effect {
         name: String,
     },
     /// An action on a node, message, client or partition.
-    Act(Act),
+    Act(ClusterAction),
     Toolbar(ToolbarMsg),
     /// Performs actions as one undoable edit.
     Perform(Vec<Action>),
@@ -72,13 +72,13 @@ pub enum Effect {
     Schedule(Option<u64>),
     Unschedule(Plan<Action>),
     /// Undo, redo, or an action on a branch.
-    Branches(FuturesMsg),
+    Branches(BranchMsg),
     Rename(String),
     /// Navigates or answers in a lesson.
-    Lesson(SchoolMsg),
+    Lesson(LessonMsg),
     Challenge(ChallengeMsg),
     /// Changes the selection, a filter or the view.
-    Look(LookMsg),
+    Look(ViewMsg),
     Show(Overlay),
     /// Opens an overlay, or closes it if it is open.
     Toggle(Overlay),

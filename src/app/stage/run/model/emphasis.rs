@@ -3,7 +3,7 @@
 use super::context::RunContext;
 use crate::app::common::view::flights::find;
 use crate::app::common::view::table_parts::Withheld;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
@@ -25,7 +25,7 @@ impl<'a> RunContext<'a> {
     pub(crate) fn shows_callout(&self, session: &Session) -> bool {
         // The table frames what a selected message is going to compare.
         let is_looking_ahead =
-            matches!(self.protocol.selected(), Some(Chosen::Message(name)) if find(session.sim(), name).is_some());
+            matches!(self.protocol.selected(), Some(Selected::Message(name)) if find(session.sim(), name).is_some());
         if is_looking_ahead || self.beside.is_some() || self.look.is_setting_up() {
             return false;
         }

@@ -1,6 +1,6 @@
 //! The open panel, the selection, and whether the simple or the protocol view is shown.
 //!
-//! The product uses [`Overlay`]. Only this file names [`Panel`]: programs can assign the released field `Look::panel`,
+//! The product uses [`Overlay`]. Only this file names [`Panel`]: programs can assign the released field `ViewState::panel`,
 //! so the open overlay has to be stored there.
 
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`Look::panel` is a released field")]
@@ -8,11 +8,11 @@
 use super::ending::Ending;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
-use crate::app::common::view::message_filter::{Kinds, Sieve};
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::raft::ReplicaId;
 use crate::sim::EventName;
-use crate::text::Art;
+use crate::text::GlossaryTerm;
 
 /// The content of the sidebar, or a screen that covers the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Panel {
     Menu,
     Share,
     /// The inspector of a subject, with *More* unfolded.
-    Details(Chosen),
+    Details(Selected),
     NewCluster,
     /// The state editor.
     Situation,
@@ -54,7 +54,7 @@ pub enum Overlay {
     #[default]
     None,
     Share,
-    Details(Chosen),
+    Details(Selected),
     NewCluster,
     Network,
     Disks,
@@ -88,7 +88,7 @@ impl Overlay {
 
 impl Panel {
     /// Whether it is a screen from the page header. The run's panel stays open underneath such a screen.
-    const fn is_place(self) -> bool {
+    const fn is_header_screen(self) -> bool {
         matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
     }
 }
@@ -103,33 +103,33 @@ pub enum Tab {
     Events,
 }
 
-/// A change to [`Look`].
+/// A change to [`ViewState`].
 #[derive(Clone, Debug)]
-pub enum LookMsg {
+pub enum ViewMsg {
     /// Selects a subject; selecting it again clears the selection.
-    Choose(Option<Chosen>),
+    Choose(Option<Selected>),
     /// Opens a panel, or closes it if it is open.
     Show(Panel),
     /// Switches between the simple and the protocol view.
     Closer,
     Tab(Tab),
     /// Sets the filter of *History*.
-    Sieve(Sieve),
+    Sieve(EventFilter),
     /// Hides or shows a category of messages.
     Kind(usize),
     /// Sets the virtual time from which *Statistics* counts, in microseconds.
     CountFrom(u64),
     /// Shows or hides the definition of a term.
-    Explain(Art),
+    Explain(GlossaryTerm),
     /// Edits the question in a shared link.
-    Ask(Asks),
+    Ask(QuestionDraft),
     /// Explains why no leader can be elected.
     AskWhy,
 }
 
 /// The question in a shared link, as typed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asks {
+pub struct QuestionDraft {
     pub text: String,
     /// The correct answer, if any.
     pub right: String,
@@ -153,25 +153,25 @@ impl Viewpoint {
 
 /// The view state. It never affects the run.
 #[derive(Clone, Debug, Default)]
-pub struct Look {
+pub struct ViewState {
     /// The subject of the inspector.
-    pub chosen: Option<Chosen>,
+    pub chosen: Option<Selected>,
     pub panel: Panel,
     /// Whether the protocol view is shown.
     pub is_close: bool,
     pub tab: Tab,
     /// The filter of *History*.
-    pub sieve: Sieve,
+    pub sieve: EventFilter,
     /// The hidden categories of messages.
-    pub hidden: Kinds,
+    pub hidden: TrafficKinds,
     /// The virtual time from which *Statistics* counts.
     pub counts_from_us: u64,
     /// The term whose definition is shown.
-    pub explained: Option<Art>,
-    pub asks: Asks,
+    pub explained: Option<GlossaryTerm>,
+    pub asks: QuestionDraft,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
-    /// The timer or task in the inspector, which [`Chosen`] cannot name.
+    /// The timer or task in the inspector, which [`Selected`] cannot name.
     timer: Option<EventName>,
     /// The number of the glossary term that a search has led to.
     pub(crate) found_term: Option<usize>,
@@ -198,7 +198,7 @@ pub struct Look {
     covered: Overlay,
 }
 
-impl Look {
+impl ViewState {
     /// The open overlay. Programs can assign `panel`, so that field takes precedence.
     pub(crate) fn overlay(&self) -> Overlay {
         if let Panel::Details(subject) = self.panel {
@@ -213,7 +213,7 @@ impl Look {
     }
 
     /// The subject of the inspector, whether or not *More* is unfolded.
-    pub(crate) const fn subject(&self) -> Option<Chosen> {
+    pub(crate) const fn subject(&self) -> Option<Selected> {
         match (self.chosen, self.panel) {
             (Some(subject), _) | (None, Panel::Details(subject)) => Some(subject),
             _ => None,
@@ -223,7 +223,7 @@ impl Look {
     /// The delivery, timer or task in the inspector.
     pub(crate) fn event(&self) -> Option<EventName> {
         match self.subject() {
-            Some(Chosen::Message(name)) => Some(name.into()),
+            Some(Selected::Message(name)) => Some(name.into()),
             Some(_) => None,
             None => self.timer,
         }
@@ -233,7 +233,7 @@ impl Look {
         self.subject().is_some() || self.timer.is_some()
     }
 
-    pub(crate) fn select(&mut self, subject: Option<Chosen>) {
+    pub(crate) fn select(&mut self, subject: Option<Selected>) {
         if matches!(self.panel, Panel::Details(_)) {
             self.close();
         }
@@ -241,7 +241,7 @@ impl Look {
     }
 
     pub(crate) fn select_event(&mut self, event: EventName) {
-        self.select(message_of(event).map(Chosen::Message));
+        self.select(message_of(event).map(Selected::Message));
         self.timer = self.chosen.is_none().then_some(event);
     }
 
@@ -253,7 +253,7 @@ impl Look {
     /// The run's panel, even while a screen covers it.
     pub(crate) fn run_panel(&self) -> Overlay {
         let is_lesson_screen = matches!(self.overlay(), Overlay::Screen(Screen::Welcome | Screen::PathEnd));
-        if self.panel.is_place() || self.panel == Panel::Narration || is_lesson_screen {
+        if self.panel.is_header_screen() || self.panel == Panel::Narration || is_lesson_screen {
             self.covered
         } else {
             self.overlay()
@@ -273,7 +273,7 @@ impl Look {
 
     /// Closes the open overlay. Closing a screen uncovers the run's panel.
     fn dismiss(&mut self) {
-        if self.panel.is_place() { self.uncover() } else { self.set_panel(Panel::Narration) }
+        if self.panel.is_header_screen() { self.uncover() } else { self.set_panel(Panel::Narration) }
     }
 
     /// Hides the run's panel until [`uncover`](Self::uncover), for a screen that is not an overlay.
@@ -288,28 +288,28 @@ impl Look {
     }
 
     fn set_panel(&mut self, panel: Panel) {
-        self.covered = if panel.is_place() { self.run_panel() } else { Overlay::None };
+        self.covered = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
         (self.asks_why, self.found_term) = (false, None);
         self.deselect();
         (self.panel, self.unnamed, self.holds) = (panel, Overlay::None, panel != Panel::Narration);
     }
 
-    pub fn update(&mut self, msg: LookMsg) {
+    pub fn update(&mut self, msg: ViewMsg) {
         match msg {
-            LookMsg::Choose(chosen) => self.select(chosen.filter(|_| self.chosen != chosen)),
-            LookMsg::AskWhy => self.asks_why = true,
-            LookMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
-            LookMsg::Show(_) => self.dismiss(),
-            LookMsg::Closer => {
+            ViewMsg::Choose(chosen) => self.select(chosen.filter(|_| self.chosen != chosen)),
+            ViewMsg::AskWhy => self.asks_why = true,
+            ViewMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
+            ViewMsg::Show(_) => self.dismiss(),
+            ViewMsg::Closer => {
                 self.deselect();
                 self.is_close = !self.is_close;
             }
-            LookMsg::Tab(tab) => self.tab = tab,
-            LookMsg::Sieve(sieve) => self.sieve = sieve,
-            LookMsg::Kind(kind) => self.hidden = self.hidden.toggled(kind),
-            LookMsg::Ask(asks) => self.asks = asks,
-            LookMsg::CountFrom(us) => self.counts_from_us = us,
-            LookMsg::Explain(art) => self.explained = Some(art).filter(|_| self.explained != Some(art)),
+            ViewMsg::Tab(tab) => self.tab = tab,
+            ViewMsg::Sieve(sieve) => self.sieve = sieve,
+            ViewMsg::Kind(kind) => self.hidden = self.hidden.toggled(kind),
+            ViewMsg::Ask(asks) => self.asks = asks,
+            ViewMsg::CountFrom(us) => self.counts_from_us = us,
+            ViewMsg::Explain(art) => self.explained = Some(art).filter(|_| self.explained != Some(art)),
         }
     }
 
@@ -347,10 +347,10 @@ mod tests {
 
     #[test]
     fn a_panel_needs_no_variant() {
-        let mut look = Look::default();
+        let mut look = ViewState::default();
         look.show(Overlay::Disks);
         assert_eq!((look.overlay(), look.holds_time()), (Overlay::Disks, true));
-        look.update(LookMsg::Show(Panel::Menu));
+        look.update(ViewMsg::Show(Panel::Menu));
         assert_eq!(look.overlay(), Overlay::None);
         look.show(Overlay::Disks);
         look.move_on();

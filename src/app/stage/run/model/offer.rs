@@ -1,7 +1,7 @@
 //! A button that offers an action.
 
 use super::effect::Effect;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::lesson::challenge::Tool;
 
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ impl Offer {
 /// The actions of a subject, offered beside it in the cluster view.
 #[derive(Clone, Debug)]
 pub struct Menu {
-    pub subject: Chosen,
+    pub subject: Selected,
     pub offers: Vec<Offer>,
     /// The text to show if there are no actions.
     pub note: String,

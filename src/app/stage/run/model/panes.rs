@@ -1,8 +1,8 @@
 //! The selected pane and the display options of the protocol view.
 
-use super::look::{Look, Overlay};
+use super::look::{Overlay, ViewState};
 use crate::app::common::view::message_filter::Spacing;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
@@ -47,7 +47,7 @@ pub struct ProtocolView {
     pub(crate) first_entry: Option<u64>,
     /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can
     /// include it.
-    pub(crate) selection: Option<(Chosen, bool)>,
+    pub(crate) selection: Option<(Selected, bool)>,
     /// The `select` parameter of a link whose run is still being replayed.
     pub(crate) requested: Option<String>,
 
@@ -87,7 +87,7 @@ impl ProtocolView {
     }
 
     #[must_use]
-    pub fn selected(&self) -> Option<Chosen> {
+    pub fn selected(&self) -> Option<Selected> {
         self.selection.map(|(chosen, _)| chosen)
     }
 
@@ -122,7 +122,7 @@ impl ProtocolView {
     }
 
     /// Keeps the selection up to date.
-    pub(crate) fn follow(&mut self, look: &Look) {
+    pub(crate) fn follow(&mut self, look: &ViewState) {
         self.selection = match (look.chosen, look.overlay()) {
             (Some(chosen), _) => Some((chosen, false)),
             (None, Overlay::Details(chosen)) => Some((chosen, true)),

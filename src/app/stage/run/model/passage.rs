@@ -1,9 +1,9 @@
 //! The beats on display: those that open a chapter, or those that lead from its question to the answer.
 
-use super::course::School;
+use super::course::LessonPlayer;
 use crate::label;
 use crate::lesson::beat::{Beat, sentences};
-use crate::lesson::{Guess, Stage};
+use crate::lesson::{Stage, StudentResponse};
 use crate::session::Session;
 
 #[derive(Clone, Copy)]
@@ -64,7 +64,7 @@ impl BeatLink {
     }
 }
 
-impl School {
+impl LessonPlayer {
     /// The value of the parameter `beat`, unless the chapter is at its start. A link never leads past a question.
     pub(crate) fn beat_parameter(&self) -> Option<String> {
         let course = self.course()?;
@@ -85,7 +85,7 @@ impl School {
             // A class votes before the answer starts to play.
             Stage::Guessed(_) => self.beat.is_some(),
             // The beats tell another solution than the student's.
-            Stage::Shown(Guess::Did) => return None,
+            Stage::Shown(StudentResponse::Did) => return None,
             Stage::Shown(_) => true,
         };
         let (beats, text) = if is_answer {

@@ -3,7 +3,7 @@
 use super::offer::Offer;
 use crate::app::common::view::flights::{duplicate, find};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::cluster::model::actions::{Act, Chosen};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::sides;
 use crate::app::stage::cluster::view::scene::client;
 use crate::label;
@@ -15,93 +15,108 @@ use crate::sim::{FlightName, Sim};
 const JOINS_MAX: usize = 2;
 
 /// `id` is the Fluent id of the label.
-fn offer(id: &str, key: char, act: Act) -> Offer<Act> {
+fn offer(id: &str, key: char, act: ClusterAction) -> Offer<ClusterAction> {
     Offer::with_key(label!(id), key, act)
 }
 
-pub fn possible_actions(session: &Session, subject: Chosen) -> Vec<Offer<Act>> {
+pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<ClusterAction>> {
     match subject {
-        Chosen::Node(id) => on_node(session, id),
-        Chosen::Message(name) => on_message(session.sim(), name),
-        Chosen::Client(number) if client(session, number).is_some() => on_client(session, number),
-        Chosen::Water if sides(session.sim()).len() > 1 => vec![offer("page-heal-partition", 'M', Act::Mend)],
-        Chosen::Client(_) | Chosen::Water | Chosen::Entry(_) | Chosen::EntryOn(..) | Chosen::Link(..) => Vec::new(),
+        Selected::Node(id) => on_node(session, id),
+        Selected::Message(name) => on_message(session.sim(), name),
+        Selected::Client(number) if client(session, number).is_some() => on_client(session, number),
+        Selected::PARTITION if sides(session.sim()).len() > 1 => {
+            vec![offer("page-heal-partition", 'M', ClusterAction::HEAL)]
+        }
+        Selected::Client(_) | Selected::PARTITION | Selected::Entry(_) | Selected::EntryOn(..) | Selected::Link(..) => {
+            Vec::new()
+        }
     }
 }
 
 /// Adds or removes a voter. The leader does that, so the node itself may be down.
-fn change_voter(sim: &Sim, node: ReplicaId) -> Option<Offer<Act>> {
+fn change_voter(sim: &Sim, node: ReplicaId) -> Option<Offer<ClusterAction>> {
     let is_voter = sim.voters().contains(node);
     let id = if is_voter { "action-remove-voter" } else { "action-add-voter" };
     let is_possible = sim.leader().is_some() && sim.settings().protocol.changes_voters();
-    is_possible.then(|| offer(id, 'V', Act::SetVoter { node, votes: !is_voter }))
+    is_possible.then(|| offer(id, 'V', ClusterAction::SetVoter { node, votes: !is_voter }))
 }
 
-fn on_stopped_node(session: &Session, node: ReplicaId) -> Vec<Offer<Act>> {
+fn on_stopped_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     let sim = session.sim();
     let mut offers = vec![
-        offer("action-restart", 'S', Act::Start { node, is_wiped: false }),
-        offer("action-restart-with-an-empty-disk", 'E', Act::Start { node, is_wiped: true }),
+        offer("action-restart", 'S', ClusterAction::Start { node, is_wiped: false }),
+        offer("action-restart-with-an-empty-disk", 'E', ClusterAction::Start { node, is_wiped: true }),
     ];
     if let Some(removal) = change_voter(sim, node).filter(|_| sim.voters().contains(node)) {
         offers.push(removal);
         let spare = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
         if let Some(by) = spare.filter(|_| sim.settings().protocol.answers_clients()) {
             let text = wording::plain(session, &language().replaced_by(by));
-            offers.push(Offer::with_key(text, 'N', Act::Replace { node, by }));
+            offers.push(Offer::with_key(text, 'N', ClusterAction::Replace { node, by }));
         }
     }
     offers
 }
 
-fn on_node(session: &Session, node: ReplicaId) -> Vec<Offer<Act>> {
+fn on_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     let sim = session.sim();
     let Some(replica) = sim.replica(node) else { return on_stopped_node(session, node) };
-    let mut offers = vec![offer("action-crash", 'C', Act::Crash(node))];
+    let mut offers = vec![offer("action-crash", 'C', ClusterAction::Crash(node))];
     if sim.is_paused(node) {
-        offers.insert(0, offer("action-resume", 'G', Act::Resume(node)));
+        offers.insert(0, offer("action-resume", 'G', ClusterAction::Resume(node)));
     } else if replica.campaigns_on().is_some() {
-        offers.push(offer("action-force-timeout", 'T', Act::TimeOut(node)));
+        offers.push(offer("action-force-timeout", 'T', ClusterAction::TimeOut(node)));
     }
     let sides = sides(sim);
     if sides.iter().any(|side| side.contains(node) && side.len() > 1) {
-        offers.push(offer("action-isolate", 'X', Act::CutOff { nodes: ReplicaSet::only(node), with_client: false }));
+        offers.push(offer(
+            "action-isolate",
+            'X',
+            ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false },
+        ));
     }
     // Each other side is named after its first node.
     for with in sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).take(JOINS_MAX) {
-        offers.push(Offer::with_key(wording::plain(session, &language().join(with)), 'I', Act::Join { node, with }));
+        offers.push(Offer::with_key(
+            wording::plain(session, &language().join(with)),
+            'I',
+            ClusterAction::Join { node, with },
+        ));
     }
     let is_leader = replica.status().role == RoleKind::Leader;
     if is_leader && !sim.is_paused(node) {
-        offers.push(offer("action-write-here", 'W', Act::WriteHere(node)));
+        offers.push(offer("action-write-here", 'W', ClusterAction::WriteHere(node)));
     }
     if !is_leader && sim.voters().contains(node) && sim.leader().is_some() && sim.settings().protocol.answers_clients()
     {
-        offers.push(offer("action-transfer-leadership", 'O', Act::HandOver(node)));
+        offers.push(offer("action-transfer-leadership", 'O', ClusterAction::HandOver(node)));
     }
     offers.extend(change_voter(sim, node));
     offers
 }
 
-fn on_message(sim: &Sim, message: FlightName) -> Vec<Offer<Act>> {
+fn on_message(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> {
     let Some(flight) = find(sim, message) else { return Vec::new() };
     let is_held = flight.held.is_some();
     let (hold, key) = if is_held { ("action-release", 'L') } else { ("action-hold", 'H') };
     let mut offers = vec![
-        offer("action-deliver", 'N', Act::Deliver(message)),
-        offer(hold, key, Act::Hold { message, is_held: !is_held }),
-        offer("action-drop", 'D', Act::Drop(message)),
+        offer("action-deliver", 'N', ClusterAction::Deliver(message)),
+        offer(hold, key, ClusterAction::Hold { message, is_held: !is_held }),
+        offer("action-drop", 'D', ClusterAction::Drop(message)),
     ];
-    offers.extend(duplicate(sim, message).map(|_| offer("action-duplicate", 'U', Act::Duplicate(message))));
+    offers.extend(duplicate(sim, message).map(|_| offer("action-duplicate", 'U', ClusterAction::Duplicate(message))));
     offers
 }
 
-fn on_client(session: &Session, number: u8) -> Vec<Offer<Act>> {
+fn on_client(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {
     let is_writing = session.sim().clients().get(usize::from(number)).is_some_and(|client| client.every_us() > 0);
     let toggle = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
-    let mut offers = vec![offer("action-write", 'W', Act::Write), offer(toggle, 'Y', Act::WriteSteadily(!is_writing))];
+    let mut offers = vec![
+        offer("action-write", 'W', ClusterAction::Write),
+        offer(toggle, 'Y', ClusterAction::WriteSteadily(!is_writing)),
+    ];
     if session.base().protocol.answers_clients() {
-        offers.push(offer("action-read", 'R', Act::Read));
+        offers.push(offer("action-read", 'R', ClusterAction::Read));
     }
     offers
 }

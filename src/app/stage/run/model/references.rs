@@ -134,9 +134,9 @@ mod tests {
     use crate::app::common::view::wording;
     use crate::app::stage::node_table::view::run::{Request, node_table};
     use crate::app::stage::node_table::view::table::Mark;
-    use crate::lesson::{Lesson, Words};
+    use crate::lesson::{Lesson, LessonWording};
 
-    fn lessons() -> Vec<(Lesson, Words)> {
+    fn lessons() -> Vec<(Lesson, LessonWording)> {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
         let mut all = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
         all.retain(|(_, words)| !words.chapters.is_empty());

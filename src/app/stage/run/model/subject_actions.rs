@@ -2,7 +2,7 @@
 
 use super::offer::Offer;
 use super::possible_actions::possible_actions;
-use crate::app::stage::cluster::model::actions::{self, Chosen};
+use crate::app::stage::cluster::model::actions::{self, Selected};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
@@ -36,10 +36,10 @@ impl RunContext<'_> {
         self.attempt().is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
     }
 
-    pub(crate) fn actions_on(&self, subject: Chosen) -> Vec<Offer> {
+    pub(crate) fn actions_on(&self, subject: Selected) -> Vec<Offer> {
         let Some(session) = self.session else { return Vec::new() };
-        let node = if let Chosen::Node(id) = subject { Some(id) } else { None };
-        let client = if let Chosen::Client(number) = subject { number } else { 0 };
+        let node = if let Selected::Node(id) = subject { Some(id) } else { None };
+        let client = if let Selected::Client(number) = subject { number } else { 0 };
         let usual = possible_actions(session, subject)
             .into_iter()
             .map(|offer| offer.map(|act| actions::commands_for_client(session, act, client)));

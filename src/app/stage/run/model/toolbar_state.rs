@@ -9,7 +9,7 @@ use crate::lesson::challenge::Tool as Kind;
 
 impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
-    pub(crate) const fn holds_time(&self) -> bool {
+    pub(crate) const fn suspends_playback(&self) -> bool {
         self.look.holds_time() || self.toolbar.tool.is_some()
     }
 

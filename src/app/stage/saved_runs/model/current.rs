@@ -6,7 +6,7 @@
 use super::opening::{Progress, Replay};
 use super::store::{Identity, SavedRun, Snapshot};
 use super::{input, store};
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::scenario;
 use crate::scenario::link::LinkError;
 use crate::session::{SavedBranch, Session};
@@ -141,7 +141,7 @@ impl Runs {
 
     /// Whether there is another run to go back to.
     #[must_use]
-    pub fn has_back(&self, outside: &dyn Outside) -> bool {
+    pub fn has_back(&self, outside: &dyn PageEnvironment) -> bool {
         let is_away = self.is_guest || self.session().is_none();
         let is_kept = || store::load_latest(outside).is_some_and(|(run, _)| run.branches().is_ok());
         !self.previous.is_empty() || is_away && (self.own.is_some() || is_kept())
@@ -156,12 +156,12 @@ impl Runs {
     /// Whether a replay is in progress and is not waiting for confirmation.
     #[must_use]
     pub fn is_replaying(&self) -> bool {
-        self.pending.as_ref().is_some_and(|(replay, ..)| replay.is_going())
+        self.pending.as_ref().is_some_and(|(replay, ..)| replay.may_continue())
     }
 
     /// The saved runs other than the current one, including unreadable ones.
     #[must_use]
-    pub fn saved(&self, outside: &dyn Outside) -> Vec<SavedRun> {
+    pub fn saved(&self, outside: &dyn PageEnvironment) -> Vec<SavedRun> {
         store::list(outside).into_iter().filter(|run| Some(run.id.as_str()) != self.id()).collect()
     }
 
@@ -188,10 +188,10 @@ impl Runs {
     }
 
     /// Handles a message, and returns the notice to show, if any.
-    pub fn update(&mut self, msg: RunsMsg, outside: &mut dyn Outside) -> Option<Notice> {
+    pub fn update(&mut self, msg: RunsMsg, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         match msg {
-            RunsMsg::Address(fragment) => self.open_address(&fragment, outside),
-            RunsMsg::Given(text) => self.open_given(&text, outside),
+            RunsMsg::Address(fragment) => self.open_fragment(&fragment, outside),
+            RunsMsg::Given(text) => self.open_text(&text, outside),
             RunsMsg::Answer(goes_on) => self.answer(goes_on, outside),
             RunsMsg::Begin(record) => Some(self.start((*record).into(), outside)),
             RunsMsg::Back => self.go_back(outside),
@@ -214,7 +214,7 @@ impl Runs {
     }
 
     /// Replaces the current run with a new one, unless that is invalid.
-    pub(crate) fn start(&mut self, run: scenario::Run, outside: &mut dyn Outside) -> Notice {
+    pub(crate) fn start(&mut self, run: scenario::Run, outside: &mut dyn PageEnvironment) -> Notice {
         match Session::from_run(run) {
             Ok(session) => {
                 self.begin(session, outside);
@@ -228,7 +228,7 @@ impl Runs {
         &mut self,
         (run, identity): (Snapshot, Identity),
         source: Source,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
         match run.branches() {
             Ok(branches) => self.open(branches, source, identity, outside),
@@ -256,7 +256,11 @@ impl Runs {
     }
 
     /// Returns from a lesson to a shared run, whose link is in the URL, or else to the user's own run.
-    pub(crate) fn return_to_sandbox(&mut self, shared: Option<Session>, outside: &mut dyn Outside) -> Option<Notice> {
+    pub(crate) fn return_to_sandbox(
+        &mut self,
+        shared: Option<Session>,
+        outside: &mut dyn PageEnvironment,
+    ) -> Option<Notice> {
         (self.pending, self.is_from_address) = (None, shared.is_some());
         let notice = match shared {
             Some(session) => {
@@ -264,7 +268,7 @@ impl Runs {
                 None
             }
             None => {
-                self.lay_aside();
+                self.set_aside();
                 self.open_own(outside)
             }
         };
@@ -272,7 +276,7 @@ impl Runs {
         notice
     }
 
-    fn open_address(&mut self, fragment: &str, outside: &mut dyn Outside) -> Option<Notice> {
+    fn open_fragment(&mut self, fragment: &str, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         self.is_from_address = false;
         self.keep(outside);
         self.pending = None;
@@ -280,13 +284,13 @@ impl Runs {
             Ok(Some(record)) => self.open(vec![record.into()], Source::Address, Identity::default(), outside),
             Ok(None) => self.open_own(outside),
             Err(error) => {
-                self.refuse(error);
+                self.show_link_error(error);
                 None
             }
         }
     }
 
-    fn open_given(&mut self, text: &str, outside: &mut dyn Outside) -> Option<Notice> {
+    fn open_text(&mut self, text: &str, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         match input::branches(text) {
             Ok(branches) => self.open(branches, Source::Given, Identity::default(), outside),
             Err(error) => Some(Notice::CannotOpen(error)),
@@ -294,7 +298,7 @@ impl Runs {
     }
 
     /// Opens the user's own run: the one in memory, or else the latest saved one, or else a new one.
-    fn open_own(&mut self, outside: &mut dyn Outside) -> Option<Notice> {
+    fn open_own(&mut self, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         if let Some(own) = self.own.take() {
             self.put(own);
             return None;
@@ -303,26 +307,26 @@ impl Runs {
             return None;
         }
         let Some(saved) = store::load_latest(outside) else {
-            self.show_newcomer(false);
+            self.show_default_run(false);
             return None;
         };
         self.open_saved(saved, Source::Kept, outside)
     }
 
-    fn show_newcomer(&mut self, is_guest: bool) {
+    fn show_default_run(&mut self, is_guest: bool) {
         let session =
             Session::from_run(scenario::Run::newcomer().into_new_run()).expect("the default cluster is valid");
         self.put(Previous { session: Box::new(session), is_guest, identity: Identity::default() });
     }
 
     /// Shows the error of an invalid link instead of a run.
-    fn refuse(&mut self, error: LinkError) {
-        self.lay_aside();
+    fn show_link_error(&mut self, error: LinkError) {
+        self.set_aside();
         self.run = Run::Bad(error);
     }
 
     /// Removes the current run. If it is the user's own, it is kept in memory so that the user can return to it.
-    fn lay_aside(&mut self) {
+    fn set_aside(&mut self) {
         if let Some(run) = self.take().filter(|run| !run.is_guest) {
             self.own = Some(run);
         }
@@ -346,7 +350,7 @@ impl Runs {
         branches: Vec<SavedBranch>,
         source: Source,
         identity: Identity,
-        outside: &mut dyn Outside,
+        outside: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
         match Replay::new(branches) {
             Ok(replay) => {
@@ -358,9 +362,9 @@ impl Runs {
     }
 
     /// Advances the pending replay by one frame's worth of steps, and shows its run when it finishes.
-    pub fn tick(&mut self, elapsed_ms: f64, outside: &mut dyn Outside) -> Option<Notice> {
-        let (replay, ..) = self.pending.as_mut().filter(|(replay, ..)| replay.is_going())?;
-        let whole = replay.go_on(elapsed_ms);
+    pub fn tick(&mut self, elapsed_ms: f64, outside: &mut dyn PageEnvironment) -> Option<Notice> {
+        let (replay, ..) = self.pending.as_mut().filter(|(replay, ..)| replay.may_continue())?;
+        let whole = replay.advance(elapsed_ms);
         if whole == Ok(false) {
             return None;
         }
@@ -376,7 +380,7 @@ impl Runs {
         }
     }
 
-    fn answer(&mut self, goes_on: bool, outside: &mut dyn Outside) -> Option<Notice> {
+    fn answer(&mut self, goes_on: bool, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         if let Some((replay, ..)) = self.pending.as_mut().filter(|_| goes_on) {
             replay.allow();
             return None;
@@ -387,7 +391,7 @@ impl Runs {
         }
         if self.session().is_none() {
             if source == Source::Kept {
-                self.show_newcomer(true);
+                self.show_default_run(true);
             } else {
                 self.open_own(outside);
             }
@@ -398,24 +402,24 @@ impl Runs {
     pub(crate) fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
         match source {
             Source::Address => {
-                self.refuse(error);
+                self.show_link_error(error);
                 None
             }
             Source::Kept => {
-                self.show_newcomer(true);
+                self.show_default_run(true);
                 Some(Notice::LostRun)
             }
             Source::Given => Some(Notice::CannotOpen(error)),
         }
     }
 
-    fn show(&mut self, session: Session, source: Source, mut identity: Identity, outside: &mut dyn Outside) {
+    fn show(&mut self, session: Session, source: Source, mut identity: Identity, outside: &mut dyn PageEnvironment) {
         identity.replayed_as(&session);
         self.is_from_address = source == Source::Address;
         if source == Source::Given {
             self.replace(session, identity, outside);
         } else {
-            self.lay_aside();
+            self.set_aside();
             self.put(Previous { session: Box::new(session), is_guest: source == Source::Address, identity });
         }
     }
@@ -423,7 +427,7 @@ impl Runs {
     /// Shows a run as a guest, such as the run of a lesson.
     pub fn visit(&mut self, session: Session) {
         self.pending = None;
-        self.lay_aside();
+        self.set_aside();
         self.put(Previous { session: Box::new(session), is_guest: true, identity: Identity::default() });
     }
 
@@ -438,11 +442,11 @@ impl Runs {
     }
 
     /// Shows a run and makes it the user's own. The user can return to the previous one.
-    pub fn begin(&mut self, session: Session, outside: &mut dyn Outside) {
+    pub fn begin(&mut self, session: Session, outside: &mut dyn PageEnvironment) {
         self.replace(session, Identity::default(), outside);
     }
 
-    fn replace(&mut self, session: Session, mut identity: Identity, outside: &mut dyn Outside) {
+    fn replace(&mut self, session: Session, mut identity: Identity, outside: &mut dyn PageEnvironment) {
         self.pending = None;
         self.keep(outside);
         for run in [self.own.take(), self.take()].into_iter().flatten() {
@@ -464,7 +468,7 @@ impl Runs {
         self.previous.extract_if(..excess, |run| !run.identity.has_failed()).for_each(drop);
     }
 
-    fn go_back(&mut self, outside: &mut dyn Outside) -> Option<Notice> {
+    fn go_back(&mut self, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         self.pending = None;
         outside.clear_address();
         if self.is_guest || self.session().is_none() {
@@ -485,7 +489,7 @@ impl Runs {
     }
 
     /// Saves the run after an edit; a guest becomes the user's own. Returns false if the edit could not be saved.
-    pub fn acted(&mut self, outside: &mut dyn Outside) -> bool {
+    pub fn acted(&mut self, outside: &mut dyn PageEnvironment) -> bool {
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
             && let Some(own) = self.own.take()
@@ -498,7 +502,7 @@ impl Runs {
 
     /// Passes the run's link to the crash screen, and saves the run unless it is a guest. Returns false if this save
     /// failed and the previous one did not.
-    pub fn keep(&mut self, outside: &mut dyn Outside) -> bool {
+    pub fn keep(&mut self, outside: &mut dyn PageEnvironment) -> bool {
         let Some(run) = self.session().map(Snapshot::of) else { return true };
         outside.hand_over(run.link());
         if self.is_guest {

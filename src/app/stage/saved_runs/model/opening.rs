@@ -6,13 +6,13 @@ use crate::scenario::InputError;
 use crate::session::{Opening, SavedBranch, Session};
 
 /// The most steps that are replayed in one tick.
-const STEPS_A_TICK: u64 = 15_000;
+const STEPS_PER_TICK: u64 = 15_000;
 /// The time after which a replay asks for confirmation, in milliseconds.
-const ASK_MS: f64 = 2_000.0;
+const CONFIRM_AFTER_MS: f64 = 2_000.0;
 /// A replay with more steps than this asks for confirmation before it starts.
-const ASK_STEPS: u64 = 2_000_000;
+const CONFIRM_ABOVE_STEPS: u64 = 2_000_000;
 /// The time after which a replay shows its progress, in milliseconds.
-const QUIET_MS: f64 = 100.0;
+const PROGRESS_DELAY_MS: f64 = 100.0;
 
 /// The progress of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl Replay {
             let opening = Opening::of(saved.run.clone())?.through(saved.length);
             replay.branches.push((saved, opening));
         }
-        replay.is_asking = replay.steps().1 > ASK_STEPS;
+        replay.is_asking = replay.steps().1 > CONFIRM_ABOVE_STEPS;
         Ok(replay)
     }
 
@@ -56,14 +56,14 @@ impl Replay {
     }
 
     /// Whether the replay may continue without confirmation.
-    pub(crate) const fn is_going(&self) -> bool {
+    pub(crate) const fn may_continue(&self) -> bool {
         !self.is_asking
     }
 
     /// The progress, once the replay has lasted long enough to be shown or needs confirmation.
     pub(crate) fn progress(&self) -> Option<Progress> {
         let (done, all) = self.steps();
-        let is_noticed = self.is_asking || self.lasted_ms > QUIET_MS;
+        let is_noticed = self.is_asking || self.lasted_ms > PROGRESS_DELAY_MS;
         is_noticed.then_some(Progress { done, all, is_asking: self.is_asking })
     }
 
@@ -73,9 +73,9 @@ impl Replay {
     }
 
     /// Replays one tick's worth of steps. Returns true if the replay is complete.
-    pub(crate) fn go_on(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
+    pub(crate) fn advance(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
         self.lasted_ms += elapsed_ms;
-        let (mut budget, mut is_whole) = (STEPS_A_TICK, true);
+        let (mut budget, mut is_whole) = (STEPS_PER_TICK, true);
         for (_, opening) in &mut self.branches {
             let (done, all) = opening.progress();
             is_whole = done == all || opening.go_on(budget)?;
@@ -86,7 +86,7 @@ impl Replay {
         }
         // Past the middle, the rest takes less time than the user has already waited.
         let (done, all) = self.steps();
-        self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > ASK_MS && done < all / 2;
+        self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > CONFIRM_AFTER_MS && done < all / 2;
         Ok(is_whole)
     }
 
@@ -105,8 +105,8 @@ impl Replay {
 
 /// Replays a stored run at once. `None` if it is invalid, or so long that opening it would need confirmation.
 pub(crate) fn open_now(run: &Snapshot) -> Option<Session> {
-    let mut replay = Replay::new(run.branches().ok()?).ok().filter(Replay::is_going)?;
-    while !replay.go_on(0.0).ok()? {}
+    let mut replay = Replay::new(run.branches().ok()?).ok().filter(Replay::may_continue)?;
+    while !replay.advance(0.0).ok()? {}
     replay.finish().ok()
 }
 
@@ -119,10 +119,10 @@ mod tests {
     fn a_slow_replay_asks_only_while_most_of_it_is_ahead() {
         for (fast_ticks, is_asking) in [(0, true), (2, false)] {
             let mut run = Run::newcomer();
-            run.position = 4 * STEPS_A_TICK;
+            run.position = 4 * STEPS_PER_TICK;
             let mut replay = Replay::new(vec![run.into()]).unwrap();
-            (0..fast_ticks).for_each(|_| assert_eq!(replay.go_on(1.0), Ok(false)));
-            assert_eq!(replay.go_on(10.0 * ASK_MS), Ok(false));
+            (0..fast_ticks).for_each(|_| assert_eq!(replay.advance(1.0), Ok(false)));
+            assert_eq!(replay.advance(10.0 * CONFIRM_AFTER_MS), Ok(false));
             assert_eq!(replay.progress().unwrap().is_asking, is_asking);
         }
     }

@@ -5,20 +5,20 @@ use crate::app::common::model::path::NextStep;
 use crate::app::stage::chapter::model::content::{BeatText, Button, Card, Choice, Style, Verdict};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::passage::Passage;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome, Tool};
 use crate::lesson::story::{Activity, Vocabulary};
-use crate::lesson::{Course, Guess, Stage, StoryPlace};
+use crate::lesson::{Course, Stage, StoryPlace, StudentResponse};
 
 fn button(style: Style, id: &str, msg: Effect) -> Button {
     Button { style, text: label!(id), msg }
 }
 
 fn next() -> Button {
-    button(Style::Primary, "page-continue", Effect::Lesson(SchoolMsg::Next))
+    button(Style::Primary, "page-continue", Effect::Lesson(LessonMsg::Next))
 }
 
 fn retry(style: Style) -> Button {
@@ -26,7 +26,7 @@ fn retry(style: Style) -> Button {
 }
 
 fn show_solution() -> Button {
-    button(Style::Secondary, "story-show-solution", Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)))
+    button(Style::Secondary, "story-show-solution", Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)))
 }
 
 fn unmarked(sentence: &str) -> String {
@@ -50,8 +50,8 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
         (None, ..) => chapter.prompt(),
     };
     let is_first = course.place().0 == 0 && run.school.passage().is_some_and(|passage| passage.index == 0);
-    if !is_first && card.buttons.iter().all(|button| !matches!(button.msg, Effect::Lesson(SchoolMsg::Back))) {
-        card.buttons.push(button(Style::Back, "navigation-previous", Effect::Lesson(SchoolMsg::Back)));
+    if !is_first && card.buttons.iter().all(|button| !matches!(button.msg, Effect::Lesson(LessonMsg::Back))) {
+        card.buttons.push(button(Style::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
     }
     let (story, is_walkthrough) = (place.story, course.walkthrough().is_some());
     let part = |(index, name)| (format!("{}. {name}", index + 1), Effect::GoToChapter(story.start_of(index)));
@@ -131,12 +131,12 @@ impl StoryChapter<'_> {
             }
             _ => (!course.is_open() && next_lesson.is_none()).then(next),
         };
-        let play = (self.is_pausable_tour() && course.continues_by_itself()).then(|| self.play_pause());
-        let choice = |(guess, text): (Guess, &String)| Choice {
+        let play = (self.is_pausable_tour() && course.auto_advances()).then(|| self.play_pause());
+        let choice = |(guess, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
             is_selected: course.stage() == Stage::Guessed(guess),
             is_correct: false,
-            msg: Effect::Lesson(SchoolMsg::Guess(guess)),
+            msg: Effect::Lesson(LessonMsg::Guess(guess)),
         };
         let is_repair = matches!(chapter.activity, Activity::Repair { .. });
         Card {
@@ -144,7 +144,7 @@ impl StoryChapter<'_> {
             beat: self.last_of_opening(),
             question: Some(text.asks.clone()).filter(|it| !it.is_empty()),
             instruction: is_repair.then(|| label!("story-prepared-attack")),
-            choices: (0..).map(Guess::Choice).zip(&course.words().choices).map(choice).collect(),
+            choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
             next_lesson,
             buttons: forward.into_iter().chain(play).collect(),
             ..Card::default()
@@ -186,12 +186,12 @@ impl StoryChapter<'_> {
         }
     }
 
-    fn result(&self, guess: Guess) -> Card {
+    fn result(&self, guess: StudentResponse) -> Card {
         let StoryPlace { chapter, text, trial, is_retest, is_complete, .. } = self.place;
-        let again = |id| button(Style::Primary, id, Effect::Lesson(SchoolMsg::Back));
+        let again = |id| button(Style::Primary, id, Effect::Lesson(LessonMsg::Back));
         let (verdict, headline, buttons) = match chapter.activity {
             _ if is_retest => (Verdict::Neutral, label!("story-stopped"), vec![next(), retry(Style::Secondary)]),
-            Activity::Attack { .. } if guess == Guess::Did => {
+            Activity::Attack { .. } if guess == StudentResponse::Did => {
                 (Verdict::Correct, label!("story-broken"), vec![next(), retry(Style::Secondary)])
             }
             Activity::Attack { .. } => {

@@ -1,6 +1,6 @@
 //! The actions that a selected node, bidder or partition offers during a task.
 
-use crate::app::stage::cluster::model::actions::{Act, Chosen, commands};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::{Menu, Offer};
@@ -22,12 +22,12 @@ fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<
     leaders.iter().map(|&node| Offer::new(text(node), Effect::Bid(bidder, node))).collect()
 }
 
-fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Act)> {
+fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, ClusterAction)> {
     if session.sim().replica(node).is_none() {
-        return vec![("action-restart", Act::Start { node, is_wiped: false })];
+        return vec![("action-restart", ClusterAction::Start { node, is_wiped: false })];
     }
-    let isolate = ("action-isolate", Act::CutOff { nodes: ReplicaSet::only(node), with_client: false });
-    let usual = [("action-crash", Act::Crash(node)), ("action-force-timeout", Act::TimeOut(node))];
+    let isolate = ("action-isolate", ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false });
+    let usual = [("action-crash", ClusterAction::Crash(node)), ("action-force-timeout", ClusterAction::TimeOut(node))];
     usual.into_iter().chain((session.sim().groups().last() == 0).then_some(isolate)).collect()
 }
 
@@ -35,15 +35,15 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Act)> 
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
     let subject = run.look.chosen?;
     let mut note = label!("story-no-actions");
-    let offers = if let Chosen::Client(number) = subject {
+    let offers = if let Selected::Client(number) = subject {
         let bidder = *Bidder::ALL.get(usize::from(number)).filter(|_| run.allows_any(&[Tool::Write]))?;
         note = obstacle(session, bidder, vocabulary).map_or(note, |receipt| receipt.lines.concat());
         bid_offers(session, bidder, vocabulary)
     } else {
-        let own = if let Chosen::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
+        let own = if let Selected::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
         // Before terms, the story has no rule for two primaries that meet.
         let can_heal = session.sim().groups().last() > 0 && vocabulary >= Vocabulary::Terms;
-        let all = own.into_iter().chain(can_heal.then_some(("page-heal-partition", Act::Mend)));
+        let all = own.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
         all.map(|(id, act)| (id, commands(session, act)))
             .filter(|(_, commands)| !commands.is_empty() && run.allows(commands))
             .map(|(id, commands)| Offer::new(label!(id), Effect::perform(commands)))

@@ -5,10 +5,12 @@
 
 use super::words::{bidder_name, price, who};
 use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, Receipt, ReceiptState};
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::NO_TERM;
 use crate::label;
-use crate::lesson::story::{self, Bid, Bidder, Flaw, Status, TRIP_US, Vocabulary, bids, is_saved, leaders, receipts};
+use crate::lesson::story::{
+    self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, leaders, receipts,
+};
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind, client_id};
@@ -82,7 +84,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
     let events = past.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
     let commits = events
-        .take_while(|(_, event)| event.at_us + TRIP_US > session.playhead_us())
+        .take_while(|(_, event)| event.at_us + BID_LATENCY_US > session.playhead_us())
         .filter(|(_, event)| matches!(event.what, TraceEventKind::Note(note) if note.commit().is_some()));
     let answers = commits.filter_map(|(step, event)| {
         let (before, after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
@@ -96,9 +98,9 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     answers.flatten().collect()
 }
 
-fn flight(bid: Bid, node: ReplicaId, manner: Manner, sent_us: u64, vocabulary: Vocabulary) -> Flight {
+fn flight(bid: Bid, node: ReplicaId, manner: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, who(node, vocabulary))];
-    let says = if manner == Manner::Ask {
+    let says = if manner == MessageStyle::REQUEST {
         label!("story-arrow-bid", price = price(bid.value))
     } else {
         ends.reverse();
@@ -116,7 +118,7 @@ fn flight(bid: Bid, node: ReplicaId, manner: Manner, sent_us: u64, vocabulary: V
         is_touched: false,
         entries: Vec::new(),
         term: NO_TERM,
-        flight_us: (sent_us, sent_us + TRIP_US),
+        flight_us: (sent_us, sent_us + BID_LATENCY_US),
         is_no: false,
         lost: None,
         held: None,
@@ -129,16 +131,18 @@ fn flight(bid: Bid, node: ReplicaId, manner: Manner, sent_us: u64, vocabulary: V
 /// shows it.
 pub fn bid_flights(session: &Session, vocabulary: Vocabulary) -> Vec<Flight> {
     let now_us = session.playhead_us();
-    let travelling = bids(session).into_iter().filter(|bid| (now_us..=now_us + TRIP_US).contains(&bid.at_us));
-    let requests =
-        travelling.map(|bid| flight(bid, bid.node, Manner::Ask, bid.at_us.saturating_sub(TRIP_US), vocabulary));
+    let travelling = bids(session).into_iter().filter(|bid| (now_us..=now_us + BID_LATENCY_US).contains(&bid.at_us));
+    let requests = travelling
+        .map(|bid| flight(bid, bid.node, MessageStyle::REQUEST, bid.at_us.saturating_sub(BID_LATENCY_US), vocabulary));
     let answers = answered_bids(session).into_iter();
-    requests.chain(answers.map(|(bid, node, at_us)| flight(bid, node, Manner::Answer, at_us, vocabulary))).collect()
+    requests
+        .chain(answers.map(|(bid, node, at_us)| flight(bid, node, MessageStyle::RESPONSE, at_us, vocabulary)))
+        .collect()
 }
 
 /// The next time at which a bid departs or an answer arrives.
 pub fn next_change_us(session: &Session) -> Option<u64> {
-    let departures = bids(session).into_iter().map(|bid| bid.at_us.saturating_sub(TRIP_US));
-    let arrivals = answered_bids(session).into_iter().map(|(.., at_us)| at_us + TRIP_US);
+    let departures = bids(session).into_iter().map(|bid| bid.at_us.saturating_sub(BID_LATENCY_US));
+    let arrivals = answered_bids(session).into_iter().map(|(.., at_us)| at_us + BID_LATENCY_US);
     departures.chain(arrivals).filter(|&at_us| at_us > session.playhead_us()).min()
 }

@@ -1,10 +1,10 @@
 //! Translates the nodes and messages of a scene into those of the story's current design.
 
 use super::words::{price, who};
-use crate::app::common::view::rpc::carried;
+use crate::app::common::view::rpc::carried_entries;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::cargo::Cargoes;
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node, Scene};
 use crate::label;
 use crate::lesson::story::{Flaw, Vocabulary};
@@ -27,14 +27,16 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
             (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
         }
         _ if flight.is_no => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
-        Manner::Heard => return None,
+        MessageStyle::HEARTBEAT_RESPONSE => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
-        Manner::Beat => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        Manner::Ask if is_vote => (Vocabulary::Votes, for_candidate("arrow-vote-request", flight.from)),
-        Manner::Answer if is_vote => (Vocabulary::Votes, format!("\n✓ {}", for_candidate("arrow-vote-for", flight.to))),
-        Manner::Ask => (Vocabulary::Backups, label!("story-arrow-copy")),
-        Manner::Answer => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
+        MessageStyle::HEARTBEAT => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
+        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, for_candidate("arrow-vote-request", flight.from)),
+        MessageStyle::RESPONSE if is_vote => {
+            (Vocabulary::Votes, format!("\n✓ {}", for_candidate("arrow-vote-for", flight.to)))
+        }
+        MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
+        MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };
     (vocabulary >= needs).then_some(name)
 }
@@ -55,7 +57,7 @@ fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
 pub fn with_prices(mut cargoes: Cargoes, session: &Session) -> Cargoes {
     for (key, flight) in session.sim().flights() {
         if let Some(cargo) = cargoes.get_mut(&(key.from, key.to, key.number))
-            && let Some(records) = carried(&flight.message, key.from)
+            && let Some(records) = carried_entries(&flight.message, key.from)
         {
             let prices = records.entries().iter().filter_map(|entry| match entry.payload {
                 Payload::Set { value, .. } => Some(price(value)),
@@ -84,7 +86,7 @@ impl Retelling {
         let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
         // A heartbeat is hidden if its link has a more important message.
         let gives_way = |flight: &Flight| {
-            flight.manner == Manner::Beat
+            flight.manner == MessageStyle::HEARTBEAT
                 && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
         };
         let shown = flights.iter().filter(|flight| !gives_way(flight));

@@ -3,9 +3,9 @@
 
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::hue;
-use crate::app::stage::cluster::view::shapes::{long, moved, shape};
+use crate::app::stage::cluster::view::shapes::{shape, text_columns, translation};
 use crate::app::stage::playback::model::speed::float;
-use crate::app::stage::timeline::view::reigns::{Axis, Reign, Reigns};
+use crate::app::stage::timeline::view::reigns::{Axis, LeaderPeriod, LeaderTimeline};
 use crate::label;
 use crate::raft::RoleKind;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ const TICK_WIDTH: f64 = 72.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimeLineProps {
-    pub reigns: Rc<Reigns>,
+    pub reigns: Rc<LeaderTimeline>,
     /// The labels for an imported log.
     pub axis: Option<Rc<Axis>>,
     /// The start and the end of each other branch.
@@ -44,14 +44,14 @@ pub struct TimeLineProps {
 }
 
 /// The horizontal position of a time.
-pub fn at(reigns: &Reigns, width: f64, rem: f64, us: u64) -> f64 {
+pub fn at(reigns: &LeaderTimeline, width: f64, rem: f64, us: u64) -> f64 {
     let margin = MARGIN * rem / 16.0;
     margin + float(us.min(reigns.until_us)) / float(reigns.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
 }
 
 /// The time at a horizontal position.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a time of a run, not below 0")]
-fn time_at(reigns: &Reigns, width: f64, rem: f64, x: f64) -> u64 {
+fn time_at(reigns: &LeaderTimeline, width: f64, rem: f64, x: f64) -> u64 {
     let margin = MARGIN * rem / 16.0;
     let part = (x - margin) / (width - 2.0 * margin).max(1.0);
     ((part.clamp(0.0, 1.0) * float(reigns.until_us)) as u64).min(reigns.known_us)
@@ -73,14 +73,14 @@ impl TimeLineProps {
 
     /// The longest of the texts that fits into a period.
     fn fitting<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
-        texts.iter().find(|text| self.scaled(long(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
+        texts.iter().find(|text| self.scaled(text_columns(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
     }
 
     /// The leaders. Each has the full bar until the next one is elected, and a strip from then on.
     fn leaders(&self, when: &'static str) -> Html {
         let all = &self.reigns.reigns;
         let replaced_us = |index: usize| all.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
-        let bar = |(index, it): (usize, &Reign)| {
+        let bar = |(index, it): (usize, &LeaderPeriod)| {
             let span = (it.span_us.0, it.span_us.1.min(replaced_us(index)));
             let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 12.5));
             html! {
@@ -92,7 +92,7 @@ impl TimeLineProps {
                 </>
             }
         };
-        let strip = |(index, it): (usize, &Reign)| {
+        let strip = |(index, it): (usize, &LeaderPeriod)| {
             let (span, class) = ((replaced_us(index), it.span_us.1), classes!("reign", "stale", hue(it.term), when));
             (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP, STRIP))
         };
@@ -117,7 +117,7 @@ impl TimeLineProps {
             <>
                 { for self.reigns.campaigns.iter().map(|it| html! {
                     <path class={classes!("asked", hue(it.term), (it.at_us > self.now_us).then_some("ahead"))}
-                        transform={moved((self.x(it.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
+                        transform={translation((self.x(it.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
                 }) }
                 <path class="act" d={self.flags()} />
                 if let Some(us) = self.reigns.broken_us {

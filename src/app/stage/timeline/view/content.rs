@@ -1,11 +1,11 @@
 //! The content of the timeline's bar and its clock.
 
-use super::reigns::{Axis, Reigns};
+use super::reigns::{Axis, LeaderTimeline};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
-    pub reigns: Rc<Reigns>,
+    pub reigns: Rc<LeaderTimeline>,
     /// The labels of the axis, if they are not virtual time.
     pub axis: Option<Rc<Axis>>,
     /// The start and the end of each other branch, in microseconds.

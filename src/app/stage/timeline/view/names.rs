@@ -5,7 +5,7 @@ use crate::app::common::view::rpc::Namer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
 use crate::label;
-use crate::raft::{Ask, NoteCategory, ReplicaId, TaskKind, Verdict};
+use crate::raft::{NoteCategory, ReplicaId, StateMachineRequest, TaskKind, Verdict};
 use crate::session::Session;
 use crate::sim::{
     Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind,
@@ -29,11 +29,11 @@ fn command_name(command: Command) -> Option<Name> {
         Command::ChangeMembers { .. } => "timeline-membership",
         Command::Upgrade { .. } => "timeline-upgrade",
         Command::TakeSnapshot { .. } => "timeline-snapshot",
-        Command::Append { .. } | Command::ClientRequest { .. } | Command::Ask { ask: Ask::Add { .. }, .. } => {
-            "details-write"
-        }
-        Command::ClientRead { .. } | Command::Ask { ask: Ask::Read { .. }, .. } => "timeline-read",
-        Command::Ask { ask: Ask::Register, .. } => "timeline-session",
+        Command::Append { .. }
+        | Command::ClientRequest { .. }
+        | Command::Ask { ask: StateMachineRequest::Add { .. }, .. } => "details-write",
+        Command::ClientRead { .. } | Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => "timeline-read",
+        Command::Ask { ask: StateMachineRequest::Register, .. } => "timeline-session",
         Command::AddClient { .. } => "timeline-client",
         Command::SetRate { every_us: 0, .. } => "timeline-writes-stop",
         Command::SetRate { .. } => "timeline-writes",
@@ -126,7 +126,7 @@ const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<Name> {
 }
 
 fn participant(session: &Session, id: ReplicaId) -> String {
-    if client_number(id).is_some() { label!("page-client") } else { wording::short(session, id) }
+    if client_number(id).is_some() { label!("page-client") } else { wording::short_node_name(session, id) }
 }
 
 /// The name of a delivery, a timer or a task.

@@ -7,7 +7,7 @@ use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
 
 /// The number of intervals between the tick marks of the timeline.
-const PARTS: u64 = 6;
+const TICK_INTERVALS: u64 = 6;
 /// The initial length of a lesson's timeline.
 const LESSON_SHORTEST_US: u64 = 500_000;
 /// The most rows of bars.
@@ -15,7 +15,7 @@ const ROWS: usize = 3;
 
 /// A period during which a node was the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reign {
+pub struct LeaderPeriod {
     pub node: ReplicaId,
     /// The texts for its bar, the longest first.
     pub says: [String; 3],
@@ -38,8 +38,8 @@ pub struct Campaign {
 
 /// The content of the timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reigns {
-    pub reigns: Vec<Reign>,
+pub struct LeaderTimeline {
+    pub reigns: Vec<LeaderPeriod>,
     pub campaigns: Vec<Campaign>,
     /// The times of the manual actions, in global microseconds.
     pub acts_us: Vec<u64>,
@@ -54,7 +54,7 @@ pub struct Reigns {
     pub every_us: u64,
 }
 
-impl Reigns {
+impl LeaderTimeline {
     /// The leaders and the elections among these marks. A current leader's bar reaches to `ends_us`.
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
         let (language, words, mut line) = (wording::language(), wording::words(session), Self::default());
@@ -68,7 +68,7 @@ impl Reigns {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, line.row(mark.at_us));
                     let span_us = (mark.at_us, end_of(place, node));
-                    line.reigns.push(Reign {
+                    line.reigns.push(LeaderPeriod {
                         node,
                         says: language.reign(words, node, epoch).map(|says| wording::plain(session, &says)),
                         term: epoch,
@@ -93,7 +93,7 @@ impl Reigns {
         while self.until_us < ends_us {
             self.until_us = self.until_us.saturating_add(self.until_us / 4);
         }
-        self.every_us = self.until_us / PARTS;
+        self.every_us = self.until_us / TICK_INTERVALS;
         self
     }
 
@@ -104,7 +104,7 @@ impl Reigns {
     }
 }
 
-impl Reigns {
+impl LeaderTimeline {
     /// Removes everything after `now_us`, which would reveal the answer of a lesson. `next_us` is the time of the next
     /// event.
     #[must_use]
@@ -121,13 +121,13 @@ impl Reigns {
 
 /// The timeline of a run, as far as it has been simulated.
 #[must_use]
-pub fn reigns(session: &Session) -> Reigns {
+pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
     let known_us = session.known_us();
     // A current leader remains the leader at least until the next event, so its bar extends to that event. The page
     // draws the part after the playhead in a paler colour.
     let next_us = session.next_due_us();
     let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
-    let mut line = Reigns { known_us, ..Reigns::of_marks(session, session.marks(), ends_us) };
+    let mut line = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), ends_us) };
     line.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
     line.fitted(session.base().protocol.longest_timeout_us(), ends_us)
 }
@@ -180,7 +180,7 @@ mod tests {
         let mut session = Session::newcomer();
         for second in 3..120 {
             play_until(&mut session, second * 1_000_000);
-            let line = reigns(&session);
+            let line = leadership_timeline(&session);
             assert!((line.known_us..=session.next_due_us() * 5 / 4).contains(&line.until_us), "after {second} s");
         }
     }

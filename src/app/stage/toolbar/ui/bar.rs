@@ -8,7 +8,7 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::LookMsg;
+use crate::app::stage::run::model::look::ViewMsg;
 use crate::app::stage::run::model::tools::ToolbarMsg;
 use crate::app::stage::toolbar::model::{ToolButton, Tools, contests};
 use crate::label;
@@ -19,7 +19,7 @@ fn actions(run: RunContext<'_>, buttons: Vec<ToolButton>, on: &Callback<Effect>)
     let button = |ToolButton { name, text, effect }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         // As on the stage, a click leaves no focus behind, so that Space still plays.
-        let onmousedown = |event: MouseEvent| browser::leave_focus(&event);
+        let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
             <button class="button" type="button" data-action={name} aria-pressed={is_active.then_some("true")} {onmousedown}
                 onclick={send(effect, on)}>
@@ -49,7 +49,7 @@ fn protocols(run: RunContext<'_>, on: &Callback<Family>) -> Vec<SwitchOption> {
 
 fn views(run: RunContext<'_>, on: &Callback<Effect>) -> Vec<SwitchOption> {
     let option =
-        |text, is_protocol| (text, run.look.is_close == is_protocol, on.reform(|()| Effect::Look(LookMsg::Closer)));
+        |text, is_protocol| (text, run.look.is_close == is_protocol, on.reform(|()| Effect::Look(ViewMsg::Closer)));
     vec![option(label!("view-simple"), false), option(label!("view-protocol"), true)]
 }
 

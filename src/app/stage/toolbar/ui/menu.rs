@@ -1,10 +1,10 @@
 //! A menu of actions beside the selected node, client or partition.
 
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::px;
-use crate::app::stage::cluster::view::layout::Floor;
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, float};
-use crate::app::stage::cluster::view::shapes::{moved, text_width};
+use crate::app::stage::cluster::view::shapes::{text_width, translation};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::{Menu, Offer};
 use crate::label;
@@ -14,12 +14,12 @@ use yew::prelude::*;
 const ROW_REM: f64 = 2.75;
 
 /// The top left corner of a menu of a given size. The menu is on the inner side of its subject, and within the view.
-fn corner(subject: Chosen, (width, height): Point, floor: &Floor) -> Point {
+fn corner(subject: Selected, (width, height): Point, floor: &SceneLayout) -> Point {
     let ground = floor.ground();
     let middle = (ground.width / 2.0, ground.height / 2.0);
     let ((x, y), radius) = match subject {
-        Chosen::Node(id) => floor.spots.get(id.index()).map_or((middle, 0.0), |spot| (spot.at, spot.measures.outer)),
-        Chosen::Client(number) => (floor.client_place(number).unwrap_or(middle), floor.client_radius()),
+        Selected::Node(id) => floor.spots.get(id.index()).map_or((middle, 0.0), |spot| (spot.at, spot.measures.outer)),
+        Selected::Client(number) => (floor.client_place(number).unwrap_or(middle), floor.client_radius()),
         _ => (middle, 0.0),
     };
     let left = if x > middle.0 + 1.0 { x - radius - 6.0 - width } else { x + radius + 6.0 };
@@ -27,7 +27,7 @@ fn corner(subject: Chosen, (width, height): Point, floor: &Floor) -> Point {
     (left.min(ground.width - width - 2.0).max(2.0), top.min(ground.height - height - 2.0).max(2.0))
 }
 
-pub fn action_menu(Menu { subject, offers, note }: &Menu, floor: &Floor, on: &Callback<Effect>) -> Html {
+pub fn action_menu(Menu { subject, offers, note }: &Menu, floor: &SceneLayout, on: &Callback<Effect>) -> Html {
     let rem = floor.ground().rem;
     let widest =
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
@@ -42,14 +42,14 @@ pub fn action_menu(Menu { subject, offers, note }: &Menu, floor: &Floor, on: &Ca
             effect.clone()
         });
         html! {
-            <g role="button" tabindex="0" transform={moved((0.0, float(index) * row))} {onclick}>
+            <g role="button" tabindex="0" transform={translation((0.0, float(index) * row))} {onclick}>
                 <rect y="1" width={px(width)} height={px(row - 2.0)} rx="8" />
                 { text(&offer.text) }
             </g>
         }
     };
     html! {
-        <g class="action-menu" role="group" aria-label={label!("details-actions")} transform={moved(corner(*subject, (width, height), floor))}>
+        <g class="action-menu" role="group" aria-label={label!("details-actions")} transform={translation(corner(*subject, (width, height), floor))}>
             if offers.is_empty() {
                 <g role="note" tabindex="-1"><rect width={px(width)} height={px(row)} rx="8" />{ text(note) }</g>
             }

@@ -164,7 +164,8 @@ impl Picture {
             waits: false,
             is_unsure: false,
         });
-        let scene = Scene { flights, client, altered: wording::altered(session).0, ..Scene::of_nodes(nodes) };
+        let scene =
+            Scene { flights, client, altered: wording::changed_rules_notice(session).0, ..Scene::of_nodes(nodes) };
         Self { scene, badges }
     }
 }

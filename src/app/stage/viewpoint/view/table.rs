@@ -1,7 +1,7 @@
 //! The node table as one node sees it. A leader also knows how much of its log each follower has confirmed.
 
 use crate::app::common::view::wording;
-use crate::app::stage::node_table::view::columns::{Logs, Room, Slot, State};
+use crate::app::stage::node_table::view::columns::{LogSpace, Logs, Slot, State};
 use crate::app::stage::node_table::view::entries::RunLogs;
 use crate::app::stage::node_table::view::table::{NodeTable, Outline};
 use crate::app::stage::node_table::view::variables::{Reader, Variable};
@@ -57,7 +57,7 @@ impl Logs for KnownLogs<'_> {
 }
 
 /// `has_votes` adds the columns for the term and the vote.
-pub fn known_table(session: &Session, node: ReplicaId, room: Room, has_votes: bool) -> NodeTable {
+pub fn known_table(session: &Session, node: ReplicaId, room: LogSpace, has_votes: bool) -> NodeTable {
     let (reader, replica) = (Reader { session, before: None }, session.sim().replica(node));
     let own = |mut variable: Variable| {
         let others = variable.cells.iter_mut().enumerate().filter(|&(row, _)| row != node.index());

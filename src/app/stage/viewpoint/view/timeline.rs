@@ -3,7 +3,7 @@
 use crate::app::common::view::rpc::Namer;
 use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::app::stage::timeline::view::names::short_name;
-use crate::app::stage::timeline::view::reigns::Reigns;
+use crate::app::stage::timeline::view::reigns::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -24,12 +24,12 @@ pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> 
     latest.map(event).collect()
 }
 
-pub fn own_reigns(session: &Session, node: ReplicaId) -> Reigns {
+pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {
     let is_own =
         |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;
     let mut marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
     marks.drain(..marks.iter().rposition(|mark| mark.what == MarkKind::Stopped).unwrap_or(0));
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
-    Reigns { known_us: now_us, ..Reigns::of_marks(session, &marks, now_us) }
+    LeaderTimeline { known_us: now_us, ..LeaderTimeline::of_marks(session, &marks, now_us) }
         .fitted(timeout_us, now_us.saturating_add(timeout_us))
 }

@@ -11,10 +11,10 @@ use crate::app::places::practice::model::review;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
-use crate::app::stage::cluster::model::actions::Act;
-use crate::app::stage::run::model::course::{ChallengeMsg, SchoolMsg};
+use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::lesson::{Guess, LessonStart};
+use crate::lesson::{LessonStart, StudentResponse};
 use crate::practice::Kind;
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
@@ -32,8 +32,8 @@ fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Not
     }
     let roles = page.context().attempt().unwrap().challenge.roles.clone();
     let node = |index: u8| ReplicaId(roles.get(usize::from(index)).map_or(index, |number| number - 1));
-    let restart = |index| Act::Start { node: node(index), is_wiped: false };
-    for act in [restart(3), restart(4), Act::TimeOut(node(3))] {
+    let restart = |index| ClusterAction::Start { node: node(index), is_wiped: false };
+    for act in [restart(3), restart(4), ClusterAction::TimeOut(node(3))] {
         page.handle(Effect::Act(act).into(), 0, storage);
     }
     while page.time.is_going() {
@@ -127,7 +127,7 @@ fn plain_ids_match_a_roster_but_formulas_stay_text() {
 fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
     let assignment = Assignment::from_code("4-0000000000-000007876911-980D3C6C").unwrap();
     let [hint, retry] = [ChallengeMsg::Hint, ChallengeMsg::Retry].map(Effect::Challenge);
-    let help = [retry.clone(), hint.clone(), hint, Effect::Lesson(SchoolMsg::Guess(Guess::ShowMe)), retry];
+    let help = [retry.clone(), hint.clone(), hint, Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)), retry];
     let storage = &mut Storage::default();
     let results = [("ada", &help[..]), ("bo", &[])].map(|(name, before)| {
         claim(&assignment, &id(name), "", storage);

@@ -10,8 +10,8 @@ use crate::app::places::assignments::model::work::Work;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
-use crate::app::stage::cluster::model::actions::Act;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
+use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::course::ChallengeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::LessonStart;
@@ -30,7 +30,7 @@ fn open_challenge(storage: &mut Storage) -> Page {
 /// Forces the timeout of the node that the challenge's text calls `{role}`.
 fn time_out(page: &mut Page, role: usize, storage: &mut Storage) {
     let node = ReplicaId(page.context().attempt().unwrap().challenge.roles[role - 1] - 1);
-    page.handle(Effect::Act(Act::TimeOut(node)).into(), 0, storage);
+    page.handle(Effect::Act(ClusterAction::TimeOut(node)).into(), 0, storage);
     while page.time.is_going() {
         page.handle(PageMsg::Tick(250.0), 0, storage);
     }
@@ -44,7 +44,7 @@ fn guess_until_solved(format: ChallengeFormat) -> Table {
     claim(&assignment, &id("ada"), "", storage);
     let mut page = open_challenge(storage);
     time_out(&mut page, 1, storage);
-    page.handle(Effect::Branches(FuturesMsg::Undo).into(), 0, storage);
+    page.handle(Effect::Branches(BranchMsg::Undo).into(), 0, storage);
     time_out(&mut page, 2, storage);
     let early = Work::open(assignment, id("ada"), storage).result();
 

@@ -6,7 +6,7 @@ use super::super::scan::scan;
 use super::super::student_id::{LENGTH_MAX, StudentId};
 use super::super::submission::{Submission, Unreadable};
 use super::{assignment, id, solved};
-use crate::practice::{Draws, Kind};
+use crate::practice::{Kind, RandomStream};
 
 fn read(text: &str) -> Vec<Result<Submission, Unreadable>> {
     scan(text).iter().map(|(_, symbols)| Submission::decode(symbols)).collect()
@@ -85,7 +85,7 @@ fn a_student_meets_every_case_before_one_repeats() {
     }
 }
 
-fn random_result(draws: &mut Draws) -> Submission {
+fn random_result(draws: &mut RandomStream) -> Submission {
     let letters = "0017eE=+-@\"',;<>&\\Xx张伟éא😀 ";
     let typed: String = (0..=draws.below(20)).filter_map(|_| draws.pick(letters.chars())).chain(['z']).collect();
     let assignment = assignment([1, 0, 0, 0, 0].map(|least| least + draws.index(4)));
@@ -134,7 +134,7 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
         " |\n| ",
     ];
     for seed in 0..200 {
-        let draws = &mut Draws::new(seed, 0);
+        let draws = &mut RandomStream::new(seed, 0);
         let result = random_result(draws);
         let code = result.encode();
         let mut texts = breaks.map(|separator| wrapped(&code, 1 + draws.index(80), separator)).to_vec();
@@ -160,7 +160,7 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
 fn any_damage_is_reported_and_spares_the_neighbours() {
     let neighbour = solved(assignment([1, 0, 0, 0, 0]), "neighbour");
     for seed in 0..10_000 {
-        let draws = &mut Draws::new(seed, 1);
+        let draws = &mut RandomStream::new(seed, 1);
         // Hyphens carry no information.
         let code = random_result(draws).encode().replace('-', "");
         let (mut text, at) = (code.clone().into_bytes(), draws.index(code.len()));
@@ -216,7 +216,7 @@ fn a_correct_checksum_does_not_excuse_an_invalid_result() {
 
 #[test]
 fn markup_of_any_length_and_content_inside_a_result_is_skipped() {
-    let result = random_result(&mut Draws::new(1, 0));
+    let result = random_result(&mut RandomStream::new(1, 0));
     let code = result.encode();
     let (start, end) = code.split_at(code.len() / 2);
     let long = "mso-bidi-font-family:Calibri;".repeat(400);
@@ -238,7 +238,7 @@ fn markup_of_any_length_and_content_inside_a_result_is_skipped() {
 
 #[test]
 fn a_tag_that_a_formatter_has_wrapped_is_skipped_anywhere_in_a_result() {
-    let result = random_result(&mut Draws::new(3, 0));
+    let result = random_result(&mut RandomStream::new(3, 0));
     let code = result.encode();
     for (start, end) in (0..code.len()).map(|at| code.split_at(at)) {
         let tags =
@@ -252,7 +252,7 @@ fn a_tag_that_a_formatter_has_wrapped_is_skipped_anywhere_in_a_result() {
 
 #[test]
 fn a_result_inside_markup_or_after_unclosed_markup_is_found() {
-    let result = random_result(&mut Draws::new(2, 0));
+    let result = random_result(&mut RandomStream::new(2, 0));
     let code = result.encode();
     let enclosed = [("<input value=\"", "\">"), ("<!-- ", " -->"), ("<script>answer = '", "'</script>")];
     let unclosed = ["<!--", "<style ", "<a \" b=\""].map(|start| start.repeat(30_000) + &code);

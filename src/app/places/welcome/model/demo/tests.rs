@@ -32,7 +32,7 @@ fn a_visitor_sees_a_commit_a_crash_and_an_election_within_half_a_minute() {
 #[test]
 fn the_caption_is_true_after_any_sequence_of_clicks() {
     for seed in 0..30 {
-        let (mut demo, mut draws) = (Demo::default(), crate::practice::Draws::new(seed, 0));
+        let (mut demo, mut draws) = (Demo::default(), crate::practice::RandomStream::new(seed, 0));
         for _ in 0..10 {
             demo.toggle(ReplicaId(u8::try_from(draws.below(5)).unwrap()));
             if draws.below(2) == 0 {

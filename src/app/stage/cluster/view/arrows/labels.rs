@@ -3,12 +3,12 @@
 use super::arrow::{Arrow, Label};
 use super::names::{Wording, is_same_broadcast, with_count, without_count};
 use super::route::Route;
-use crate::app::stage::cluster::view::layout::Floor;
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
 use crate::app::stage::cluster::view::placement::{Point, Rect, distance};
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{on, text_width};
+use crate::app::stage::cluster::view::shapes::{polar_point, text_width};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ enum Fit {
     Tight,
 }
 
-fn font_size(floor: &Floor) -> f64 {
+fn font_size(floor: &SceneLayout) -> f64 {
     let usual = (floor.radius * 0.33).clamp(0.75 * floor.ground().rem, 0.875 * floor.ground().rem);
     floor.seating.map_or(usual, |seating| usual.max(0.9 * seating.font_size))
 }
@@ -66,7 +66,7 @@ struct Obstacles {
 }
 
 impl Obstacles {
-    fn new(arrows: &[Arrow], scene: &Scene, floor: &Floor, at_us: u64) -> Self {
+    fn new(arrows: &[Arrow], scene: &Scene, floor: &SceneLayout, at_us: u64) -> Self {
         let (ground, rem) = (floor.ground(), floor.ground().rem);
         let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
         let mut rects = Vec::new();
@@ -129,7 +129,7 @@ impl Obstacles {
     }
 
     /// The longest text that has room at an arrow.
-    fn label(&self, own: usize, flight: &Flight, wording: &Wording, floor: &Floor, fit: Fit) -> Option<Label> {
+    fn label(&self, own: usize, flight: &Flight, wording: &Wording, floor: &SceneLayout, fit: Fit) -> Option<Label> {
         let rem = floor.ground().rem;
         let font_size = font_size(floor);
         let cargo =
@@ -143,7 +143,7 @@ impl Obstacles {
 }
 
 /// A label for one more arrow. If there is no room at the arrow, it takes the nearest free place.
-pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor: &Floor, at_us: u64) -> Label {
+pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor: &SceneLayout, at_us: u64) -> Label {
     let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, floor, at_us), &arrows[own]);
     let wording = Wording::new(&arrow.flight, scene, &[]);
     let over_labels = obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight);
@@ -151,8 +151,8 @@ pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor:
     obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight).or(over_labels).unwrap_or_else(|| {
         let (title, font_size) = (wording.texts.last().cloned().unwrap_or_default(), font_size(floor));
         let (half, anchor) = (half_size(&title, &wording.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
-        let offsets =
-            (1..=12).flat_map(|ring| (0..16).map(move |turn| on(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
+        let offsets = (1..=12)
+            .flat_map(|ring| (0..16).map(move |turn| polar_point(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
         let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half });
         let on_arrow = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
         let rect = nearby.find(|rect| obstacles.is_free(rect)).unwrap_or(on_arrow);
@@ -162,13 +162,14 @@ pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor:
 
 /// Labels the arrows that have room. A broadcast has one label, which counts its arrows.
 /// A label then stays in place until its message arrives, unless it would hide a new arrow.
-pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &Floor, at_us: u64) {
+pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at_us: u64) {
     let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
     let is_narrow = floor.ground().width < NARROW_REM * floor.ground().rem;
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
     // While a node asks for votes, the label of a routine Fetch or of its rejection would be mistaken for a vote's.
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
-    let gives_way = |flight: &Flight| is_electing && flight.is_quiet && (flight.manner == Manner::Ask || flight.is_no);
+    let gives_way =
+        |flight: &Flight| is_electing && flight.is_quiet && (flight.manner == MessageStyle::REQUEST || flight.is_no);
     let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();

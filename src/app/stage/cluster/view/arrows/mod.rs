@@ -12,7 +12,7 @@ pub use super::placement::Rect;
 pub use arrow::{Arrow, ENTRY_WIDTH, Key, Label};
 pub use route::Route;
 
-use super::layout::Floor;
+use super::layout::SceneLayout;
 use super::messages::Flight;
 use super::placement::Point;
 use super::scene::Scene;
@@ -24,7 +24,7 @@ use std::rc::Rc;
 
 /// With more nodes than this, the logs are compact rows, and arrows share their paths. Only the selected arrow has a
 /// label, because they lie too close together for a label to belong to one.
-pub(crate) const CROWDED: usize = 12;
+pub(crate) const DETAILED_NODES_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrows {
@@ -40,7 +40,7 @@ pub struct Arrows {
 impl Arrows {
     /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, do not move.
     #[must_use]
-    pub fn new(scene: &Scene, floor: &Floor, at_us: u64, previous: &Self) -> Self {
+    pub fn new(scene: &Scene, floor: &SceneLayout, at_us: u64, previous: &Self) -> Self {
         let known: BTreeMap<Key, &Rc<Arrow>> = previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut links: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
         // Clients that share one place also share their lanes.
@@ -80,7 +80,7 @@ impl Arrows {
                 Some(Arrow { flight: flight.clone(), route, end, label, lane, copies, is_new })
             }));
         }
-        if scene.nodes.len() <= CROWDED {
+        if scene.nodes.len() <= DETAILED_NODES_MAX {
             labels::place(&mut arrows, scene, floor, at_us);
         }
         layout.arrows = arrows.into_iter().map(Rc::new).collect();
@@ -90,7 +90,7 @@ impl Arrows {
     /// The arrows whose labels are drawn. The selected one always has a label, which displaces others if necessary.
     #[doc(hidden)]
     #[must_use]
-    pub fn labelled(&self, scene: &Scene, floor: &Floor, is_selected: &dyn Fn(&Arrow) -> bool) -> Vec<Rc<Arrow>> {
+    pub fn labelled(&self, scene: &Scene, floor: &SceneLayout, is_selected: &dyn Fn(&Arrow) -> bool) -> Vec<Rc<Arrow>> {
         let mut all: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
         if let Some(index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
             let mut arrows: Vec<Arrow> = self.arrows.iter().map(|arrow| Arrow::clone(arrow)).collect();

@@ -2,7 +2,7 @@
 //!
 //! A vote and its request name their candidate, so that rivals can be told apart without colour.
 
-use crate::app::stage::cluster::view::messages::{Flight, Manner};
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::label;
 use std::rc::Rc;
@@ -22,7 +22,9 @@ pub struct Wording {
 /// Whether two requests are copies of one broadcast, and have had the same fate.
 pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
     let fate = |it: &Flight| (it.from, it.flight_us.0, it.lost.is_some(), it.held.is_some(), it.is_touched);
-    matches!(one.manner, Manner::Ask | Manner::Beat) && fate(one) == fate(other) && one.says == other.says
+    matches!(one.manner, MessageStyle::REQUEST | MessageStyle::HEARTBEAT)
+        && fate(one) == fate(other)
+        && one.says == other.says
 }
 
 /// A title with the number of arrows that it is for.
@@ -36,8 +38,8 @@ pub fn without_count(title: &str) -> &str {
 
 /// The name of a request. Its term is added if some node is already in a later one.
 fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
-    let is_named = |it: &Rc<Flight>| it.manner == Manner::Ask && it.says.starts_with(APPEND_ENTRIES);
-    if flight.manner == Manner::Beat && !scene.flights.iter().any(is_named) {
+    let is_named = |it: &Rc<Flight>| it.manner == MessageStyle::REQUEST && it.says.starts_with(APPEND_ENTRIES);
+    if flight.manner == MessageStyle::HEARTBEAT && !scene.flights.iter().any(is_named) {
         return vec![label!("arrow-heartbeat")];
     }
     // The entries travel with the arrow, so the label does not repeat them.
@@ -67,7 +69,7 @@ fn vote_name(flight: &Flight) -> String {
 /// The label of the node that a vote or a pre-vote is for.
 fn candidate<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
     let name = flight.says.split([' ', '\n']).next()?;
-    let id = if flight.manner == Manner::Ask { flight.from } else { flight.to };
+    let id = if flight.manner == MessageStyle::REQUEST { flight.from } else { flight.to };
     let node = scene.nodes.iter().find(|node| node.id == id).filter(|_| VOTE_REQUESTS.contains(&name))?;
     Some(&node.label)
 }

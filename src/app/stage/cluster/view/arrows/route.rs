@@ -1,9 +1,9 @@
 //! The path of an arrow. Arrows keep to the right, so opposite directions never share a line.
 
-use crate::app::stage::cluster::view::layout::{Floor, rim};
+use crate::app::stage::cluster::view::layout::{SceneLayout, rim};
 use crate::app::stage::cluster::view::placement::{CLEAR_LINKS_MAX, Point, along, clearance, distance_to_segment};
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{arrowhead, on, point};
+use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 
@@ -33,13 +33,13 @@ impl Route {
     }
 
     /// `None` if one end is a client that is not drawn.
-    pub(super) fn new(scene: &Scene, floor: &Floor, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
+    pub(super) fn new(scene: &Scene, floor: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);
         let spacing = (radius * 0.22).clamp(8.0, 12.0);
         let offset = spacing * (f64::from(lane) + 0.55);
         if from == to {
             let turn = if a.0 > floor.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
-            let around = |far: f64, by: f64| (a.0 + on(far, turn + by).0, a.1 + on(far, turn + by).1);
+            let around = |far: f64, by: f64| (a.0 + polar_point(far, turn + by).0, a.1 + polar_point(far, turn + by).1);
             let edge = radius * 1.38;
             return Some(Self {
                 from: around(edge, 0.06),

@@ -1,7 +1,7 @@
 //! Applies or schedules the commands of a manual action.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions;
 use crate::app::stage::run::model::tools::Toolbar;
 use crate::label;
@@ -10,7 +10,7 @@ use crate::text::Notice;
 
 impl RunControl<'_> {
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
-    pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn Outside) {
+    pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn PageEnvironment) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();
         // The inspector goes on to show what its event did. In a task, it would suspend the playback that follows.
         let is_inspected = |event| all == [Command::RunNow { event }.into()];
@@ -42,7 +42,7 @@ impl RunControl<'_> {
     }
 
     /// Reports and saves an action that was taken in the branch `before`, or scheduled for `later_us`.
-    pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn Outside) {
+    pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         *self.toolbar = Toolbar::default();
 
@@ -71,19 +71,19 @@ impl RunControl<'_> {
         }
         if has_task {
             self.runs.mark_attempt();
-            self.keep(outside);
+            self.save_run(outside);
         } else if !self.runs.acted(outside) {
             *self.notice = Some(Notice::NotKept);
         }
     }
 
-    pub fn unschedule(&mut self, plan: Plan<Action>, outside: &mut dyn Outside) {
+    pub fn unschedule(&mut self, plan: Plan<Action>, outside: &mut dyn PageEnvironment) {
         if self.context().attempt().is_some() {
             return self.refuse(label!("challenge-not-allowed"));
         }
         if let Some(session) = self.runs.session_mut() {
             session.unschedule(plan);
         }
-        self.keep_edit(outside);
+        self.save_edit(outside);
     }
 }

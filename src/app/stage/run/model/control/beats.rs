@@ -79,7 +79,7 @@ impl RunControl<'_> {
     }
 
     fn continues_by_itself(&self) -> bool {
-        self.school.course().is_some_and(Course::continues_by_itself)
+        self.school.course().is_some_and(Course::auto_advances)
     }
 
     /// Waits for the reading time, or for the reader.

@@ -1,46 +1,46 @@
 //! Handles undo, redo and the actions on branches.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::branch_message::FuturesMsg;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::session::Session;
 use crate::text::Notice;
 
 impl RunControl<'_> {
-    pub(crate) fn update_branches(&mut self, msg: FuturesMsg, outside: &mut dyn Outside) {
+    pub(crate) fn update_branches(&mut self, msg: BranchMsg, outside: &mut dyn PageEnvironment) {
         self.look.deselect();
         *self.notice = None;
         self.toolbar.cancel();
         // A target position belongs to the branch that is being left.
-        if !self.time.is_playing() && matches!(msg, FuturesMsg::Undo | FuturesMsg::Switch(_)) {
+        if !self.time.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
             self.time.stop();
         }
         let Some(session) = self.runs.session_mut() else { return };
         match msg {
-            FuturesMsg::Undo => {
+            BranchMsg::Undo => {
                 if !session.undo() {
                     return;
                 }
             }
-            FuturesMsg::Redo => {
+            BranchMsg::Redo => {
                 session.redo();
             }
-            FuturesMsg::Switch(id) => {
+            BranchMsg::Switch(id) => {
                 session.switch(id);
                 *self.beside = None;
             }
-            FuturesMsg::Name(id, name) => {
+            BranchMsg::Name(id, name) => {
                 session.name(id, &name);
-                self.keep_edit(outside);
+                self.save_edit(outside);
             }
-            FuturesMsg::Remove(id) => {
+            BranchMsg::Remove(id) => {
                 session.remove(id);
                 *self.beside = None;
             }
-            FuturesMsg::Compare(which) => {
-                *self.beside = which.and_then(|which| Beside::new(session, which));
+            BranchMsg::Compare(which) => {
+                *self.beside = which.and_then(|which| ComparedRun::new(session, which));
                 // An open panel would cover the second run.
                 if self.beside.is_some() {
                     self.look.close();
@@ -48,11 +48,17 @@ impl RunControl<'_> {
             }
         }
         self.time.look_first();
-        self.keep(outside);
+        self.save_run(outside);
     }
 
     /// Plays a continuation of the position `from`, or else of the present moment, in a new branch.
-    pub(crate) fn play_branch(&mut self, from: Option<u64>, run: Session, name: String, outside: &mut dyn Outside) {
+    pub(crate) fn play_branch(
+        &mut self,
+        from: Option<u64>,
+        run: Session,
+        name: String,
+        outside: &mut dyn PageEnvironment,
+    ) {
         let Some(session) = self.runs.session_mut() else { return };
         if let Some(position) = from {
             session.seek(position);
@@ -69,10 +75,10 @@ impl RunControl<'_> {
         *self.notice = Some(if self.runs.acted(outside) { Notice::OtherFuture(origin) } else { Notice::NotKept });
     }
 
-    pub fn rename(&mut self, title: String, outside: &mut dyn Outside) {
+    pub fn rename(&mut self, title: String, outside: &mut dyn PageEnvironment) {
         if let Some(session) = self.runs.session_mut() {
             session.set_title(title);
         }
-        self.keep_edit(outside);
+        self.save_edit(outside);
     }
 }

@@ -35,7 +35,7 @@ impl RunControl<'_> {
         match msg {
             ChallengeMsg::Hint => return attempt.next_hint(hints),
             ChallengeMsg::Retry => attempt.retry(),
-            ChallengeMsg::Choose(setting) => attempt.choose(setting),
+            ChallengeMsg::Choose(setting) => attempt.choose_setting(setting),
         }
         *self.notice = None;
         self.look.close();
@@ -66,7 +66,7 @@ impl RunControl<'_> {
         let is_open = course.is_open();
         let Some(attempt) = course.attempt_mut() else { return };
         if is_open || self.school.run != SOLUTION {
-            attempt.choose(if is_open { attempt.setting } else { 0 });
+            attempt.choose_setting(if is_open { attempt.setting } else { 0 });
             let Some(session) = (if is_open { attempt.start() } else { attempt.solution() }) else {
                 return *self.notice = Some(Notice::NoLesson);
             };

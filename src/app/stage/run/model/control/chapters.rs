@@ -1,14 +1,14 @@
 //! Moves through the chapters of a lesson, and plays the run to each one.
 
 use super::RunControl;
-use crate::app::common::view::rpc::carried;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::common::view::rpc::carried_entries;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::comparison::Beside;
-use crate::app::stage::run::model::course::{School, SchoolMsg};
+use crate::app::stage::run::model::comparison::ComparedRun;
+use crate::app::stage::run::model::course::{LessonMsg, LessonPlayer};
 use crate::explain::entry_on;
 use crate::lesson::unit::Unit;
-use crate::lesson::{Course, Guess, LessonStart, Stage};
+use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
 use crate::text::Notice;
 
 impl RunControl<'_> {
@@ -24,13 +24,13 @@ impl RunControl<'_> {
         }
     }
 
-    pub(crate) fn learn(&mut self, msg: SchoolMsg) {
+    pub(crate) fn update_lesson(&mut self, msg: LessonMsg) {
         (*self.notice, self.school.is_playing_figure) = (None, false);
         self.look.close();
         match msg {
-            SchoolMsg::Begin(files, start) => self.begin_unit((*files).into(), start),
-            SchoolMsg::Missing => *self.notice = Some(Notice::NoLesson),
-            SchoolMsg::Guess(guess) => {
+            LessonMsg::Begin(files, start) => self.begin_unit((*files).into(), start),
+            LessonMsg::Missing => *self.notice = Some(Notice::NoLesson),
+            LessonMsg::Guess(guess) => {
                 let Some(course) = &mut self.school.course else { return };
                 course.guess(guess);
                 self.school.beat = None;
@@ -38,24 +38,24 @@ impl RunControl<'_> {
                     self.show_chapter(true);
                 }
             }
-            SchoolMsg::Next if self.school.unfinished_passage().is_some() => self.next_beat(),
-            SchoolMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
-            SchoolMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => {
+            LessonMsg::Next if self.school.unfinished_passage().is_some() => self.next_beat(),
+            LessonMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
+            LessonMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => {
                 self.go_to_chapter(self.school.course().map_or(0, |course| course.place().0 + 1));
             }
             // The chapter has not been read yet: skip the animation, not the chapter.
-            SchoolMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
-            SchoolMsg::Next => {
+            LessonMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
+            LessonMsg::Next => {
                 let Some(course) = &mut self.school.course else { return };
                 if course.can_reveal() {
                     // Skipping a question shows its answer.
-                    self.learn(SchoolMsg::Guess(Guess::ShowMe));
+                    self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
                     let is_under_way = self.time.is_going();
                     self.show_chapter(!is_under_way);
                 } else if course.needs_another_choice() {
-                    self.learn(SchoolMsg::Back);
+                    self.update_lesson(LessonMsg::Back);
                 } else if course.go_on() {
                     self.show_chapter(true);
                 } else if course.walkthrough().is_some() {
@@ -66,7 +66,7 @@ impl RunControl<'_> {
                     self.time.play();
                 }
             }
-            SchoolMsg::Back => {
+            LessonMsg::Back => {
                 if self.previous_beat() || self.is_at_very_first_beat() {
                     return self.time.stop();
                 }
@@ -75,12 +75,12 @@ impl RunControl<'_> {
                 }
                 self.show_chapter(false);
             }
-            SchoolMsg::Answer(answer) => {
+            LessonMsg::Answer(answer) => {
                 self.school.answer = answer;
                 self.play_to_ending();
             }
-            SchoolMsg::Leave => self.play_freely(),
-            SchoolMsg::Resume => {
+            LessonMsg::Leave => self.play_freely(),
+            LessonMsg::Resume => {
                 self.school.course = self.school.left.take();
                 (self.school.is_away, self.school.part) = (false, None);
                 // Beats that were interrupted start again.
@@ -93,7 +93,7 @@ impl RunControl<'_> {
         let Some(course) = self.school.course_mut() else { return };
         // A walkthrough can end with the chapter that is skipped.
         if index >= course.place().1 {
-            return self.learn(SchoolMsg::Leave);
+            return self.update_lesson(LessonMsg::Leave);
         }
         course.go_to(index);
         self.show_chapter(true);
@@ -110,20 +110,20 @@ impl RunControl<'_> {
             && self.school.course().is_some_and(|course| course.start().chapter == 0)
     }
 
-    fn guess_for(&self, chosen: Chosen) -> Option<Guess> {
+    fn guess_for(&self, chosen: Selected) -> Option<StudentResponse> {
         if self.school.unfinished_passage().is_some() {
             return None;
         }
         let (course, sim) = (self.school.course()?, self.runs.session()?.sim());
         match chosen {
-            Chosen::Node(id) => course.guess_for_node(id),
-            Chosen::EntryOn(id, offset) => entry_on(sim, id, offset)
+            Selected::Node(id) => course.guess_for_node(id),
+            Selected::EntryOn(id, offset) => entry_on(sim, id, offset)
                 .and_then(|entry| course.guess_for_entry(sim, offset, entry.epoch))
                 .or_else(|| course.guess_for_node(id)),
-            Chosen::Message(name) => {
+            Selected::Message(name) => {
                 let (key, flight) =
                     sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name)?;
-                let records = carried(&flight.message, key.from)?;
+                let records = carried_entries(&flight.message, key.from)?;
                 let mut entries = (records.base()..).zip(records.entries());
                 entries.find_map(|(offset, entry)| course.guess_for_entry(sim, offset, entry.epoch))
             }
@@ -132,14 +132,14 @@ impl RunControl<'_> {
     }
 
     /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
-    pub(crate) fn answer_by_selecting(&mut self, chosen: Chosen) -> bool {
-        if let Chosen::Node(id) | Chosen::EntryOn(id, _) = chosen
+    pub(crate) fn answer_by_selecting(&mut self, chosen: Selected) -> bool {
+        if let Selected::Node(id) | Selected::EntryOn(id, _) = chosen
             && self.school.course_mut().is_some_and(|course| course.toggle_node(id))
         {
             self.show_chapter(true);
             return true;
         }
-        self.guess_for(chosen).map(|guess| self.learn(SchoolMsg::Guess(guess))).is_some()
+        self.guess_for(chosen).map(|guess| self.update_lesson(LessonMsg::Guess(guess))).is_some()
     }
 
     /// Whether the lesson's run has yet to reach the current chapter or its answer.
@@ -154,7 +154,7 @@ impl RunControl<'_> {
             *self.notice = None;
             self.show_chapter(true);
         } else {
-            self.learn(SchoolMsg::Next);
+            self.update_lesson(LessonMsg::Next);
         }
     }
 
@@ -186,7 +186,7 @@ impl RunControl<'_> {
         } else if run != self.school.run {
             // Another run is shown from where the chapter begins.
             let Some(session) = course.open() else {
-                *self.school = School::default();
+                *self.school = LessonPlayer::default();
                 *self.notice = Some(Notice::NoLesson);
                 return;
             };
@@ -199,7 +199,7 @@ impl RunControl<'_> {
             return;
         }
         // The narration during playback would be true of only one run of a pair.
-        self.go_to_target(plays && !self.beside.as_ref().is_some_and(Beside::is_pair));
+        self.go_to_target(plays && !self.beside.as_ref().is_some_and(ComparedRun::is_pair));
     }
 
     pub(super) fn go_to_target(&mut self, plays: bool) {

@@ -13,14 +13,14 @@ mod story;
 mod tools;
 mod viewpoint;
 
-use super::comparison::Beside;
+use super::comparison::ComparedRun;
 use super::context::RunContext;
-use super::course::School;
-use super::look::Look;
+use super::course::LessonPlayer;
+use super::look::ViewState;
 use super::panes::{Pane, ProtocolMsg, ProtocolView};
 use super::tools::Toolbar;
-use crate::app::common::model::environment::Outside;
-use crate::app::stage::playback::model::player::Time;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::lesson::unit::Unit;
 use crate::text::Notice;
@@ -28,14 +28,14 @@ use crate::text::Notice;
 /// It borrows its parts, because they are released fields of the page.
 pub struct RunControl<'a> {
     pub runs: &'a mut Runs,
-    pub time: &'a mut Time,
-    pub look: &'a mut Look,
+    pub time: &'a mut PlaybackState,
+    pub look: &'a mut ViewState,
     pub protocol: &'a mut ProtocolView,
-    pub school: &'a mut School,
+    pub school: &'a mut LessonPlayer,
     /// The lessons; empty until they have loaded.
     pub units: &'a [Unit],
     pub toolbar: &'a mut Toolbar,
-    pub beside: &'a mut Option<Beside>,
+    pub beside: &'a mut Option<ComparedRun>,
     pub later_us: &'a mut Option<u64>,
     pub notice: &'a mut Option<Notice>,
 }
@@ -69,7 +69,7 @@ impl RunControl<'_> {
 
     /// Forgets everything that belongs to the previous run.
     pub(crate) fn reset_view(&mut self) {
-        *self.time = Time::default();
+        *self.time = PlaybackState::default();
         self.look.close();
         *self.beside = None;
         *self.later_us = None;
@@ -81,16 +81,16 @@ impl RunControl<'_> {
     }
 
     /// Saves an edit that is not a command. It makes a shared run the user's own, but does not end a lesson.
-    pub(crate) fn keep_edit(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn save_edit(&mut self, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
-            self.keep(outside);
+            self.save_run(outside);
         } else if !self.runs.acted(outside) {
             *self.notice = Some(Notice::NotKept);
         }
     }
 
     /// Saves the run for the next visit.
-    pub(crate) fn keep(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn save_run(&mut self, outside: &mut dyn PageEnvironment) {
         if !self.runs.keep(outside) {
             *self.notice = Some(Notice::NotKept);
         }

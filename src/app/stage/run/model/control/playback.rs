@@ -1,18 +1,18 @@
 //! Applies playback commands and animation frames to the current run.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::comparison::Beside;
-use crate::app::stage::run::model::course::SchoolMsg;
-use crate::app::stage::run::model::effect::Draws;
+use crate::app::stage::run::model::comparison::ComparedRun;
+use crate::app::stage::run::model::course::LessonMsg;
+use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::run::model::look::Overlay;
-use crate::lesson::Guess;
+use crate::lesson::StudentResponse;
 use std::cmp::Ordering;
 
 impl RunControl<'_> {
-    pub(crate) fn move_time(&mut self, msg: TimeMsg, outside: &mut dyn Outside) {
+    pub(crate) fn update_playback(&mut self, msg: TimeMsg, outside: &mut dyn PageEnvironment) {
         // In a lesson, *Play* continues the lesson. Only a task lets time pass freely.
         let waits =
             self.school.course().is_some_and(|course| !course.has_task()) || self.school.unfinished_passage().is_some();
@@ -21,11 +21,11 @@ impl RunControl<'_> {
             return;
         }
         if matches!(msg, TimeMsg::Step { .. }) && self.position_from_question().is_some_and(Ordering::is_ge) {
-            return self.learn(SchoolMsg::Guess(Guess::ShowMe));
+            return self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
         *self.notice = None;
         // While playback is suspended, the button says *Play* and resumes it.
-        let is_held = self.context().holds_time();
+        let is_held = self.context().suspends_playback();
         self.toolbar.cancel();
         // An explanation stays open while the user visits its events.
         if self.look.overlay() != Overlay::Why || matches!(msg, TimeMsg::PlayPause) {
@@ -49,10 +49,10 @@ impl RunControl<'_> {
         }
         // Any other way past an open question shows its answer too.
         if self.position_from_question().is_some_and(Ordering::is_gt) {
-            self.learn(SchoolMsg::Guess(Guess::ShowMe));
+            self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
         if !self.time.is_going() {
-            self.keep(outside);
+            self.save_run(outside);
         }
     }
 
@@ -64,24 +64,30 @@ impl RunControl<'_> {
     }
 
     /// Pauses at the time of the next event, before that event has run.
-    pub(crate) fn advance_clock(&mut self, outside: &mut dyn Outside) {
+    pub(crate) fn advance_clock(&mut self, outside: &mut dyn PageEnvironment) {
         self.time.stop();
         if let Some(session) = self.runs.session_mut() {
             session.set_playhead(session.next_due_us());
         }
-        self.keep(outside);
+        self.save_run(outside);
     }
 
     /// Advances playback. `words` is the length of the current narration.
-    pub fn tick(&mut self, elapsed_ms: f64, scene: Option<&Scene>, words: usize, outside: &mut dyn Outside) -> Draws {
+    pub fn tick(
+        &mut self,
+        elapsed_ms: f64,
+        scene: Option<&Scene>,
+        words: usize,
+        outside: &mut dyn PageEnvironment,
+    ) -> Redraw {
         if self.runs.is_replaying() {
             *self.notice = self.runs.tick(elapsed_ms, outside).or_else(|| self.notice.take());
-            return Draws::All;
+            return Redraw::All;
         }
-        if self.beside.as_ref().is_some_and(Beside::is_behind) {
-            return Draws::All;
+        if self.beside.as_ref().is_some_and(ComparedRun::is_behind) {
+            return Redraw::All;
         }
-        let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Draws::Nothing };
+        let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };
         let (had_callout, was_going) = (self.time.is_paused_for_callout(session), self.time.is_going());
         let ticked = self.time.tick(elapsed_ms, session, scene, words);
         let has_changed = ticked.has_stepped
@@ -95,8 +101,8 @@ impl RunControl<'_> {
             if was_going {
                 self.follow_beat(ticked.has_stepped);
             }
-            self.keep(outside);
+            self.save_run(outside);
         }
-        if has_changed { Draws::All } else { Draws::Motion }
+        if has_changed { Redraw::All } else { Redraw::Motion }
     }
 }

@@ -1,8 +1,8 @@
 //! Plays walkthroughs and shared goals with the lesson player.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
-use crate::app::stage::run::model::course::{School, missing_text};
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::run::model::course::{LessonPlayer, missing_text};
 use crate::app::stage::run::model::panes::{PANE_NAMES, Pane};
 use crate::label;
 use crate::lesson::walkthrough::{Step, Walkthrough};
@@ -103,8 +103,8 @@ impl RunControl<'_> {
         }
     }
 
-    pub fn show_step(&mut self, step: &Step, outside: &mut dyn Outside) {
-        self.keep(outside);
+    pub fn show_step(&mut self, step: &Step, outside: &mut dyn PageEnvironment) {
+        self.save_run(outside);
         self.school.go_away();
         if step.is_lesson() {
             let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
@@ -119,7 +119,7 @@ impl RunControl<'_> {
 
     pub fn end_walkthrough(&mut self) {
         if self.context().walkthrough().is_some() {
-            *self.school = School::default();
+            *self.school = LessonPlayer::default();
             self.runs.return_to_own_moment();
         }
         self.time.stop();

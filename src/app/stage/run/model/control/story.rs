@@ -1,16 +1,16 @@
 //! Adapts actions and the selection to the story.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
-use crate::app::stage::cluster::model::actions::Chosen;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::lesson::story::{Activity, Bidder, TRIP_US, arriving_bid, leaders, next_bid};
+use crate::lesson::story::{Activity, BID_LATENCY_US, Bidder, arriving_bid, leaders, next_bid};
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 
 impl RunControl<'_> {
     /// The node receives the bid after its trip, so the run is computed up to there, and then played from the present.
-    pub(crate) fn place_bid(&mut self, bidder: Bidder, node: ReplicaId, outside: &mut dyn Outside) {
+    pub(crate) fn place_bid(&mut self, bidder: Bidder, node: ReplicaId, outside: &mut dyn PageEnvironment) {
         self.deliver_bid();
         self.skip_to_challenge_start();
         let (Some(attempt), Some(session)) = (self.context().attempt().cloned(), self.runs.session_mut()) else {
@@ -18,7 +18,7 @@ impl RunControl<'_> {
         };
         let (position, departure_us) = (session.position(), session.playhead_us());
         let mut ahead = session.detached();
-        let has_ended = attempt.challenge.play(&mut ahead, departure_us + TRIP_US).is_some();
+        let has_ended = attempt.challenge.play(&mut ahead, departure_us + BID_LATENCY_US).is_some();
         if !has_ended && leaders(ahead.sim()).any(|(id, _)| id == node) {
             session.forget_ahead();
             while session.position() < ahead.position() && session.step() {}
@@ -61,7 +61,8 @@ impl RunControl<'_> {
             return;
         }
         self.look.is_close = false;
-        let opens_menu = matches!(self.look.chosen, Some(Chosen::Node(_) | Chosen::Client(_) | Chosen::Water));
+        let opens_menu =
+            matches!(self.look.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
         if opens_menu && self.school.has_task() {
             if self.school.unfinished_passage().is_some() {
                 self.show_chapter(false);

@@ -1,10 +1,10 @@
 //! Turns the toolbar's buttons and the selected nodes into actions.
 
 use super::RunControl;
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::model::actions::{Act, Chosen, commands};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::addition::Addition;
 use crate::app::stage::run::model::effect::Effect;
@@ -24,14 +24,16 @@ fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
 }
 
 impl RunControl<'_> {
-    pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn Outside) {
+    pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
         let (sim, can_split) = (session.sim(), self.context().can_split());
         self.look.deselect();
         let act = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
             (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
-            (ToolbarMsg::Use(Tool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => Act::Write,
+            (ToolbarMsg::Use(Tool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => {
+                ClusterAction::Write
+            }
             (ToolbarMsg::Use(Tool::Partition), _) if sim.replicas() == 1 => {
                 return self.refuse(label!("toolbar-one-node"));
             }
@@ -39,7 +41,7 @@ impl RunControl<'_> {
                 self.toolbar.cancel();
                 return self.toolbar.tool = Some(tool);
             }
-            (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => Act::Read,
+            (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => ClusterAction::Read,
             (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
             (ToolbarMsg::Messages, _) => {
                 return match sim.pending().into_iter().find(|event| message_of(event.name).is_some()) {
@@ -48,7 +50,7 @@ impl RunControl<'_> {
                 };
             }
             (ToolbarMsg::Pick(node), Some(Tool::OnNode(kind))) => return self.use_on_node(kind, node, outside),
-            (ToolbarMsg::Heal, _) => Act::Mend,
+            (ToolbarMsg::Heal, _) => ClusterAction::HEAL,
             (ToolbarMsg::AddNode, _) if self.context().attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
             }
@@ -59,25 +61,27 @@ impl RunControl<'_> {
             (ToolbarMsg::Tie, _) => return self.start_contest(tie(session), "toolbar-no-tie", outside),
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(outside),
             (ToolbarMsg::Pick(node), Some(Tool::Write)) => match leader_for(sim, node) {
-                Some(leader) => Act::WriteHere(leader),
+                Some(leader) => ClusterAction::WriteHere(leader),
                 None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
             },
-            (ToolbarMsg::Pick(node), Some(Tool::Crash)) if sim.replica(node).is_some() => Act::Crash(node),
-            (ToolbarMsg::Pick(node), Some(Tool::Crash)) => Act::Start { node, is_wiped: false },
+            (ToolbarMsg::Pick(node), Some(Tool::Crash)) if sim.replica(node).is_some() => ClusterAction::Crash(node),
+            (ToolbarMsg::Pick(node), Some(Tool::Crash)) => ClusterAction::Start { node, is_wiped: false },
             (ToolbarMsg::Pick(node), Some(Tool::Partition)) => {
                 let (picked, node) = (self.toolbar.picked, ReplicaSet::only(node));
                 return self.toolbar.picked = picked.union(node).without(picked.intersection(node));
             }
-            (ToolbarMsg::Split, _) if can_split => Act::CutOff { nodes: self.toolbar.picked, with_client: false },
+            (ToolbarMsg::Split, _) if can_split => {
+                ClusterAction::CutOff { nodes: self.toolbar.picked, with_client: false }
+            }
             (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
         };
         self.act(commands(session, act), outside);
     }
 
     /// Performs the node's action of this kind. If it has several, the inspector offers them.
-    fn use_on_node(&mut self, kind: Kind, node: ReplicaId, outside: &mut dyn Outside) {
+    fn use_on_node(&mut self, kind: Kind, node: ReplicaId, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
-        let mut offers = self.context().actions_on(Chosen::Node(node));
+        let mut offers = self.context().actions_on(Selected::Node(node));
         offers.retain(|offer| offer.kind() == Some(kind));
         match offers.as_slice() {
             [] => {
@@ -87,7 +91,7 @@ impl RunControl<'_> {
             [Offer { effect: Effect::Perform(actions), .. }] => self.act(actions.clone(), outside),
             _ => {
                 self.toolbar.cancel();
-                self.look.select(Some(Chosen::Node(node)));
+                self.look.select(Some(Selected::Node(node)));
             }
         }
     }
@@ -101,24 +105,24 @@ impl RunControl<'_> {
         self.toolbar.refusal = Some(reason);
     }
 
-    fn start_contest(&mut self, script: Option<Vec<Command>>, refusal: &str, outside: &mut dyn Outside) {
+    fn start_contest(&mut self, script: Option<Vec<Command>>, refusal: &str, outside: &mut dyn PageEnvironment) {
         match script {
             Some(commands) => self.act(commands, outside),
             None => self.refuse(label!(refusal)),
         }
     }
 
-    fn time_out_all(&mut self, outside: &mut dyn Outside) {
+    fn time_out_all(&mut self, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         let awake = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
-        let timeouts: Vec<_> = awake.flat_map(|id| commands(session, Act::TimeOut(id))).collect();
+        let timeouts: Vec<_> = awake.flat_map(|id| commands(session, ClusterAction::TimeOut(id))).collect();
         if timeouts.len() < 2 {
             return self.refuse(label!("toolbar-too-few-timers"));
         }
         self.act(timeouts, outside);
     }
 
-    fn add_node(&mut self, outside: &mut dyn Outside) {
+    fn add_node(&mut self, outside: &mut dyn PageEnvironment) {
         let pending_end = self.context().addition().map(|addition| addition.end);
         let Some(session) = self.runs.session_mut() else { return };
         let branch = session.branch();

@@ -1,8 +1,8 @@
 //! Selects the node through which the run is seen: by hand, from a link, or for a chapter.
 
 use super::RunControl;
-use crate::app::stage::cluster::model::actions::Chosen;
-use crate::app::stage::run::model::comparison::Beside;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::look::{Overlay, Viewpoint};
 use crate::label;
 use crate::lesson::Stage;
@@ -39,7 +39,7 @@ impl RunControl<'_> {
         let shows_cluster = self.look.is_close || self.look.is_setting_up() || self.look.overlay() == Overlay::Why;
         self.look.viewpoint.take_if(|it| shows_cluster || it.node.0 >= nodes);
         self.time.viewer = self.context().viewer();
-        if self.time.viewer.is_some() && !matches!(self.look.chosen, Some(Chosen::Node(_))) {
+        if self.time.viewer.is_some() && !matches!(self.look.chosen, Some(Selected::Node(_))) {
             self.look.select(None);
         }
     }
@@ -53,7 +53,7 @@ impl RunControl<'_> {
         self.look.is_close &= references.viewer.is_none();
         self.beside.take_if(|it| it.is_pair());
         if references.has_pair {
-            *self.beside = course.paired_run().map(Beside::pair);
+            *self.beside = course.paired_run().map(ComparedRun::pair);
         }
     }
 }

@@ -5,7 +5,7 @@
 //! supersedes it. [`Slot::Run`] still mirrors the latest link, for earlier versions on the same origin.
 
 use super::snapshot::Snapshot;
-use crate::app::common::model::environment::{Outside, Slot};
+use crate::app::common::model::environment::{PageEnvironment, Slot};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -41,12 +41,12 @@ fn legacy_id(link: &str) -> String {
     format!("v1-{:08x}", checksum(link))
 }
 
-fn put(id: &str, value: &Value, outside: &mut dyn Outside) -> bool {
+fn put(id: &str, value: &Value, outside: &mut dyn PageEnvironment) -> bool {
     serde_json::to_string(value).is_ok_and(|text| outside.set_item(&format!("{PREFIX}{id}"), Some(&text)))
 }
 
 /// When a run was last saved, in milliseconds since 1970.
-pub(super) fn saved_ms(id: &str, outside: &dyn Outside) -> Option<u64> {
+pub(super) fn saved_ms(id: &str, outside: &dyn PageEnvironment) -> Option<u64> {
     outside.item(&format!("{DATE_PREFIX}{id}"))?.parse().ok()
 }
 
@@ -79,7 +79,7 @@ pub(super) struct Entries {
 }
 
 impl Entries {
-    pub(super) fn read(outside: &dyn Outside) -> Self {
+    pub(super) fn read(outside: &dyn PageEnvironment) -> Self {
         let mut all: Vec<Entry> = outside.items().into_iter().filter_map(Entry::parse).collect();
         all.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
         let mirror = outside.read(Slot::Run).unwrap_or_default();
@@ -117,7 +117,7 @@ impl Entries {
     }
 
     /// Saves a run as the most recent one. If this returns false, nothing was written.
-    pub(super) fn write(&self, id: &str, run: &Snapshot, outside: &mut dyn Outside) -> bool {
+    pub(super) fn write(&self, id: &str, run: &Snapshot, outside: &mut dyn PageEnvironment) -> bool {
         let sequence = self.last_sequence().saturating_add(2);
         let displaced = Some(legacy_id(&self.mirror)).filter(|other| self.is_mirror_original && other != id);
         let replaces = displaced.is_none().then(|| checksum(&self.mirror));
@@ -135,7 +135,7 @@ impl Entries {
     }
 
     /// Deletes a run, after the older copies that would otherwise reappear.
-    pub(super) fn remove(entry: &Entry, outside: &mut dyn Outside) -> bool {
+    pub(super) fn remove(entry: &Entry, outside: &mut dyn PageEnvironment) -> bool {
         let mirror = outside.read(Slot::Run).unwrap_or_default();
         let is_mirrored = entry.covers(&mirror, &legacy_id(&mirror)) || entry.replaces == Some(checksum(&mirror));
         let earlier = outside.read(Slot::Earlier).unwrap_or_default();

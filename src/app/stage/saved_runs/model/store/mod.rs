@@ -6,7 +6,7 @@
 mod entries;
 mod snapshot;
 
-use crate::app::common::model::environment::Outside;
+use crate::app::common::model::environment::PageEnvironment;
 use crate::scenario::Run;
 use crate::session::Session;
 use entries::{Entries, Entry};
@@ -52,7 +52,7 @@ impl Identity {
     }
 
     /// Whether reloading this tab without a link in the URL restores the run.
-    pub(crate) fn survives_reload(&self, outside: &dyn Outside) -> bool {
+    pub(crate) fn survives_reload(&self, outside: &dyn PageEnvironment) -> bool {
         !self.has_failed && self.id.is_some() && outside.tab_item(TAB_RUN) == self.id
     }
 
@@ -72,14 +72,14 @@ impl Identity {
     }
 
     /// Saves the run, and makes it the one that this tab reopens.
-    pub(crate) fn save(&mut self, run: Snapshot, outside: &mut dyn Outside) {
+    pub(crate) fn save(&mut self, run: Snapshot, outside: &mut dyn PageEnvironment) {
         self.has_failed = self.clean.as_ref() != Some(&run) && !(run.fits() && self.write(run, outside));
         if let Some(id) = &self.id {
             outside.set_tab_item(TAB_RUN, id);
         }
     }
 
-    fn write(&mut self, run: Snapshot, outside: &mut dyn Outside) -> bool {
+    fn write(&mut self, run: Snapshot, outside: &mut dyn PageEnvironment) -> bool {
         let entries = Entries::read(outside);
         let is_unedited = |entry: &&Entry| {
             entry.run.as_ref().ok().zip(self.stored.as_ref()).is_some_and(|(now, seen)| now.has_same_edits(seen))
@@ -110,24 +110,24 @@ fn check_out(entry: &Entry) -> (Snapshot, Identity) {
     (run, Identity { id: Some(entry.id.clone()), stored: entry.run.clone().ok(), ..Identity::default() })
 }
 
-pub(crate) fn load(id: &str, outside: &dyn Outside) -> Option<(Snapshot, Identity)> {
+pub(crate) fn load(id: &str, outside: &dyn PageEnvironment) -> Option<(Snapshot, Identity)> {
     Entries::read(outside).get(id).map(check_out)
 }
 
 /// The run of this tab, or else the most recently saved one.
-pub(crate) fn load_latest(outside: &dyn Outside) -> Option<(Snapshot, Identity)> {
+pub(crate) fn load_latest(outside: &dyn PageEnvironment) -> Option<(Snapshot, Identity)> {
     let entries = Entries::read(outside);
     outside.tab_item(TAB_RUN).and_then(|id| entries.get(&id)).or(entries.all.first()).map(check_out)
 }
 
 /// Deletes a saved run. Returns false if the storage refuses.
-pub(crate) fn delete(id: &str, outside: &mut dyn Outside) -> bool {
+pub(crate) fn delete(id: &str, outside: &mut dyn PageEnvironment) -> bool {
     Entries::read(outside).get(id).is_none_or(|entry| Entries::remove(entry, outside))
 }
 
 /// The saved runs, most recent first.
 #[must_use]
-pub fn list(outside: &dyn Outside) -> Vec<SavedRun> {
+pub fn list(outside: &dyn PageEnvironment) -> Vec<SavedRun> {
     let row = |Entry { id, run: snapshot, .. }| {
         let run = snapshot.as_ref().ok().and_then(Snapshot::run);
         SavedRun {
@@ -143,7 +143,7 @@ pub fn list(outside: &dyn Outside) -> Vec<SavedRun> {
 
 /// A saved run as a backup file. An entry in an unknown format is returned verbatim.
 #[must_use]
-pub fn export(id: &str, outside: &dyn Outside) -> Option<String> {
+pub fn export(id: &str, outside: &dyn PageEnvironment) -> Option<String> {
     Some(Entries::read(outside).get(id)?.run.as_ref().map_or_else(String::clone, Snapshot::to_file))
 }
 
@@ -159,7 +159,7 @@ pub fn backup(session: &Session) -> Vec<String> {
 }
 
 /// During a lesson, version 1.3 made the attempt the tab's run, and noted the sandbox's run in another item.
-pub(crate) fn migrate_tab(outside: &mut dyn Outside) {
+pub(crate) fn migrate_tab(outside: &mut dyn PageEnvironment) {
     const TAB_SANDBOX: &str = "sandbox.1";
     let Some(id) = outside.tab_item(TAB_SANDBOX).filter(|id| !id.is_empty()) else { return };
     if outside.has_parameter("lesson") {

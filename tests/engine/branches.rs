@@ -5,7 +5,7 @@ use crate::seeds::cases;
 
 use raftwerk::executor::NEVER;
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::{ActError, BRANCHES_MAX, Condition, Edit, Jump, Search, Session};
 use raftwerk::sim::{Command, CommandError, MarkKind, Plan, Stream, scale};
 
@@ -14,7 +14,7 @@ fn crash(id: u8) -> Command {
 }
 
 fn open(seed: u64) -> Session {
-    Session::open(Record { seed, ..Record::default() }).expect("it opens")
+    Session::from_run(Run::default().at_start(seed)).expect("it opens")
 }
 
 #[test]
@@ -51,8 +51,9 @@ fn a_fork_equals_a_replay_for_10_000_commands_at_random_positions() {
             }
             let (last, later) = (session.position(), session.digests().state);
             // Replayed from its start.
-            let record = Record { position: place + 1, tasks: 0, playhead_us: 0, ..session.record() };
-            let mut replayed = Session::open(record).expect("it opens");
+            let mut run = session.run();
+            (run.position, run.tasks, run.playhead_us) = (place + 1, 0, 0);
+            let mut replayed = Session::from_run(run).expect("it opens");
             assert_eq!(replayed.digests().state, after, "seed {seed}, {command:?} at {place}");
             replayed.seek(last);
             assert_eq!(replayed.digests().state, later, "seed {seed}, {command:?} at {place}, on to {last}");
@@ -91,9 +92,9 @@ fn an_action_in_the_past_keeps_the_old_branch_and_records_the_fork_point() {
     session.act(crash(2)).expect("it runs");
     let all = session.branches();
     assert_eq!(all.len(), 2);
-    assert_eq!((all[0].length, all[0].is_current, all[0].fork), (60, false, None));
-    let fork = all[1].fork.expect("it began somewhere");
-    assert_eq!((fork.from, fork.step, fork.command), (0, 20, crash(2)));
+    assert_eq!((all[0].length, all[0].is_current, session.fork_of(all[0].id)), (60, false, None));
+    let fork = session.fork_of(all[1].id).expect("it began somewhere");
+    assert_eq!((fork.from, fork.step, fork.command), (0, 20, crash(2).into()));
     assert_eq!(all[1].length, 21);
     session.name(1, " without node 3 ");
     assert_eq!(session.branches()[1].name, "without node 3");
@@ -143,10 +144,10 @@ fn actions_and_branch_removals_can_be_undone_and_redone() {
 fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     let mut session = open(3);
     let at_us = 2_000_000;
-    session.plan(Plan { at_us, command: crash(1) }).expect("it can be planned");
-    session.plan(Plan { at_us, command: Command::Heal }).expect("nothing is wrong with it but its time");
-    let plain = Session::open(session.record()).expect("it opens");
-    assert_eq!(plain.plans(), session.plans());
+    session.schedule(Plan { at_us, command: crash(1).into() }).expect("it can be planned");
+    session.schedule(Plan { at_us, command: Command::Heal.into() }).expect("nothing is wrong with it but its time");
+    let plain = Session::from_run(session.run()).expect("it opens");
+    assert_eq!(plain.scheduled(), session.scheduled());
     while session.sim().now_us() < at_us {
         assert!(session.step());
     }
@@ -154,30 +155,30 @@ fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     assert!(session.sim().replica(ReplicaId(1)).is_none());
     // The second one finds nothing to heal.
     session.step();
-    assert_eq!(session.missed().map(|(_, why)| why).collect::<Vec<_>>(), [CommandError::NothingToHeal]);
-    let record = session.record();
-    assert_eq!(record.plans.len(), 1, "the one that was missed: a replay misses it too");
-    assert!(record.commands.iter().all(|placed| placed.is_planned));
-    assert_eq!(Session::open(record).expect("it opens").digests(), session.digests());
+    assert_eq!(session.skipped().map(|(_, why)| why).collect::<Vec<_>>(), [CommandError::NothingToHeal]);
+    let run = session.run();
+    assert_eq!(run.plans.len(), 1, "the one that was missed: a replay misses it too");
+    assert!(run.commands.iter().all(|placed| placed.is_planned));
+    assert_eq!(Session::from_run(run).expect("it opens").digests(), session.digests());
     // Whoever acts before it still has it.
     session.seek(2);
     session.act(crash(4)).expect("it runs");
-    assert_eq!(session.plans().first().map(|plan| (plan.at_us, plan.command)), Some((at_us, crash(1))));
+    assert_eq!(session.scheduled().first().map(|plan| (plan.at_us, plan.command)), Some((at_us, crash(1).into())));
     // What could not be done the last time waits again too, and now there is something to heal.
-    assert_eq!((session.plans().len(), session.missed().count()), (2, 0));
+    assert_eq!((session.scheduled().len(), session.skipped().count()), (2, 0));
     session.act(Command::SetCut { from: ReplicaId(0), to: ReplicaId(1), is_cut: true }).expect("a link");
     while session.sim().now_us() < at_us {
         assert!(session.step());
     }
     assert!(session.sim().replica(ReplicaId(1)).is_none());
     session.step();
-    assert!(session.sim().is_whole() && session.missed().count() == 0);
+    assert!(session.sim().is_whole() && session.skipped().count() == 0);
     let at_us = session.sim().now_us();
     assert!(
-        matches!(session.plan(Plan { at_us, command: crash(0) }), Err(ActError::Input(_))),
+        matches!(session.schedule(Plan { at_us, command: crash(0).into() }), Err(ActError::Input(_))),
         "at this very time too"
     );
-    assert!(matches!(session.plan(Plan { at_us: 5, command: crash(0) }), Err(ActError::Input(_))));
+    assert!(matches!(session.schedule(Plan { at_us: 5, command: crash(0).into() }), Err(ActError::Input(_))));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::executor::NEVER;
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::{Record, from_json, link, to_json, validate};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, CommandError, DRAWS_PER_MESSAGE, EventName, Sim, Stream, TraceEventKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,14 +17,14 @@ use std::collections::{BTreeMap, BTreeSet};
 fn the_link_and_the_json_of_a_run_with_faults_give_the_same_run() {
     for seed in seeds(200) {
         let session = common::faulty_run(seed, 300);
-        let record = session.record();
-        assert_eq!(validate(&record), Ok(()), "seed {seed}");
-        let text = link::encode(&record);
-        let again = link::decode(&text).expect("a good link").expect("a link");
-        assert_eq!(again, record, "seed {seed}");
-        assert_eq!(link::encode(&again), text, "seed {seed}");
-        assert_eq!(from_json(&to_json(&record)).as_ref(), Ok(&record), "seed {seed}");
-        let replayed = Session::open(again).expect("it opens");
+        let run = session.run();
+        assert_eq!(run.validate(), Ok(()), "seed {seed}");
+        let text = run.to_link();
+        let again = Run::from_link(&text).expect("a good link").expect("a link");
+        assert_eq!(again, run, "seed {seed}");
+        assert_eq!(again.to_link(), text, "seed {seed}");
+        assert_eq!(Run::from_json(&run.to_json()).as_ref(), Ok(&run), "seed {seed}");
+        let replayed = Session::from_run(again).expect("it opens");
         assert_eq!(replayed.digests(), session.digests(), "seed {seed}: {text}");
         assert_eq!(replayed.playhead_us(), session.playhead_us(), "seed {seed}");
     }
@@ -55,7 +55,9 @@ proptest! {
     fn seeking_anywhere_gives_the_same_states(seed in any::<u64>(), places in prop::collection::vec(0_u64..1_500, 20)) {
         let mut session = common::faulty_run(seed, 1_500);
         let end = session.position();
-        let mut straight = Session::open(Record { position: 0, playhead_us: 0, ..session.record() })
+let mut run = session.run();
+(run.position, run.playhead_us) = (0, 0);
+        let mut straight = Session::from_run(run)
             .expect("it opens");
         let mut states = vec![straight.digests()];
         while straight.position() < end && straight.step() {
@@ -73,9 +75,9 @@ proptest! {
         let mut session = common::run_with_tasks(seed, 300);
         let end = session.position();
         // A link is the same run, at this very task.
-        let copy = Session::open(session.record()).expect("it opens");
+        let copy = Session::from_run(session.run()).expect("it opens");
         prop_assert_eq!(copy.digests(), session.digests());
-        prop_assert_eq!(copy.record(), session.record());
+        prop_assert_eq!(copy.run(), session.run());
         session.seek(end / 2);
         let half = session.digests();
         // Task by task, remembering each moment, then each of them again from anywhere.
@@ -121,9 +123,9 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
 #[test]
 fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
     for seed in seeds(100) {
-        let mut record = common::record(seed);
-        record.replicas = 5;
-        let mut session = Session::open(record).expect("it opens");
+        let mut run = common::record(seed);
+        run.replicas = 5;
+        let mut session = Session::from_run(run).expect("it opens");
         // Up to the first message in flight.
         let dropped = loop {
             let found = session.sim().pending().into_iter().find_map(|event| match event.name {
@@ -177,11 +179,11 @@ fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
 #[test]
 fn every_message_uses_the_same_number_of_random_draws_under_any_settings() {
     for seed in seeds(20) {
-        let mut record = common::record(seed);
-        record.links.loss_ppm = 500_000;
-        record.links.duplicate_ppm = 300_000;
-        record.links.reorder_ppm = 300_000;
-        let mut session = Session::open(record).expect("it opens");
+        let mut run = common::record(seed);
+        run.links.loss_ppm = 500_000;
+        run.links.duplicate_ppm = 300_000;
+        run.links.reorder_ppm = 300_000;
+        let mut session = Session::from_run(run).expect("it opens");
         let link = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
         let on_link = |event: &&raftwerk::sim::TraceEvent| {
             event.replica == link.0 && matches!(event.what, TraceEventKind::Sent { to, .. } if to == link.1)
@@ -203,7 +205,7 @@ fn every_message_uses_the_same_number_of_random_draws_under_any_settings() {
 
 #[test]
 fn a_held_message_arrives_only_after_its_release_and_its_remaining_latency() {
-    let mut session = Session::open(Record { seed: 3, ..Record::default() }).expect("it opens");
+    let mut session = Session::from_run(Run::default().at_start(3)).expect("it opens");
     let (from, to, number, at_us) = loop {
         assert!(session.step());
         let flight = session.sim().flights().map(|(key, _)| (key.from, key.to, key.number, key.at_us)).max();
@@ -232,8 +234,8 @@ fn a_held_message_arrives_only_after_its_release_and_its_remaining_latency() {
     let released_us = session.sim().now_us();
     assert_eq!(flies(&session), Some(released_us + (at_us - held_us)));
     // And all of it replays.
-    let (seen, record) = (session.digests(), session.record());
-    let again = Session::open(record).expect("it opens");
+    let (seen, run) = (session.digests(), session.run());
+    let again = Session::from_run(run).expect("it opens");
     assert_eq!(again.digests(), seen);
     // A run in which nothing but held messages is left ends, and does not run for ever.
     while session.sim().now_us() <= released_us + (at_us - held_us) {

@@ -3,7 +3,7 @@
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, RoleKind};
-use raftwerk::sim::{LinkConditions, Sim, SimSettings};
+use raftwerk::sim::{Extensions, LinkConditions, Sim, SimSettings};
 
 fn settings(replicas: u8, seed: u64) -> SimSettings {
     SimSettings {
@@ -34,7 +34,7 @@ fn steps_to_leader(sim: &mut Sim, limit_us: u64) -> u64 {
 fn a_thousand_seeds_of_each_size_elect_one_leader_within_30_s() {
     for replicas in 1..=9 {
         for seed in seeds(1_000) {
-            let mut sim = Sim::new(settings(replicas, seed));
+            let mut sim = Sim::with_extensions(settings(replicas, seed), Extensions::default());
             steps_to_leader(&mut sim, 30_000_000);
             let calm_from_us = sim.now_us();
             while sim.now_us() < calm_from_us + 3_000_000 && sim.step() {
@@ -51,7 +51,7 @@ fn five_nodes_need_few_steps_to_elect_a_leader() {
             let quicker =
                 KRaftSettings { bootstrap: Bootstrap::Nobody, election_timeout_ms: 1_500, ..KRaftSettings::default() };
             let settings = SimSettings { protocol: ProtocolSettings::KRaft(quicker), ..settings(5, seed) };
-            steps_to_leader(&mut Sim::new(settings), 30_000_000)
+            steps_to_leader(&mut Sim::with_extensions(settings, Extensions::default()), 30_000_000)
         })
         .collect();
     counts.sort_unstable();
@@ -63,7 +63,7 @@ fn five_nodes_need_few_steps_to_elect_a_leader() {
 #[test]
 fn a_healthy_cluster_keeps_its_leader() {
     for seed in seeds(50) {
-        let mut sim = Sim::new(settings(5, seed));
+        let mut sim = Sim::with_extensions(settings(5, seed), Extensions::default());
         steps_to_leader(&mut sim, 30_000_000);
         let first = leader(&sim);
         let epoch = first.and_then(|id| sim.status(id)).map(|s| s.epoch);

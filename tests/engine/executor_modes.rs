@@ -8,7 +8,7 @@ use crate::common;
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::KRaftReplica;
 use raftwerk::raft::{ClientSettings, ExecutorMode, ProtocolSettings, ReplicaId, TaskKind};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEvent, TraceEventKind, Writes};
 use std::collections::BTreeMap;
@@ -49,20 +49,20 @@ impl Story {
 }
 
 /// Whether a state machine of the paper's Raft does more than take entries: it answers somebody, or writes a snapshot.
-fn machine_acts(record: &Record) -> bool {
-    let is_answered = |command: &Command| match command {
+fn machine_acts(run: &Run) -> bool {
+    let is_answered = |command: Command| match command {
         Command::Ask { .. } | Command::ClientRead { .. } => true,
         Command::AddClient { options } => options.writes != Writes::Set,
         _ => false,
     };
-    let ProtocolSettings::Classic(settings) = &record.protocol else { return false };
-    settings.snapshot_every > 0 || record.commands.iter().any(|placed| is_answered(&placed.command))
+    let ProtocolSettings::Classic(settings) = &run.protocol else { return false };
+    settings.snapshot_every > 0 || run.commands.iter().filter_map(|placed| placed.command.as_command()).any(is_answered)
 }
 
-fn replay(record: Record) -> (Session, Story) {
-    let end = record.position;
-    let start = Record { position: 0, tasks: 0, playhead_us: 0, ..record };
-    let mut session = Session::open(start).expect("the commands fit");
+fn replay(run: Run) -> (Session, Story) {
+    let end = run.position;
+    let start = run.rewound();
+    let mut session = Session::from_run(start).expect("the commands fit");
     let mut story = Story::new(session.sim().replicas());
     while session.position() < end && session.step() {
         story.add(session.sim(), session.last_step());
@@ -73,9 +73,10 @@ fn replay(record: Record) -> (Session, Story) {
 #[test]
 fn both_modes_behave_identically_over_2000_seeds_with_faults() {
     for seed in seeds(2_000) {
-        let separate = common::faulty_run(seed, 300).record();
-        let one_poll = Record { client: ONE_POLL, ..separate.clone() };
-        let (a, b) = (Session::open(separate.clone()).expect("it opens"), Session::open(one_poll.clone()));
+        let separate = common::faulty_run(seed, 300).run();
+        let mut one_poll = separate.clone();
+        one_poll.client = ONE_POLL;
+        let (a, b) = (Session::from_run(separate.clone()).expect("it opens"), Session::from_run(one_poll.clone()));
         let b = b.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
         if a.digests().protocol == b.digests().protocol && a.position() == b.position() {
             continue;
@@ -94,13 +95,15 @@ fn both_modes_behave_identically_over_2000_seeds_with_faults() {
 fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
     // The stories agree where the digests do, and a lost message makes both differ.
     for seed in seeds(20) {
-        let separate = common::faulty_run(seed, 300).record();
-        let one_poll = Record { client: ONE_POLL, ..separate.clone() };
+        let separate = common::faulty_run(seed, 300).run();
+        let mut one_poll = separate.clone();
+        one_poll.client = ONE_POLL;
         let ((a, told_a), (b, told_b)) = (replay(separate.clone()), replay(one_poll));
         assert_eq!(told_a, told_b, "seed {seed}");
         let is_same = a.digests().protocol == b.digests().protocol;
         assert!(is_same || machine_acts(&separate), "seed {seed}");
-        let other = Record { seed: separate.seed + 1, commands: Vec::new(), position: 100, ..separate.clone() };
+        let mut other = separate.clone();
+        (other.seed, other.commands, other.position) = (separate.seed + 1, Vec::new(), 100);
         let (c, told_c) = replay(other);
         assert!(told_c != told_a && c.digests().protocol != a.digests().protocol, "seed {seed}");
     }
@@ -108,7 +111,9 @@ fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
 
 /// Tasks of an idle cluster of five, by kind, and messages, over `steps` events once it has a leader.
 fn count(client: ClientSettings, steps: u64) -> (u64, u64, u64, u64) {
-    let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
+    let mut run = Run::default();
+    run.client = client;
+    let mut session = Session::from_run(run).expect("a valid run");
     while session.leader().is_none() {
         assert!(session.step());
     }
@@ -151,7 +156,9 @@ const ONE_POLL_TASKS: [u64; 3] = [358, 258, 50];
 #[test]
 fn a_poll_precedes_a_message_of_the_same_instant() {
     for client in [ClientSettings::default(), ONE_POLL] {
-        let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
+        let mut run = Run::default();
+        run.client = client;
+        let mut session = Session::from_run(run).expect("a valid run");
         let mut seen = 0;
         // When each replica last looked.
         let mut looked_us = [None; 5];
@@ -189,7 +196,9 @@ fn reusing_a_recent_poll_before_a_message_runs_fewer_tasks() {
 fn neither_mode_busy_polls_in_an_idle_cluster() {
     // Nothing is due between two events of an idle cluster, and no instant has more than a handful of tasks.
     for client in [ClientSettings::default(), ONE_POLL] {
-        let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
+        let mut run = Run::default();
+        run.client = client;
+        let mut session = Session::from_run(run).expect("a valid run");
         for _ in 0..5_000 {
             session.step();
             let tasks =
@@ -213,7 +222,9 @@ fn neither_mode_busy_polls_in_an_idle_cluster() {
 #[test]
 fn a_cancelled_poll_does_not_prevent_the_next_one() {
     for client in [ClientSettings::default(), ONE_POLL] {
-        let mut session = Session::open(Record { client, ..Record::default() }).expect("a good record");
+        let mut run = Run::default();
+        run.client = client;
+        let mut session = Session::from_run(run).expect("a valid run");
         let (mut chances, mut lost) = (0, 0);
         for _ in 0..6_000 {
             // Now and then what would look at the state is taken away in the middle of a step.

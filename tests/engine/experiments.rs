@@ -4,7 +4,7 @@ use crate::seeds::seeds;
 use raftwerk::experiment::{Distribution, Measure, Report, Study, Summary};
 use raftwerk::hunt::{RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, Impact, Variant};
-use raftwerk::scenario::{Code, InputError, Record, from_json, link, to_json};
+use raftwerk::scenario::{Code, InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
 use raftwerk::view::say;
@@ -13,18 +13,18 @@ use std::collections::BTreeMap;
 
 use crate::properties::script::{Script, id, raft};
 
-fn study(base: &Record, design: Value) -> Result<Study, InputError> {
-    Study::new(base, serde_json::from_value(design).expect("a design"))
+fn study(base: &Run, design: Value) -> Result<Study, InputError> {
+    Study::of(base, serde_json::from_value(design).expect("a design"))
 }
 
-fn played(base: &Record, design: Value) -> Report {
+fn played(base: &Run, design: Value) -> Report {
     let mut report = Report::new(study(base, design).expect("a valid design"));
     assert_eq!(report.advance(u64::MAX), Ok(true));
     report
 }
 
-fn standard() -> Record {
-    Record::of(Family::PAPER).into_new_run()
+fn standard() -> Run {
+    Run::of(Family::PAPER).into_new_run()
 }
 
 fn distributions(report: &Report, measure: Measure) -> Vec<Distribution> {
@@ -79,20 +79,22 @@ fn every_trial_opens_as_the_run_that_was_measured() {
         ["cold_start", "leader_crash", "steady_writes", "lossy_network", "log_repair", "figure_16", "current_moment"]
     {
         let other = if preset == "figure_16" { json!({"pre_vote": true}) } else { json!({"protocol": "kraft"}) };
-        let report =
-            played(&moment.record(), json!({"preset": preset, "trials": 4, "seed": 9, "settings": [{}, other]}));
+        let report = played(&moment.run(), json!({"preset": preset, "trials": 4, "seed": 9, "settings": [{}, other]}));
         for (setting, (_, trials)) in report.settings().enumerate() {
             for (number, trial) in (0..).zip(trials) {
-                let fragment = link::encode(&report.study().run(setting, number).unwrap());
-                let run = Session::open(link::decode(&fragment).unwrap().unwrap()).unwrap();
+                let fragment = report.study().trial_run(setting, number).unwrap().to_link();
+                let run = Session::from_run(Run::from_link(&fragment).unwrap().unwrap()).unwrap();
                 assert_eq!(
                     (run.difference(), run.position(), trial.is_limited),
                     (None, trial.events, false),
                     "{preset}"
                 );
                 assert!(trial.winner.is_none_or(|node| run.leader().is_some_and(|(leader, _)| leader == id(node))));
-                let crashed_us =
-                    run.commands().iter().find(|it| matches!(it.command, Command::Crash { .. })).map(|it| it.at_us);
+                let crashed_us = run
+                    .actions()
+                    .iter()
+                    .find(|it| matches!(it.command.as_command(), Some(Command::Crash { .. })))
+                    .map(|it| it.at_us);
                 if preset == "figure_16" {
                     assert_eq!(Some(run.playhead_us() - trial.leaderless_us), crashed_us);
                 }
@@ -130,10 +132,10 @@ fn a_change_survives_files_and_links_and_marks_the_run() {
     let quorum = json!({"quorum": {"election": 3, "commit": 2}});
     for settings in Variant::ALL.iter().map(|it| json!({"variants": [it.name()]})).chain([quorum]) {
         let run = raft(4, settings.clone());
-        let record = run.record();
-        assert_eq!(record.protocol.changes().len(), 1, "{settings}");
-        assert_eq!(from_json(&to_json(&record)).as_ref(), Ok(&record));
-        assert_eq!(link::decode(&link::encode(&record)), Ok(Some(record)));
+        let scenario = run.run();
+        assert_eq!(scenario.protocol.changes().len(), 1, "{settings}");
+        assert_eq!(Run::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
+        assert_eq!(Run::from_link(&scenario.to_link()), Ok(Some(scenario)));
         assert_eq!(say::changed_rules_notice(&run).0, "not Raft: changed rules");
     }
 }
@@ -153,8 +155,8 @@ fn unsupported_combinations_of_changes_are_rejected() {
         (json!({"quorum": {"election": 5, "commit": 2}}), "5 is not between 1 and 4"),
         (json!({"quorum": {"election": 3, "commit": 2}, "newcomers": [4]}), "fixed membership"),
     ] {
-        let error =
-            from_json(&json!({"format": 1, "replicas": 4, "protocol": {"classic": settings}}).to_string()).unwrap_err();
+        let error = Run::from_json(&json!({"format": 1, "replicas": 4, "protocol": {"classic": settings}}).to_string())
+            .unwrap_err();
         assert!(error.says.contains(says), "{error}");
     }
 }
@@ -164,9 +166,9 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
     let stored: BTreeMap<String, String> =
         serde_json::from_str(include_str!("../../lessons/rules/variants.json")).unwrap();
     for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Unsafe) {
-        let mut run = Session::open(link::decode(&stored[variant.name()]).unwrap().unwrap()).unwrap();
-        while run.commands().iter().any(|it| it.step >= run.position()) && run.step() {}
-        assert_eq!(run.settings().protocol.changes(), [variant.name()]);
+        let mut run = Session::from_run(Run::from_link(&stored[variant.name()]).unwrap().unwrap()).unwrap();
+        while run.actions().iter().any(|it| it.step >= run.position()) && run.step() {}
+        assert_eq!(run.base().protocol.changes(), [variant.name()]);
         assert!(!run.sim().violations().is_empty(), "{variant:?}");
     }
 }
@@ -176,7 +178,7 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
 fn the_other_variants_survive_a_search() {
     for variant in Variant::ALL.iter().filter(|it| it.impact() != Impact::Unsafe) {
         let wanted = SearchCriteria { off: Some(variant.name().to_owned()), ..SearchCriteria::default() };
-        let found = RandomSearch::new(wanted, 1 << 40).go(20_000 * seeds(5).count() as u64);
-        assert!(found.is_none(), "{variant:?}: #{}", link::encode(&found.unwrap().record));
+        let found = RandomSearch::new(wanted, 1 << 40).search(20_000 * seeds(5).count() as u64);
+        assert!(found.is_none(), "{variant:?}: #{}", found.unwrap().run.to_link());
     }
 }

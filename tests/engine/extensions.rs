@@ -2,7 +2,7 @@
 
 use crate::unsynced::{HOUR_US, elected, lost_write, power_failure, set_interval, wait};
 use raftwerk::experiment::{Design, Preset, Setting, Study};
-use raftwerk::hunt::{Found, FoundRun, RandomSearch, SearchCriteria};
+use raftwerk::hunt::{FoundRun, RandomSearch, SearchCriteria};
 use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::Run;
 use raftwerk::scenario::v1::ProtocolName;
@@ -49,7 +49,7 @@ fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
         let plan = Plan { at_us: 8_000_000, command: set_interval(2, 0) };
         session.perform(set_interval(1, 9_000)).unwrap();
         session.schedule(plan).unwrap();
-        assert_eq!((session.scheduled(), session.plans()), (&[plan][..], &[][..]));
+        assert_eq!(session.scheduled(), [plan]);
         let other = Session::from_run(session.run().under(family.other())).unwrap();
         for mut session in [session, other] {
             wait(&mut session, 9_000_000);
@@ -59,21 +59,20 @@ fn an_action_can_be_scheduled_and_moves_to_the_other_protocol() {
 }
 
 #[test]
-fn the_released_lists_of_commands_follow_the_history() {
+fn the_list_of_actions_follows_the_history() {
     let mut session = elected(Family::Classic, 0);
-    let count = session.commands().len();
+    let count = session.actions().len();
     session.perform(set_interval(1, 9_000)).unwrap();
     session.act(Command::Pause { replica: ReplicaId(2) }).unwrap();
-    assert_eq!((session.commands().len(), session.actions().len()), (count + 1, count + 2));
+    assert_eq!(session.actions().len(), count + 2);
     assert!(session.undo());
-    assert_eq!(session.commands().len(), count);
+    assert_eq!(session.actions()[count..].iter().map(|it| it.command).collect::<Vec<_>>(), [set_interval(1, 9_000)]);
 }
 
 #[test]
 fn shrinking_keeps_the_extensions_that_a_violation_needs_and_no_others() {
     for family in Family::ALL {
         let session = lost_write(family);
-        assert!(Found::here(&session).is_none(), "the released type cannot hold this run");
         let small = FoundRun::here(&session).unwrap().shrunk().run;
         assert!(!extended_actions(&small).is_empty() && small.extensions.disk.sync_interval_us == 0, "{small:?}");
         assert!(!Session::from_run(small).unwrap().sim().violations().is_empty());
@@ -107,7 +106,6 @@ fn the_trials_of_an_experiment_have_the_extensions_of_its_base_run() {
             setting.protocol = protocol;
             (design.preset, design.settings) = (preset, vec![setting]);
             let study = Study::of(&session.run(), design).unwrap();
-            assert_eq!(study.run(0, 3).unwrap_err().path, "disk");
             intervals(&Session::from_run(study.trial_run(0, 3).unwrap()).unwrap())
         };
         assert_eq!(trial(Preset::LeaderCrash, None), [5_000; 3]);

@@ -3,7 +3,8 @@
 use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules};
 use raftwerk::raft::{Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind, Timer, TimerKind};
-use raftwerk::scenario::{Record, Start, from_json, to_json};
+use raftwerk::reports::wording::describe;
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Groups};
 use raftwerk::view::say;
@@ -19,15 +20,12 @@ fn slow(heartbeat_ms: u32, no_op: bool) -> ProtocolSettings {
     })
 }
 
-fn record(title: &str, names: &[&str], protocol: ProtocolSettings, starts: Vec<Start>) -> Record {
-    Record {
-        title: title.into(),
-        replicas: u8::try_from(names.len()).expect("few"),
-        names: names.iter().map(|&name| name.to_owned()).collect(),
-        protocol,
-        starts,
-        ..Record::of(Family::Classic)
-    }
+fn cluster(title: &str, names: &[&str], protocol: ProtocolSettings, starts: Vec<Start>) -> Run {
+    let mut run = Run::of(Family::Classic);
+    (run.title, run.protocol, run.starts) = (title.into(), protocol, starts);
+    run.replicas = u8::try_from(names.len()).expect("few");
+    run.names = names.iter().map(|&name| name.to_owned()).collect();
+    run
 }
 
 fn start(log: &[u32], term: u32, committed: Option<u64>) -> Start {
@@ -97,10 +95,10 @@ fn append(session: &mut Session, id: u8, value: u64) {
 
 /// Keeps a scenario, from its start, and opens it again from the file.
 fn kept(name: &str, session: &Session) -> Session {
-    let record = session.record().rewound();
-    let json = to_json(&record) + "\n";
+    let run = session.run().rewound();
+    let json = run.to_json() + "\n";
     raftwerk_course::files::check(format!("scenarios/{name}"), &json);
-    Session::open(from_json(&json).expect("a good scenario")).expect("it opens")
+    Session::from_run(Run::from_json(&json).expect("a good scenario")).expect("it opens")
 }
 
 /// Steps to the end of what is on record and on until it is so; every sentence speaks of the paper's servers.
@@ -108,7 +106,7 @@ fn step_through(session: &mut Session, names: &[&str], is_so: impl Fn(&Session) 
     let mut said = Vec::new();
     while !is_so(session) {
         assert!(session.step() && said.len() < 2_000, "it comes about");
-        let sentence = say::step(session, session.last_step(), false);
+        let sentence = say::plain(session, &describe(session, session.last_trace(), false));
         let is_number = |text: &str| text.bytes().next().is_some_and(|byte| byte.is_ascii_digit());
         assert!(!sentence.split("ode ").skip(1).any(is_number), "{sentence}");
         said.push(sentence);
@@ -133,7 +131,7 @@ fn figure_7_the_leader_repairs_six_different_logs() {
     ];
     let starts = logs.map(|log| start(log, 7, None)).to_vec();
     let mut session =
-        Session::open(record("Figure 7: six different logs", &SEVEN, slow(5_000, true), starts)).expect("good");
+        Session::from_run(cluster("Figure 7: six different logs", &SEVEN, slow(5_000, true), starts)).expect("good");
     campaign(&mut session, 0);
     let mut session = kept("figure-7.json", &session);
     let is_repaired = |session: &Session| (0..7).all(|id| terms(session, id) == [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]);
@@ -154,7 +152,7 @@ const FIVE: [&str; 5] = ["S1", "S2", "S3", "S4", "S5"];
 /// Figure 8 up to (c), before S1 appends again: S1 leads term 4 and has copied 2@2 to S3.
 fn figure_8(title: &str) -> Session {
     let starts = vec![start(&[1], 1, Some(1)); 5];
-    let mut session = Session::open(record(title, &FIVE, slow(1_000, false), starts)).expect("good");
+    let mut session = Session::from_run(cluster(title, &FIVE, slow(1_000, false), starts)).expect("good");
     // (a)
     campaign(&mut session, 0);
     until(&mut session, "S1 leads term 2", |session| leads(session, 0, 2));
@@ -237,7 +235,7 @@ fn figure_8_e_an_entry_of_the_current_term_commits_the_earlier_one() {
         land(&mut session);
     }
     let mut session = kept("figure-8e.json", &session);
-    let last = session.record().commands.last().map_or(0, |placed| placed.step);
+    let last = session.run().commands.last().map_or(0, |placed| placed.step);
     let said = step_through(&mut session, &FIVE, |session| {
         session.position() > last && session.sim().flights().next().is_none()
     });

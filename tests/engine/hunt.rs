@@ -5,15 +5,15 @@
 
 use crate::seeds::{cases, sample};
 use raftwerk::hunt::{
-    Bounds, ExhaustiveSearch, Found, RandomRun, SearchFinding, minimal_cluster, random_record,
-    random_record_without_rule, shrink,
+    Bounds, ExhaustiveSearch, FoundRun, RandomRun, SearchFinding, minimal_cluster, random_record,
+    random_record_without_rule,
 };
 use raftwerk::raft::classic::{self, ChangeEnd};
 use raftwerk::raft::kraft::{Cause, Note};
 use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, RoleKind};
-use raftwerk::scenario::link;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientNote, ClientOperation, Command, Placed, Property, TraceEventKind};
+use raftwerk::sim::{ClientNote, ClientOperation, Command, Property, TraceEventKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -31,9 +31,9 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
             scope.spawn(|| {
                 while checked.load(Ordering::Relaxed) < wanted {
                     let seed = seeds.fetch_add(1, Ordering::Relaxed);
-                    let mut run = RandomRun::new(random_record(seed));
-                    if let Some(found) = run.go(RUN) {
-                        panic!("seed {seed}: {:?}\n#{}", found.shows, link::encode(&found.record));
+                    let mut run = RandomRun::starting_from(random_record(seed));
+                    if let Some(found) = run.advance(RUN) {
+                        panic!("seed {seed}: {:?}\n#{}", found.shows, found.run.to_link());
                     }
                     checked.fetch_add(run.events(), Ordering::Relaxed);
                 }
@@ -46,16 +46,17 @@ fn ten_million_events_with_every_fault_violate_no_safety_property() {
 #[test]
 fn a_run_with_a_violation_shrinks_to_fewer_than_ten_actions() {
     for (seed, rule) in sample([(0, "one_vote"), (1, "compare_logs"), (3, "check_prev"), (3, "run_once")]) {
-        let mut record = random_record(seed);
-        record.protocol.switch(rule, false);
-        let found = RandomRun::new(record).go(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
-        let (shows, acts) = (found.shows, found.record.commands.len());
-        let least = shrink(found).record;
+        let mut run = random_record(seed);
+        run.protocol.switch(rule, false);
+        let found =
+            RandomRun::starting_from(run).advance(RUN).unwrap_or_else(|| panic!("without {rule} something breaks"));
+        let (shows, acts) = (found.shows, found.run.commands.len());
+        let least = found.shrunk().run;
         assert!(least.commands.len() < 10 && least.commands.len() < acts, "{rule}: {} acts", least.commands.len());
         // Whoever opens the link sees the same.
-        let shared = link::decode(&link::encode(&least)).expect("a good link").expect("a link");
-        let session = Session::open(shared).expect("a run");
-        let here = Found::here(&session).map(|it| (it.shows, it.record.position));
+        let shared = Run::from_link(&least.to_link()).expect("a good link").expect("a link");
+        let session = Session::from_run(shared).expect("a run");
+        let here = FoundRun::here(&session).map(|it| (it.shows, it.run.position));
         assert_eq!(here, Some((shows, least.position)), "{rule}");
     }
 }
@@ -65,7 +66,7 @@ fn the_random_runs_cover_the_intended_protocol_events() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
     // This test only counts what the runs reach, so it uses the same seeds in both tiers.
     for seed in 0..100 {
-        let mut run = RandomRun::new(random_record(seed));
+        let mut run = RandomRun::starting_from(random_record(seed));
         while run.events() < RUN && run.step() {
             for event in run.sim().last_step() {
                 let what = match event.what {
@@ -110,8 +111,8 @@ fn the_random_runs_cover_the_intended_protocol_events() {
                 *seen.entry(what).or_default() += 1;
             }
         }
-        let is_loss = |placed: &&Placed| matches!(placed.command, Command::Restart { is_wiped: true, .. });
-        let losses = run.record().commands.iter().filter(is_loss).count();
+        let is_loss = |command: &Command| matches!(command, Command::Restart { is_wiped: true, .. });
+        let losses = run.run().commands.iter().filter_map(|placed| placed.command.as_command()).filter(is_loss).count();
         *seen.entry("a disk was lost").or_default() += u32::try_from(losses).expect("few");
     }
     assert!(seen.len() == 23 && seen.values().all(|&times| times >= 10), "{seen:#?}");
@@ -121,15 +122,15 @@ fn the_random_runs_cover_the_intended_protocol_events() {
 fn an_exhaustive_search_finds_a_violation_only_if_a_rule_is_disabled() {
     let bounds = Bounds { epochs: 2, writes: 1, restarts: 1 };
     for family in Family::ALL {
-        let mut all = ExhaustiveSearch::new(minimal_cluster(family, None).expect("a cluster"), bounds);
-        assert!((0..5).all(|_| all.deepen().is_none()), "{family:?}");
+        let mut all = ExhaustiveSearch::of(minimal_cluster(family, None).expect("a cluster"), bounds);
+        assert!((0..5).all(|_| all.explore().is_none()), "{family:?}");
         assert!(all.states() > 1_000, "{family:?}: {} states", all.states());
         let mut all =
-            ExhaustiveSearch::new(minimal_cluster(family, Some("one_vote")).expect("both have this rule"), bounds);
-        let found = (0..6).find_map(|_| all.deepen()).expect("two leaders in one term");
+            ExhaustiveSearch::of(minimal_cluster(family, Some("one_vote")).expect("both have this rule"), bounds);
+        let found = (0..6).find_map(|_| all.explore()).expect("two leaders in one term");
         // Two stand, one votes for both, and both hear of it. Fewer choices are not enough.
-        assert_eq!((found.shows, found.record.commands.len()), (SearchFinding::Broken(Property::ElectionSafety), 6));
-        let session = Session::open(found.record).expect("a run");
+        assert_eq!((found.shows, found.run.commands.len()), (SearchFinding::Broken(Property::ElectionSafety), 6));
+        let session = Session::from_run(found.run).expect("a run");
         assert_eq!(session.sim().violations()[0].property, Property::ElectionSafety);
     }
 }
@@ -141,8 +142,8 @@ fn disabled_rules_cause_violations_but_no_panics() {
     let mut violated = BTreeSet::new();
     for rule in rules {
         let mut events = 0;
-        for record in (0..200).filter_map(|seed| random_record_without_rule(rule, seed)) {
-            let mut run = RandomRun::new(record);
+        for scenario in (0..200).filter_map(|seed| random_record_without_rule(rule, seed)) {
+            let mut run = RandomRun::starting_from(scenario);
             // The run continues after a violation, because inconsistent states must not cause a panic either.
             while run.events() < 500 && run.step() {}
             events += run.events();

@@ -5,7 +5,7 @@ use raftwerk::executor::NEVER;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::raft::{ReplicaId, RoleKind, Timer, TimerKind};
-use raftwerk::scenario::{Record, validate};
+use raftwerk::scenario::Run;
 use raftwerk::session::{ActError, Condition, Search, Session};
 use raftwerk::sim::{
     ClientOptions, ClientRequest, ClientTimer, Command, CommandError, EventName, FlightName, Groups, LinkConditions,
@@ -16,7 +16,9 @@ const LINKS: LinkConditions =
     LinkConditions { latency_min_us: 10_000, latency_max_us: 20_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0 };
 
 fn led(seed: u64, replicas: u8) -> (Session, ReplicaId) {
-    let mut session = Session::open(Record { seed, replicas, links: LINKS, ..Record::default() }).expect("it opens");
+    let mut run = Run::default().at_start(seed).resized(replicas);
+    run.links = LINKS;
+    let mut session = Session::from_run(run).expect("it opens");
     let leads = Condition::Role { node: 0, role: RoleKind::Leader };
     assert_eq!(session.search(leads, session.position(), 5_000), Search::Found);
     pass(&mut session, 1_000_000);
@@ -170,7 +172,9 @@ fn messages_can_be_delayed_and_swapped() {
 #[test]
 fn aligned_timeouts_split_the_vote_and_spread_ones_do_not() {
     for (apart_us, is_split) in [(0, true), (400_000, false)] {
-        let mut session = Session::open(Record { seed: 9, links: LINKS, ..Record::default() }).expect("it opens");
+        let mut run = Run::default().at_start(9);
+        run.links = LINKS;
+        let mut session = Session::from_run(run).expect("it opens");
         act(&mut session, Command::SpaceTimers { apart_us });
         let due = |session: &Session| {
             let mut due: Vec<u64> = session
@@ -205,7 +209,7 @@ fn aligned_timeouts_split_the_vote_and_spread_ones_do_not() {
 
 #[test]
 fn a_postponed_timer_keeps_its_event_name() {
-    let mut session = Session::open(Record { seed: 9, ..Record::default() }).expect("it opens");
+    let mut session = Session::from_run(Run::default().at_start(9)).expect("it opens");
     let timer = session.sim().pending().into_iter().find(|event| matches!(event.name, EventName::Timer { .. }));
     let first = timer.expect("they wait for an election timeout");
     act(&mut session, Command::PushBack { event: first.name, by_us: 700_000 });
@@ -245,7 +249,9 @@ fn a_client_follows_redirects_and_is_acknowledged_after_the_commit() {
 
 #[test]
 fn a_request_is_rejected_without_a_leader_and_has_an_unknown_outcome_without_a_response() {
-    let mut session = Session::open(Record { seed: 2, links: LINKS, ..Record::default() }).expect("it opens");
+    let mut run = Run::default().at_start(2);
+    run.links = LINKS;
+    let mut session = Session::from_run(run).expect("it opens");
     join(&mut session, ClientOptions { timeout_ms: 200, backoff_ms: 50, attempts: 3, ..ClientOptions::default() });
     act(&mut session, set(1));
     pass(&mut session, 900_000);
@@ -312,7 +318,9 @@ fn an_excessive_request_rate_skips_and_counts_requests_and_keeps_the_queue_bound
 fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_rejected() {
     for seed in seeds(30) {
         let links = LinkConditions { latency_min_us: 0, latency_max_us: 100, ..LINKS };
-        let mut session = Session::open(Record { seed, links, ..Record::default() }).expect("it opens");
+        let mut run = Run::default().at_start(seed);
+        run.links = links;
+        let mut session = Session::from_run(run).expect("it opens");
         let mut at_once = (0, 0_u32);
         for _ in 0..30_000 {
             assert!(session.step());
@@ -323,7 +331,9 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         assert!(session.sim().now_us() > 50_000 && session.sim().violations().is_empty());
     }
     let none = LinkConditions { latency_min_us: 0, latency_max_us: 0, ..LINKS };
-    let error = validate(&Record { links: none, ..Record::default() }).expect_err("they would ask for ever");
+    let mut run = Run::default();
+    run.links = none;
+    let error = run.validate().expect_err("they would ask for ever");
     assert_eq!(error.path, "links.latency_max_us");
     assert!(error.says.contains("at least 100 µs"), "{error}");
     let (mut session, _) = led(2, 3);
@@ -332,6 +342,7 @@ fn time_advances_with_minimal_latency_and_zero_latency_or_zero_timeouts_are_reje
         matches!(session.act(set), Err(ActError::Input(error)) if error.path == "command.conditions.latency_max_us")
     );
     let zero = KRaftSettings { fetch_timeout_ms: 0, ..KRaftSettings::default() };
-    let record = Record { protocol: ProtocolSettings::KRaft(zero), ..Record::default() };
-    assert_eq!(validate(&record).map_err(|error| error.path), Err("protocol.kraft.fetch_timeout_ms".to_owned()));
+    let mut run = Run::default();
+    run.protocol = ProtocolSettings::KRaft(zero);
+    assert_eq!(run.validate().map_err(|error| error.path), Err("protocol.kraft.fetch_timeout_ms".to_owned()));
 }

@@ -1,11 +1,5 @@
 //! The executors, both protocols, the simulation and its explanations.
 #![cfg(not(target_arch = "wasm32"))]
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -45,3 +39,4 @@ mod questions;
 mod safe_changes;
 mod simulation;
 mod sweeps;
+mod transcripts;

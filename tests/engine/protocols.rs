@@ -3,23 +3,23 @@
 use crate::common;
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::{Family, ProtocolSettings};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, TraceEventKind};
+use raftwerk::sim::{Action, TraceEventKind};
 
 /// What was done in a run, with its time, up to a time; only what can be said of any run.
-fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
-    let mut session = Session::open(record).expect("it opens");
+fn done(run: Run, until_us: u64) -> Vec<(u64, Action)> {
+    let mut session = Session::from_run(run).expect("it opens");
     let mut done = Vec::new();
     while session.next_due_us() <= until_us && session.step() {
         done.extend(session.last_step().iter().filter_map(|event| match event.what {
-            TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command)),
+            TraceEventKind::Command(command) if command.suits_any_run() => Some((event.at_us, command.into())),
             _ => None,
         }));
     }
     session.set_playhead(until_us);
     // What could not be done there was not forgotten either: it was tried when its time came.
-    done.extend(session.missed().map(|(plan, _)| (plan.at_us, plan.command)));
+    done.extend(session.skipped().map(|(plan, _)| (plan.at_us, plan.command)));
     done.sort_by_key(|&(at_us, command)| (at_us, format!("{command:?}")));
     done
 }
@@ -28,13 +28,12 @@ fn done(record: Record, until_us: u64) -> Vec<(u64, Command)> {
 fn both_protocols_have_the_same_faults_at_the_same_times() {
     let mut compared = 0;
     for seed in seeds(60) {
-        let record = common::faulty_run(seed, 400).record();
-        let until_us = record.commands.last().map_or(0, |placed| placed.at_us);
-        let other = record.under(record.protocol.family().other());
-        let again = link::decode(&link::encode(&other));
+        let run = common::faulty_run(seed, 400).run();
+        let until_us = run.commands.last().map_or(0, |placed| placed.at_us);
+        let other = run.under(run.protocol.family().other());
+        let again = Run::from_link(&other.to_link());
         assert_eq!(again.as_ref().map(Option::as_ref), Ok(Some(&other)), "it fits into a link");
-        let (theirs, mut ours) =
-            (done(other, until_us), done(Record { position: 0, tasks: 0, playhead_us: 0, ..record }, until_us));
+        let (theirs, mut ours) = (done(other, until_us), done(run.rewound(), until_us));
         ours.sort_by_key(|&(at_us, command)| (at_us, format!("{command:?}")));
         assert_eq!(ours, theirs, "seed {seed}");
         compared += ours.len();
@@ -44,11 +43,11 @@ fn both_protocols_have_the_same_faults_at_the_same_times() {
 
 #[test]
 fn converting_to_kraft_and_back_keeps_the_seed_links_and_timeouts() {
-    let newcomer = Record::newcomer();
+    let newcomer = Run::newcomer();
     let kraft = newcomer.under(Family::KRaft);
     assert_eq!((kraft.seed, kraft.links, kraft.replicas), (newcomer.seed, newcomer.links, newcomer.replicas));
     let back = kraft.under(Family::Classic);
-    let timeouts = |record: &Record| match &record.protocol {
+    let timeouts = |run: &Run| match &run.protocol {
         ProtocolSettings::Classic(settings) => (settings.election_min_ms, settings.election_max_ms),
         ProtocolSettings::KRaft(_) => panic!("it is the paper's"),
     };

@@ -3,8 +3,8 @@
 use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::Note;
-use raftwerk::raft::{Either, Family, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
-use raftwerk::scenario::{Record, Start, from_json};
+use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Verdict};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};
 use raftwerk::view::protocol::forecast::elections;
@@ -23,7 +23,9 @@ fn why(session: &Session, offset: u64) -> QuestionAnswer {
 fn three() -> Session {
     let start = |voted| Start { log: vec![1, 1], epoch: 2, voted, ..Start::default() };
     let starts = vec![start(Some(ReplicaId(0))), start(None), start(None)];
-    Session::open(Record { replicas: 3, starts, ..Record::default() }).expect("it opens")
+    let mut run = Run::default().resized(3);
+    run.starts = starts;
+    Session::from_run(run).expect("it opens")
 }
 
 #[test]
@@ -73,8 +75,8 @@ fn a_record_that_only_a_former_leader_has_is_reported_as_missing_from_the_leader
 #[test]
 fn a_rejected_vote_is_explained_by_the_voters_note() {
     // Two campaign at once.
-    let record = from_json(include_str!("../../scenarios/kraft.json")).expect("a good scenario");
-    let mut session = Session::open(record).expect("it opens");
+    let run = Run::from_json(include_str!("../../scenarios/kraft.json")).expect("a good scenario");
+    let mut session = Session::from_run(run).expect("it opens");
     let mut found = 0;
     for _ in 0..60 {
         assert!(session.step());
@@ -122,8 +124,8 @@ fn answers_use_the_time_of_the_playhead() {
     // Whether the lease of whoever would refuse is over before the next event comes depends on the seed.
     let is_over_before_the_next_event = |seed: u64| {
         let protocol = ProtocolSettings::Classic(settings.clone());
-        let record = Record { replicas: 3, seed, protocol, ..Record::of(Family::Classic) };
-        let mut session = Session::open(record).expect("it opens");
+        let run = Run::new(protocol, 3, seed);
+        let mut session = Session::from_run(run).expect("it opens");
         while session.leader().is_none() || session.sim().flights().next().is_some() {
             assert!(session.step());
         }

@@ -8,9 +8,9 @@
 use crate::seeds::seeds;
 use raftwerk::raft::kraft::{KRaftSettings, Note};
 use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, LinkConditions, Placed, Property, Sim, Stream, TraceEventKind, scale};
+use raftwerk::sim::{Action, Command, LinkConditions, Placed, Property, Sim, Stream, TraceEventKind, scale};
 use std::sync::Mutex;
 
 /// How long a phase may take, in virtual microseconds, and in events.
@@ -29,11 +29,11 @@ struct Coverage {
     lost: u64,
 }
 
-struct Run {
+struct Trial {
     name: &'static str,
-    record: Record,
+    scenario: Run,
     sim: Sim,
-    commands: Vec<Placed>,
+    commands: Vec<Placed<Action>>,
     random: Stream,
     append_at_us: u64,
     value: u64,
@@ -52,7 +52,7 @@ const CALM: LinkConditions =
     LinkConditions { latency_min_us: 1_000, latency_max_us: 8_000, loss_ppm: 0, duplicate_ppm: 0, reorder_ppm: 0 };
 const ROUGH: LinkConditions = LinkConditions { loss_ppm: 30_000, duplicate_ppm: 50_000, reorder_ppm: 50_000, ..CALM };
 
-impl Run {
+impl Trial {
     fn new(name: &'static str, seed: u64, voters: (u32, u32), observers: (u32, u32), links: LinkConditions) -> Self {
         let mut random = Stream::of_link(seed ^ 0x51_51, ReplicaId(20), ReplicaId(21));
         let mut between = |(low, high): (u32, u32)| low + scale(random.draw(), high - low + 1);
@@ -70,11 +70,12 @@ impl Run {
             ..KRaftSettings::default()
         };
         let protocol = ProtocolSettings::KRaft(kraft);
-        let record = Record { title: name.into(), replicas, seed, links, protocol, ..Record::default() };
-        let sim = Session::open(record.clone()).expect("a good record").sim().clone();
+        let mut scenario = Run::new(protocol, replicas, seed);
+        (scenario.title, scenario.links) = (name.into(), links);
+        let sim = Session::from_run(scenario.clone()).expect("a valid run").sim().clone();
         Self {
             name,
-            record,
+            scenario,
             sim,
             commands: Vec::new(),
             random,
@@ -93,7 +94,7 @@ impl Run {
     }
 
     fn voters(&self) -> Vec<ReplicaId> {
-        self.record.protocol.voters(self.record.replicas).all().iter().collect()
+        self.scenario.protocol.voters(self.scenario.replicas).all().iter().collect()
     }
 
     fn running(&self) -> Vec<ReplicaId> {
@@ -130,20 +131,21 @@ impl Run {
     fn act(&mut self, command: Command) {
         let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
         if self.sim.apply(placed).is_ok() {
-            self.commands.push(placed);
+            self.commands.push(placed.into());
             self.check();
         }
     }
 
     fn fail(&self, what: &str) -> ! {
         let position = self.sim.steps();
-        let record = Record { commands: self.commands.clone(), position, ..self.record.clone() };
+        let mut scenario = self.scenario.clone();
+        (scenario.commands, scenario.position) = (self.commands.clone(), position);
         panic!(
             "{}: {what}\nseed {}, after {position} events, at {} µs\n#{}",
             self.name,
-            self.record.seed,
+            self.scenario.seed,
             self.sim.now_us(),
-            link::encode(&record)
+            scenario.to_link()
         );
     }
 
@@ -308,7 +310,7 @@ impl Run {
 }
 
 fn can_elect_initial_leader(seed: u64) -> Coverage {
-    let mut run = Run::new("canElectInitialLeader", seed, (1, 5), (0, 5), ROUGH);
+    let mut run = Trial::new("canElectInitialLeader", seed, (1, 5), (0, 5), ROUGH);
     run.pass(10_000_000);
     run.calm();
     run.all_reach(10);
@@ -316,7 +318,7 @@ fn can_elect_initial_leader(seed: u64) -> Coverage {
 }
 
 fn can_elect_new_leader_after_old_leader_failure(seed: u64) -> Coverage {
-    let mut run = Run::new("canElectNewLeaderAfterOldLeaderFailure", seed, (3, 5), (0, 5), ROUGH);
+    let mut run = Trial::new("canElectNewLeaderAfterOldLeaderFailure", seed, (3, 5), (0, 5), ROUGH);
     run.warm_up();
     let old = run.leader().expect("it was consistent");
     if run.chance(2) {
@@ -337,7 +339,7 @@ fn can_elect_new_leader_after_old_leader_failure(seed: u64) -> Coverage {
 }
 
 fn can_recover_after_all_nodes_killed(seed: u64) -> Coverage {
-    let mut run = Run::new("canRecoverAfterAllNodesKilled", seed, (1, 5), (0, 5), ROUGH);
+    let mut run = Trial::new("canRecoverAfterAllNodesKilled", seed, (1, 5), (0, 5), ROUGH);
     run.warm_up();
     let committed = run.max_high_watermark();
     for id in run.ids() {
@@ -353,7 +355,7 @@ fn can_recover_after_all_nodes_killed(seed: u64) -> Coverage {
 }
 
 fn can_elect_new_leader_after_old_leader_partitioned_away(seed: u64) -> Coverage {
-    let mut run = Run::new("canElectNewLeaderAfterOldLeaderPartitionedAway", seed, (3, 5), (0, 5), ROUGH);
+    let mut run = Trial::new("canElectNewLeaderAfterOldLeaderPartitionedAway", seed, (3, 5), (0, 5), ROUGH);
     run.warm_up();
     let old = run.leader().expect("it was consistent");
     run.settle();
@@ -368,7 +370,7 @@ fn can_elect_new_leader_after_old_leader_partitioned_away(seed: u64) -> Coverage
 }
 
 fn can_make_progress_if_majority_is_reachable(seed: u64) -> Coverage {
-    let mut run = Run::new("canMakeProgressIfMajorityIsReachable", seed, (5, 5), (0, 3), ROUGH);
+    let mut run = Trial::new("canMakeProgressIfMajorityIsReachable", seed, (5, 5), (0, 3), ROUGH);
     run.warm_up();
     run.settle();
     for one in [0, 1].map(ReplicaId) {
@@ -378,7 +380,7 @@ fn can_make_progress_if_majority_is_reachable(seed: u64) -> Coverage {
     }
     let end = run.max_end();
     run.some_reaches(2 * end);
-    let most = |run: &Run, ids: &[u8]| ids.iter().map(|&id| run.high_watermark(ReplicaId(id))).max().unwrap_or(0);
+    let most = |run: &Trial, ids: &[u8]| ids.iter().map(|&id| run.high_watermark(ReplicaId(id))).max().unwrap_or(0);
     if most(&run, &[2, 3, 4]) <= most(&run, &[0, 1]) {
         run.fail("the smaller side committed as much");
     }
@@ -389,7 +391,7 @@ fn can_make_progress_if_majority_is_reachable(seed: u64) -> Coverage {
 }
 
 /// The graph on which leadership would bounce without PreVote: links A–C, B–D, C–D, C–E, D–E.
-fn bounce(run: &mut Run, places: [ReplicaId; 5]) {
+fn bounce(run: &mut Trial, places: [ReplicaId; 5]) {
     let [a, b, c, d, e] = places;
     let kept = [(a, c), (b, d), (c, d), (c, e), (d, e)];
     for one in places {
@@ -404,7 +406,7 @@ fn bounce(run: &mut Run, places: [ReplicaId; 5]) {
 fn leadership_assigned_only_once(seed: u64) -> Coverage {
     let name = "leadershipAssignedOnlyOnceWithNetworkPartitionIfThereExistsMajority";
     let doubled = LinkConditions { duplicate_ppm: 50_000, ..CALM };
-    let mut run = Run::new(name, seed, (5, 5), (0, 3), doubled);
+    let mut run = Trial::new(name, seed, (5, 5), (0, 3), doubled);
     run.flaps = false;
     run.stable = Some(Vec::new());
     bounce(&mut run, [0, 1, 2, 3, 4].map(ReplicaId));
@@ -425,7 +427,7 @@ fn leadership_assigned_only_once(seed: u64) -> Coverage {
 fn leadership_will_not_change(seed: u64) -> Coverage {
     let name = "leadershipWillNotChangeDuringNetworkPartitionIfMajorityStillReachable";
     let doubled = LinkConditions { duplicate_ppm: 50_000, ..CALM };
-    let mut run = Run::new(name, seed, (5, 5), (0, 3), doubled);
+    let mut run = Trial::new(name, seed, (5, 5), (0, 3), doubled);
     run.flaps = false;
     run.all_reach(5);
     let leader = run.leader().expect("all agree");
@@ -441,7 +443,7 @@ fn leadership_will_not_change(seed: u64) -> Coverage {
 }
 
 fn can_make_progress_after_back_to_back_leader_failures(seed: u64) -> Coverage {
-    let mut run = Run::new("canMakeProgressAfterBackToBackLeaderFailures", seed, (3, 5), (0, 5), ROUGH);
+    let mut run = Trial::new("canMakeProgressAfterBackToBackLeaderFailures", seed, (3, 5), (0, 5), ROUGH);
     run.warm_up();
     run.settle();
     let first = run.leader().expect("it was consistent");
@@ -458,7 +460,7 @@ fn can_make_progress_after_back_to_back_leader_failures(seed: u64) -> Coverage {
 }
 
 fn can_recover_from_single_node_committed_data_loss(seed: u64) -> Coverage {
-    let mut run = Run::new("canRecoverFromSingleNodeCommittedDataLoss", seed, (3, 5), (0, 2), ROUGH);
+    let mut run = Trial::new("canRecoverFromSingleNodeCommittedDataLoss", seed, (3, 5), (0, 2), ROUGH);
     // Outside what Raft promises: only these are asked for.
     run.holds = vec![Property::LeaderHighWatermark, Property::ElectionSafety, Property::StateMachineSafety];
     run.warm_up();
@@ -477,7 +479,7 @@ fn can_recover_from_single_node_committed_data_loss(seed: u64) -> Coverage {
 
 /// Faults of all kinds at once, then none.
 fn anything(seed: u64) -> Coverage {
-    let mut run = Run::new("anything", seed, (3, 5), (0, 2), LinkConditions { loss_ppm: 80_000, ..ROUGH });
+    let mut run = Trial::new("anything", seed, (3, 5), (0, 2), LinkConditions { loss_ppm: 80_000, ..ROUGH });
     let until_us = 25_000_000;
     while run.sim.now_us() < until_us {
         run.step();

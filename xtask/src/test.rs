@@ -276,7 +276,7 @@ pub(crate) fn regenerate() -> Result<()> {
     format_rust(&[])?;
     go::format()?;
     let generators =
-        ["figures::", "partial_connectivity::", "links::", "classic::", "scenarios::", "trace::", "generated::"];
+        ["figures::", "partial_connectivity::", "links::", "scenarios::", "trace::", "transcripts::", "generated::"];
     run(cargo_test_crates().env("RAFTWERK_WRITE", "1"))?;
     run(cargo_test().arg("--lib").env("RAFTWERK_WRITE", "1"))?;
     run(cargo_test().args(["--tests", "--"]).args(generators).env("RAFTWERK_WRITE", "1"))?;

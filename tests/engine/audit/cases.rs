@@ -4,7 +4,7 @@ use super::facts::id;
 use crate::properties::script::{Script, kraft, open, open_link, raft};
 use raftwerk::raft::kraft::{ChangeKind, MessageKind};
 use raftwerk::raft::{Either, StateEdit};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, TraceEvent, TraceEventKind, client_id};
 use serde_json::{Value, json};
@@ -153,10 +153,11 @@ pub fn deposed_leader() -> Session {
 /// Figure 8 without the rule for entries of earlier terms, just after node 3 has restarted.
 pub fn commit_without_own_term() -> Session {
     let mut demos = super::runs::demonstrations();
-    let record = demos.find(|record| record.protocol.switched_off() == ["count_own_term"]).expect("a demo");
-    let restart = record.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false });
+    let scenario = demos.find(|scenario| scenario.protocol.switched_off() == ["count_own_term"]).expect("a demo");
+    let restart =
+        scenario.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false }.into());
     let position = restart.expect("node 3 restarts").step + 1;
-    let mut run = Session::open(record).expect("it opens");
+    let mut run = Session::from_run(scenario).expect("it opens");
     run.seek(position);
     run.forget_ahead();
     run
@@ -255,7 +256,7 @@ fn with_variant(name: &str) -> Session {
     run
 }
 
-pub fn records() -> impl Iterator<Item = Record> {
+pub fn runs() -> impl Iterator<Item = Run> {
     let runs = [
         late_vote(),
         joint_without_old_majority(true),
@@ -294,7 +295,7 @@ pub fn records() -> impl Iterator<Item = Record> {
         KEPT_VOTE_AND_LEASE,
     ]
     .map(open_link);
-    runs.into_iter().chain(links).map(|run| run.record())
+    runs.into_iter().chain(links).map(|run| run.run())
 }
 
 fn block(run: &mut Session, from: u8, to: u8) {
@@ -380,7 +381,7 @@ pub const KEPT_VOTE_SEED: u64 = 2122;
 /// A troubled run in which a removed node redirects the client to another removed node.
 pub const REDIRECT_LOOP_SEED: u64 = 5613;
 
-pub fn stalls() -> impl Iterator<Item = Record> {
+pub fn stalls() -> impl Iterator<Item = Run> {
     let runs = [
         three_way_partition(),
         joint_without_old_majority(false),
@@ -395,7 +396,7 @@ pub fn stalls() -> impl Iterator<Item = Record> {
         open_link(SLOW_ACKNOWLEDGEMENTS),
         open_link(UNAWARE_VOTER),
     ];
-    runs.into_iter().map(|run| run.record())
+    runs.into_iter().map(|run| run.run())
 }
 
 /// The leader is in a minority, and several elections of the majority fail in a row.

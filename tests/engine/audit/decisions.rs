@@ -12,7 +12,6 @@ use raftwerk::raft::{
 };
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
-use raftwerk::view::say;
 use std::sync::LazyLock;
 
 /// A sentence that fits a template, about a node that is running after the event.
@@ -500,7 +499,7 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
         sent: 0,
         is_open: false,
     };
-    Some(say::sentence(session, &explanation).plain(&[]).replace("epoch", "term"))
+    Some(raftwerk::reports::wording::phrases(session).step(&explanation).plain(&[]).replace("epoch", "term"))
 }
 
 /// Whether an event ran several queued inputs. The states around it then do not show what each of them did.

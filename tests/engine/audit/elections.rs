@@ -330,7 +330,7 @@ fn audit_run(run: Run, report: &mut Report) {
 fn ballots_and_verdicts_are_true_under_every_change() {
     let mut report = Report::default();
     let all = seeds(120).map(runs::contested).chain(seeds(3).flat_map(runs::each_change));
-    for run in sample(all.map(Run::from).chain(seeds(30).map(|seed| disks::random(seed, false)))) {
+    for run in sample(all.chain(seeds(30).map(|seed| disks::random(seed, false)))) {
         audit_run(run, &mut report);
     }
     report.finish(KINDS.into_iter().chain(REASONS.map(|(words, _)| words)).map(str::to_owned));

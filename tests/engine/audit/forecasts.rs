@@ -11,7 +11,7 @@ use crate::properties::script::Script;
 use crate::properties::tables::disturb;
 use raftwerk::raft::{Entry, RoleKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Placed, Property, Sim, TraceEventKind};
+use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
 use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::say;
 
@@ -163,9 +163,9 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
         return (!sim.has_lost_a_disk()).then_some("no cause");
     }
     if reason.contains("task was cancelled") {
-        let cancelled =
-            |placed: &Placed| matches!(placed.command, Command::Cancel { replica, .. } if replica == id(node));
-        return (!session.commands().iter().any(cancelled)).then_some("no task was cancelled");
+        let cancelled = |command| matches!(command, Command::Cancel { replica, .. } if replica == id(node));
+        let mut commands = session.actions().iter().filter_map(|placed| placed.command.as_command());
+        return (!commands.any(cancelled)).then_some("no task was cancelled");
     }
     if reason.contains("is stale") || reason.contains("may still be active") {
         return leaders(sim).is_empty().then_some("blames a leader that is gone");
@@ -272,11 +272,11 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
     let mut note = |row: &Forecast, verdicts: &[&str], fault: Option<&str>| {
         let text = format!("{} · {}", row.subject, row.reason);
         verdicts.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
-        let has_quorum_sizes = session.settings().protocol.quorum().is_some();
+        let has_quorum_sizes = session.base().protocol.quorum().is_some();
         let majority =
             (has_quorum_sizes && text.contains("majority")).then_some("a majority under separate quorum sizes");
         if let Some(fault) = fault.or(majority) {
-            report.fault(session, format!("{:?}: {fault}", session.settings().protocol.family()), || text);
+            report.fault(session, format!("{:?}: {fault}", session.base().protocol.family()), || text);
         }
     };
     for (node, row) in (1..).zip(elections(session)) {

@@ -5,7 +5,6 @@ use super::{cases, disks, runs};
 use crate::seeds::seeds;
 use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Value, Verdict};
 use raftwerk::reports::inspector::{EventView, When, event_view};
-use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;
@@ -227,7 +226,7 @@ fn audit(
 fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
     let mut report = Report::default();
     let random = seeds(100).map(runs::random).chain(seeds(39).map(runs::changed));
-    let all = random.chain(runs::demonstrations()).chain(cases::records()).map(Run::from);
+    let all = random.chain(runs::demonstrations()).chain(cases::runs());
     for mut run in all.chain(seeds(20).map(|seed| disks::random(seed, false))) {
         let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
         run.names.clear();

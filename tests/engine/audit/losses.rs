@@ -3,7 +3,7 @@
 use super::facts::{Template, id, log, newest_leader, status, those};
 use super::report::Report;
 use raftwerk::raft::{Entry, Family, Payload, ReplicaId, ReplicaSet};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Groups, LinkConditions, Sim};
 use std::sync::LazyLock;
@@ -97,9 +97,9 @@ pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report
 }
 
 /// A run in which the leader is partitioned into a minority, both sides get a write, and the partition heals.
-pub fn split_brain(seed: u64) -> Record {
+pub fn split_brain(seed: u64) -> Run {
     let family = Family::ALL[usize::from(seed.is_multiple_of(2))];
-    let mut session = Session::open(Record { seed, ..Record::of(family) }.into_new_run()).expect("the run opens");
+    let mut session = Session::from_run(Run::of(family).at_start(seed).into_new_run()).expect("the run opens");
     let write_on_next_leader = |session: &mut Session, old: Option<ReplicaId>, value| {
         while session.leader().is_none_or(|(leader, _)| Some(leader) == old) {
             session.step();
@@ -120,7 +120,7 @@ pub fn split_brain(seed: u64) -> Record {
     play(&mut session);
     session.act(Command::Heal).expect("healing always works");
     play(&mut session);
-    session.record()
+    session.run()
 }
 
 pub fn expected() -> impl Iterator<Item = String> {

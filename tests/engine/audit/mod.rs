@@ -45,10 +45,9 @@ use raftwerk::view::protocol::rules::applied_rules;
 use report::Report;
 
 /// Audits the rules and the headline after every event of a run.
-fn audit_events(record: impl Into<Run>, report: &mut Report) {
-    let record = record.into();
-    let end = record.commands.last().map_or(0, |placed| placed.step + 1).max(record.position);
-    let mut session = Session::from_run(record.rewound()).expect("the run opens");
+fn audit_events(run: Run, report: &mut Report) {
+    let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
+    let mut session = Session::from_run(run.rewound()).expect("the run opens");
     let mut past = violations::Past::default();
     past.observe(session.sim());
     let mut replicas = replicas::Replicas::default();
@@ -91,8 +90,8 @@ fn audit_events(record: impl Into<Run>, report: &mut Report) {
 fn rules_and_headlines_are_true_after_every_event() {
     let mut report = Report::default();
     let random = seeds(150).map(runs::random).chain(seeds(78).map(runs::changed));
-    for record in sample(random.chain(runs::demonstrations()).chain(cases::records())) {
-        audit_events(record, &mut report);
+    for run in sample(random.chain(runs::demonstrations()).chain(cases::runs())) {
+        audit_events(run, &mut report);
     }
     let sentences = headlines::expected().chain(briefs::expected()).chain(decisions::expected());
     report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
@@ -101,8 +100,8 @@ fn rules_and_headlines_are_true_after_every_event() {
 #[test]
 fn lost_writes_are_reported_truthfully_after_a_split_brain() {
     let mut report = Report::default();
-    for record in seeds(12).map(losses::split_brain) {
-        audit_events(record, &mut report);
+    for run in seeds(12).map(losses::split_brain) {
+        audit_events(run, &mut report);
     }
     report.finish(losses::expected());
 }
@@ -112,15 +111,15 @@ fn forecasts_can_be_played_and_are_not_refuted() {
     let mut report = Report::default();
     let random = seeds(150).chain([cases::WIPED_VOTERS_SEED]).map(runs::random);
     let kept_vote = runs::changed_by(Some(Variant::KeepVoteAcrossTerms), cases::KEPT_VOTE_SEED);
-    for record in random.chain(seeds(78).map(runs::changed)).chain([kept_vote]) {
-        let mut random = Random::new(record.seed);
-        let mut session = Session::open(record).expect("the run opens");
+    for run in random.chain(seeds(78).map(runs::changed)).chain([kept_vote]) {
+        let mut random = Random::new(run.seed);
+        let mut session = Session::from_run(run).expect("the run opens");
         session.seek(random.below(session.position().try_into().expect("a short run")).into());
         session.forget_ahead();
         forecasts::audit(&session, &mut random, &mut report);
     }
-    for record in cases::records() {
-        forecasts::audit(&Session::open(record).expect("the run opens"), &mut Random::new(0), &mut report);
+    for run in cases::runs() {
+        forecasts::audit(&Session::from_run(run).expect("the run opens"), &mut Random::new(0), &mut report);
     }
     report.finish(forecasts::expected());
 }
@@ -129,13 +128,13 @@ fn forecasts_can_be_played_and_are_not_refuted() {
 fn every_link_of_a_chain_is_true() {
     let mut report = Report::default();
     let random = seeds(75).map(runs::random).chain(seeds(39).map(runs::changed)).chain(runs::demonstrations());
-    for run in sample(random.map(Run::from).chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4)))) {
+    for run in sample(random.chain(seeds(40).map(|seed| disks::random(seed, seed % 8 >= 4)))) {
         let mut session = Session::from_run(run).expect("the run opens");
         while session.has_future() && session.step() {}
         chains::audit(&session, &mut report);
     }
-    for record in seeds(20).map(runs::troubled) {
-        let mut session = Session::open(record).expect("the run opens");
+    for scenario in seeds(20).map(runs::troubled) {
+        let mut session = Session::from_run(scenario).expect("the run opens");
         let end = (session.position() + 3_000, session.playhead_us() + 20_000_000);
         while session.position() < end.0 && session.playhead_us() < end.1 && session.step() {}
         chains::audit(&session, &mut report);
@@ -155,8 +154,8 @@ fn every_verdict_on_causes_holds_in_independent_replays() {
 #[test]
 fn every_stall_has_a_cause_whose_remedy_ends_it() {
     let mut report = Report::default();
-    for record in seeds(200).chain([cases::REDIRECT_LOOP_SEED]).map(runs::troubled).chain(cases::stalls()) {
-        stalls::audit(Session::open(record).expect("the run opens"), &mut report);
+    for run in seeds(200).chain([cases::REDIRECT_LOOP_SEED]).map(runs::troubled).chain(cases::stalls()) {
+        stalls::audit(Session::from_run(run).expect("the run opens"), &mut report);
     }
     stalls::audit(crate::properties::script::open_link(cases::FAILED_SUCCESSION), &mut report);
     report.finish(stalls::expected());

@@ -14,8 +14,8 @@ fn moment(seed: u64, random: &mut Random) -> Session {
     let mut session = match seed % 5 {
         0 => crate::histories::reached(seed / 5),
         1 => crate::outcomes::ordinary_election(seed / 5),
-        2 => Session::open(runs::random(seed / 5)).unwrap(),
-        3 => Session::open(runs::changed(seed / 5)).unwrap(),
+        2 => Session::from_run(runs::random(seed / 5)).unwrap(),
+        3 => Session::from_run(runs::changed(seed / 5)).unwrap(),
         _ => Session::from_run(disks::random(seed / 5, false)).unwrap(),
     };
     let campaigns =

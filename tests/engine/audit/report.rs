@@ -25,7 +25,7 @@ impl Report {
         if session.position() < *position {
             let mut past = session.clone();
             past.forget_ahead();
-            let (seed, link) = (session.settings().seed, past.run().to_link());
+            let (seed, link) = (session.base().seed, past.run().to_link());
             (*position, *example) = (session.position(), format!("seed {seed}: {}\n    #{link}", detail()));
         }
     }

@@ -3,13 +3,13 @@
 use super::cases;
 use super::facts::{headline, id};
 use crate::properties::script::{Script, kraft, open_link, raft};
+use raftwerk::reports::wording::describe;
 use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
 use raftwerk::view::protocol::rules::applied_rules;
-use raftwerk::view::say;
 use serde_json::json;
 
 /// The rows of *Rules applied* for the last event.
@@ -204,7 +204,7 @@ fn a_rejected_vote_gives_the_reason_of_the_changed_rule() {
         ),
     ] {
         let run = open_link(link);
-        let events: Vec<_> = run.recent().map(|(_, trace)| say::step(&run, trace, false)).collect();
+        let events: Vec<_> = run.traces().map(|(_, trace)| describe(&run, trace, false).plain(run.names())).collect();
         assert!(events.iter().any(|event| event.ends_with(reason)), "{events:#?}");
     }
 }

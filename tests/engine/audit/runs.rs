@@ -6,26 +6,26 @@ use raftwerk::raft::classic::Reads;
 use raftwerk::raft::{
     Family, MemberChange, ProtocolSettings, Quorum, ReplicaId, ReplicaSet, StateMachineRequest, Variant,
 };
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
 use std::collections::BTreeMap;
 
 /// A run that records its commands.
 struct Recorder {
-    record: Record,
+    run: Run,
     sim: Sim,
 }
 
 impl Recorder {
-    fn new(record: Record) -> Self {
-        Self { sim: Session::open(record.clone()).expect("valid settings").sim().clone(), record }
+    fn new(run: Run) -> Self {
+        Self { sim: Session::from_run(run.clone()).expect("valid settings").sim().clone(), run }
     }
 
     fn apply(&mut self, command: Command) {
         let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
         if try_apply(&mut self.sim, command) {
-            self.record.commands.push(placed);
+            self.run.commands.push(placed.into());
         }
     }
 
@@ -33,21 +33,22 @@ impl Recorder {
         (0..events).for_each(|_| _ = self.sim.step());
     }
 
-    fn finish(self) -> Record {
-        Record { position: self.sim.steps(), ..self.record }
+    fn finish(mut self) -> Run {
+        self.run.position = self.sim.steps();
+        self.run
     }
 }
 
 /// Any settings, in both protocols and both replication modes.
-fn settings(seed: u64, random: &mut Random) -> Record {
-    let mut record = random.record(seed).with_latest_behaviour();
-    if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+fn settings(seed: u64, random: &mut Random) -> Run {
+    let mut run = random.cluster(seed).with_latest_behaviour();
+    if let ProtocolSettings::Classic(raft) = &mut run.protocol {
         raft.off.set_pipelining(random.below(2) == 0);
         if random.below(8) == 0 {
             raft.reads = Reads::Local;
         }
     }
-    record
+    run
 }
 
 /// A request to the leader, a lost disk, a repair, or any other command.
@@ -74,8 +75,8 @@ fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
     }
 }
 
-fn with_commands(record: Record, random: &mut Random, events: u64) -> Recorder {
-    let mut run = Recorder::new(record);
+fn with_commands(scenario: Run, random: &mut Random, events: u64) -> Recorder {
+    let mut run = Recorder::new(scenario);
     let pace = random.pick(&[4, 16, 40]);
     for _ in 0..events {
         run.run(random.below(pace));
@@ -88,31 +89,31 @@ fn with_commands(record: Record, random: &mut Random, events: u64) -> Recorder {
 }
 
 /// A run with any settings and faults. In a quarter of them, a rule is disabled.
-pub fn random(seed: u64) -> Record {
+pub fn random(seed: u64) -> Run {
     let mut random = Random::new(seed);
-    let mut record = settings(seed, &mut random);
+    let mut run = settings(seed, &mut random);
     if random.below(4) == 0 {
-        let rule = random.pick(&ProtocolSettings::rules(record.protocol.family()));
-        record.protocol.switch(rule, false);
+        let rule = random.pick(&ProtocolSettings::rules(run.protocol.family()));
+        run.protocol.switch(rule, false);
     }
-    played(record, random)
+    played(run, random)
 }
 
 /// A Raft run with a rule variant or with separate quorum sizes.
-pub fn changed(seed: u64) -> Record {
+pub fn changed(seed: u64) -> Run {
     changed_by(Variant::ALL.get(usize::try_from(seed).unwrap() % (Variant::ALL.len() + 4)).copied(), seed)
 }
 
 /// Without a variant, the run has separate quorum sizes.
-pub fn changed_by(variant: Option<Variant>, seed: u64) -> Record {
+pub fn changed_by(variant: Option<Variant>, seed: u64) -> Run {
     let mut random = Random::new(seed);
     played(changed_settings(variant, seed, &mut random), random)
 }
 
-fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) -> Record {
+fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) -> Run {
     let mut draws = (seed * 64..).map(|seed| settings(seed, random));
-    let mut record = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
-    match (variant, &mut record.protocol) {
+    let mut run = draws.find(|it| it.protocol.family() == Family::PAPER).expect("a run of Raft");
+    match (variant, &mut run.protocol) {
         (Some(variant), ProtocolSettings::Classic(raft)) => {
             raft.off.set_variant(variant, true);
             if raft.reads == Reads::Lease && !variant.supports_leases() {
@@ -120,23 +121,23 @@ fn changed_settings(variant: Option<Variant>, seed: u64, random: &mut Random) ->
             }
         }
         (None, ProtocolSettings::Classic(raft)) => {
-            let [election, commit] = [(); 2].map(|()| 1 + u8::try_from(random.below(record.replicas.into())).unwrap());
+            let [election, commit] = [(); 2].map(|()| 1 + u8::try_from(random.below(run.replicas.into())).unwrap());
             (raft.newcomers, raft.reads) = (ReplicaSet::default(), Reads::Index);
             raft.off.set_quorum(Some(Quorum::new(election, commit)));
         }
         (_, ProtocolSettings::KRaft(_)) => unreachable!("the run is one of Raft"),
     }
-    record
+    run
 }
 
 /// A run with any settings, in which several nodes often time out together.
-pub fn contested(seed: u64) -> Record {
+pub fn contested(seed: u64) -> Run {
     let mut random = Random::new(seed);
     with_contests(settings(seed, &mut random), random)
 }
 
-fn with_contests(record: Record, mut random: Random) -> Record {
-    let mut run = Recorder::new(record);
+fn with_contests(scenario: Run, mut random: Random) -> Run {
+    let mut run = Recorder::new(scenario);
     while run.sim.steps() < 400 && run.sim.next_event().is_some() {
         run.run(1 + random.below(50));
         command(&run.sim, &mut random).into_iter().for_each(|command| run.apply(command));
@@ -149,36 +150,36 @@ fn with_contests(record: Record, mut random: Random) -> Record {
 }
 
 /// A contested run for each change that *What if?* offers: every disabled rule, every variant, and quorum sizes.
-pub fn each_change(seed: u64) -> impl Iterator<Item = Record> {
+pub fn each_change(seed: u64) -> impl Iterator<Item = Run> {
     let rules = Family::ALL
         .into_iter()
         .flat_map(|family| ProtocolSettings::rules(family).into_iter().map(move |rule| (family, rule)));
     let disabled = rules.zip(seed * 1_000..).map(|((family, rule), seed)| {
         let mut random = Random::new(seed);
         let mut draws = (seed * 64..).map(|seed| settings(seed, &mut random));
-        let mut record = draws.find(|it| it.protocol.family() == family).expect("a run of this protocol");
-        record.protocol.switch(rule, false);
-        record
+        let mut run = draws.find(|it| it.protocol.family() == family).expect("a run of this protocol");
+        run.protocol.switch(rule, false);
+        run
     });
     let variants = Variant::ALL.iter().copied().map(Some).chain([None]).zip(seed * 1_000..);
     let changed = variants.map(|(variant, seed)| changed_settings(variant, seed, &mut Random::new(seed)));
-    disabled.chain(changed).map(|record| {
-        let random = Random::new(record.seed);
-        with_contests(record, random)
+    disabled.chain(changed).map(|run| {
+        let random = Random::new(run.seed);
+        with_contests(run, random)
     })
 }
 
-fn played(record: Record, mut random: Random) -> Record {
+fn played(scenario: Run, mut random: Random) -> Run {
     if random.below(3) == 0 {
-        let mut run = RandomRun::new(record);
-        run.go(400);
-        return run.record();
+        let mut run = RandomRun::starting_from(scenario);
+        run.advance(400);
+        return run.run();
     }
-    with_commands(record, &mut random, 400).finish()
+    with_commands(scenario, &mut random, 400).finish()
 }
 
 /// The runs that show what breaks without each rule, and with each unsafe variant.
-pub fn demonstrations() -> impl Iterator<Item = Record> {
+pub fn demonstrations() -> impl Iterator<Item = Run> {
     let files = [
         include_str!("../../../lessons/rules/raft.json"),
         include_str!("../../../lessons/rules/kraft.json"),
@@ -186,7 +187,7 @@ pub fn demonstrations() -> impl Iterator<Item = Record> {
     ];
     let links =
         files.into_iter().flat_map(|file| serde_json::from_str::<BTreeMap<String, String>>(file).expect("links"));
-    links.map(|(_, link)| link::decode(&link).expect("a valid link").expect("a run"))
+    links.map(|(_, link)| Run::from_link(&link).expect("a valid link").expect("a run"))
 }
 
 fn mistime(protocol: &mut ProtocolSettings, random: &mut Random) {
@@ -241,14 +242,14 @@ fn lasting_fault(sim: &Sim, random: &mut Random) -> Vec<Command> {
 }
 
 /// A run with all rules enabled that ends with lasting faults or unsuitable timeouts, and with work to do.
-pub fn troubled(seed: u64) -> Record {
+pub fn troubled(seed: u64) -> Run {
     let mut random = Random::new(seed);
-    let mut record = settings(seed, &mut random);
+    let mut scenario = settings(seed, &mut random);
     if random.below(8) == 0 {
-        mistime(&mut record.protocol, &mut random);
+        mistime(&mut scenario.protocol, &mut random);
     }
     let events = random.pick(&[0, 200]);
-    let mut run = with_commands(record, &mut random, events);
+    let mut run = with_commands(scenario, &mut random, events);
     run.run(random.below(150));
     for _ in 0..random.below(3) {
         lasting_fault(&run.sim, &mut random).into_iter().for_each(|command| run.apply(command));

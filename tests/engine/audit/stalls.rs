@@ -211,8 +211,7 @@ struct Progress {
 
 impl Progress {
     fn within(session: &Session, timeouts: u64) -> Self {
-        let since_us =
-            session.playhead_us().saturating_sub(timeouts * session.settings().protocol.longest_timeout_us());
+        let since_us = session.playhead_us().saturating_sub(timeouts * session.base().protocol.longest_timeout_us());
         let recent = || session.marks().iter().filter(|mark| mark.at_us >= since_us).map(|mark| mark.what);
         Self {
             elections: recent().filter(|it| matches!(it, MarkKind::Became { role: RoleKind::Leader, .. })).count(),
@@ -222,7 +221,7 @@ impl Progress {
 }
 
 fn wait(session: &mut Session) {
-    let end_us = session.playhead_us() + (STALL_TIMEOUTS + 4) * session.settings().protocol.longest_timeout_us();
+    let end_us = session.playhead_us() + (STALL_TIMEOUTS + 4) * session.base().protocol.longest_timeout_us();
     while session.next_due_us() <= end_us && session.step_unseen() {}
     session.look_back();
     session.set_playhead(end_us);
@@ -252,9 +251,8 @@ fn is_stalled(session: &Session) -> bool {
 /// Whether there was no leader at the start of the period that `is_stalled` examines.
 fn is_leaderless_since(session: &Session) -> bool {
     let mut earlier = session.clone();
-    earlier.seek_time(
-        session.playhead_us().saturating_sub(STALL_TIMEOUTS * session.settings().protocol.longest_timeout_us()),
-    );
+    earlier
+        .seek_time(session.playhead_us().saturating_sub(STALL_TIMEOUTS * session.base().protocol.longest_timeout_us()));
     leaders(earlier.sim()).is_empty()
 }
 
@@ -266,7 +264,7 @@ fn new_write_commits(session: &Session) -> bool {
         for leader in leaders(run.sim()) {
             let _ = run.act(Command::Append { replica: id(leader), key: 0, value: MARKER, count: 1 });
         }
-        run.run_ms(run.settings().protocol.longest_timeout_us() / 1_000);
+        run.run_ms(run.base().protocol.longest_timeout_us() / 1_000);
     }
     let committed = run.sim().committed_log();
     (0..committed.end_offset()).any(|offset| format!("{:?}", committed.get(offset)).contains(&MARKER.to_string()))
@@ -274,8 +272,8 @@ fn new_write_commits(session: &Session) -> bool {
 
 /// The same faults in a new cluster with other timeouts.
 fn with_settings(session: &Session, advice: &str) -> Session {
-    let mut record = session.record().under(session.settings().protocol.family());
-    match &mut record.protocol {
+    let mut scenario = session.run().under(session.base().protocol.family());
+    match &mut scenario.protocol {
         ProtocolSettings::Classic(raft) if advice.contains("heartbeat") => raft.heartbeat_ms = raft.election_min_ms / 5,
         ProtocolSettings::Classic(raft) => raft.election_max_ms = 2 * raft.election_min_ms,
         ProtocolSettings::KRaft(kraft) => {
@@ -283,7 +281,7 @@ fn with_settings(session: &Session, advice: &str) -> Session {
             kraft.fetch_max_wait_ms = kraft.fetch_max_wait_ms.min(500);
         }
     }
-    let mut run = Session::open(record).expect("the run opens");
+    let mut run = Session::from_run(scenario).expect("the run opens");
     run.run_ms(session.playhead_us() / 1_000);
     run
 }
@@ -358,7 +356,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
         audit_facts(&session, &text, report);
         let Some(Diagnosis { symptom, cause, advice }) = diagnosis(&text) else {
             if is_stalled(&session) {
-                let family = session.settings().protocol.family();
+                let family = session.base().protocol.family();
                 report.fault(&session, format!("{family:?}: a stall without a cause"), || {
                     format!("{text} {}", describe(session.sim()))
                 });

@@ -23,8 +23,9 @@ fn a_term_that_no_majority_could_have_elected_is_flagged() {
 fn no_state_of_a_correct_run_is_flagged() {
     let mut flagged = Vec::new();
     for seed in seeds(150) {
-        let (mut random, mut session) = (Random::new(seed), Session::open(runs::random(seed)).expect("the run opens"));
-        if !session.settings().protocol.switched_off().is_empty() || !session.sim().violations().is_empty() {
+        let (mut random, mut session) =
+            (Random::new(seed), Session::from_run(runs::random(seed)).expect("the run opens"));
+        if !session.base().protocol.switched_off().is_empty() || !session.sim().violations().is_empty() {
             continue;
         }
         let end = u32::try_from(session.position()).expect("a short run");

@@ -5,13 +5,12 @@ use super::report::Report;
 use super::{disks, runs};
 use crate::seeds::seeds;
 use raftwerk::reports::nearby_events;
-use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 
 #[test]
 fn every_event_has_a_specific_and_true_name() {
     let mut report = Report::default();
-    for mut run in seeds(40).flat_map(|seed| [Run::from(runs::random(seed)), disks::random(seed, seed % 2 == 0)]) {
+    for mut run in seeds(40).flat_map(|seed| [runs::random(seed), disks::random(seed, seed % 2 == 0)]) {
         run.names.clear();
         let end = run.position.min(400);
         let mut session = Session::from_run(run.rewound()).expect("the run opens");

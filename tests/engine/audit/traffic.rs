@@ -8,7 +8,7 @@ use crate::seeds::seeds;
 use raftwerk::hunt::RandomRun;
 use raftwerk::raft::classic::Revision;
 use raftwerk::raft::{Family, ProtocolSettings, Replica};
-use raftwerk::scenario::{from_json, link, to_json, to_wire};
+use raftwerk::scenario::{Run, to_current};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use serde_json::{Value, json};
@@ -45,8 +45,8 @@ fn a_follower_with_an_empty_disk_is_repaired() {
             run.run_ms(120_000);
             assert_eq!((run.leader(), run.status(2).committed), (Some((id(1), 1)), Some(2)));
             assert!(run.position() < 2_500, "{} events", run.position());
-            let shared = open_link(&link::encode(&run.record()));
-            assert_eq!((to_wire(&shared.record()).behaviour, shared.difference()), (3, None));
+            let shared = open_link(&run.run().to_link());
+            assert_eq!((to_current(&shared.run()).behaviour, shared.difference()), (3, None));
         }
     }
 }
@@ -61,9 +61,9 @@ fn stored_runs_keep_the_older_rules() {
         run.run_ms(5_000);
         assert_eq!(log(run.sim(), 2).end_offset(), 0);
 
-        let mut file: Value = serde_json::from_str(&to_json(&run.record())).unwrap();
+        let mut file: Value = serde_json::from_str(&run.run().to_json()).unwrap();
         file.as_object_mut().unwrap().remove("behaviour");
-        let reopened = Session::open(from_json(&file.to_string()).unwrap()).unwrap();
+        let reopened = Session::from_run(Run::from_json(&file.to_string()).unwrap()).unwrap();
         assert_eq!((reopened.digests(), reopened.difference()), (run.digests(), None));
     }
 }
@@ -71,12 +71,12 @@ fn stored_runs_keep_the_older_rules() {
 #[test]
 fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
     for seed in seeds(300).filter(|seed| seed % 2 == 1) {
-        let record = Random::new(seed).record(seed);
-        let ProtocolSettings::Classic(raft) = &record.protocol else { panic!("odd seeds run Raft") };
+        let scenario = Random::new(seed).cluster(seed);
+        let ProtocolSettings::Classic(raft) = &scenario.protocol else { panic!("odd seeds run Raft") };
         assert_eq!(raft.off.revision(), Revision::Original);
-        let [old, new] = [record.clone(), record.with_latest_behaviour()].map(|record| {
-            let mut run = RandomRun::new(record);
-            run.go(3_000);
+        let [old, new] = [scenario.clone(), scenario.with_latest_behaviour()].map(|scenario| {
+            let mut run = RandomRun::starting_from(scenario);
+            run.advance(3_000);
             run.sim().digests()
         });
         assert_eq!(old, new, "seed {seed}");
@@ -86,7 +86,7 @@ fn the_new_behaviour_changes_no_run_without_a_lost_disk() {
 #[test]
 fn messages_in_flight_stay_bounded() {
     for seed in seeds(200) {
-        let mut sim = Session::open(runs::random(seed)).expect("the run opens").sim().clone();
+        let mut sim = Session::from_run(runs::random(seed)).expect("the run opens").sim().clone();
         // Pipelining allows 16 requests per follower; duplicates, heartbeats and the responses to them add to that.
         // The highest peaks of 10,000 seeds are 88 and 16 messages.
         let bound = if sim.settings().protocol.family() == Family::PAPER { 96 } else { 24 };

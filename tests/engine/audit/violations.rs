@@ -192,7 +192,7 @@ impl Past {
         }
 
         let words = say::words(session);
-        let details = say::language().violation(words, &violation).plain(&[]);
+        let details = raftwerk::reports::wording::phrases(session).violation(&violation).plain(&[]);
         let named = Template::new("{*}, (?:entry|record) {n}{*}")
             .read(&details)
             .map(|parts| numbers(&parts[1])[0] as u64 - words.number(0));

@@ -205,8 +205,8 @@ fn a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
 
 #[test]
 fn every_counterexample_marks_where_the_standard_rules_differ_and_gives_the_reason() {
-    for record in demonstrations() {
-        let mut session = Session::open(record).unwrap();
+    for run in demonstrations() {
+        let mut session = Session::from_run(run).unwrap();
         while session.sim().violations().is_empty() && session.has_future() && session.step() {}
         let change = session.base().protocol.changes()[0];
         let Some(chain) = causes(&session, Some(Topic::Violation)) else {
@@ -248,8 +248,8 @@ fn a_counterexample_states_the_step_that_goes_wrong() {
         ("check_prev", "node 2 rejects the AppendEntries request; the consistency check fails"),
     ];
     for (change, sentence) in expected {
-        let record = demonstrations().find(|it| it.protocol.changes() == [change]).unwrap();
-        let mut session = Session::open(record).unwrap();
+        let run = demonstrations().find(|it| it.protocol.changes() == [change]).unwrap();
+        let mut session = Session::from_run(run).unwrap();
         while session.sim().violations().is_empty() && session.has_future() && session.step() {}
         let chain = text(&causes(&session, Some(Topic::Violation)).unwrap());
         assert!(chain.contains(sentence), "{chain}");

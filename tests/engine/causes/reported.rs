@@ -170,7 +170,7 @@ fn blocked_links_are_listed_and_a_sync_mode_without_a_duration_is_not_a_cause() 
 #[test]
 fn a_new_configuration_names_the_voters_that_it_replaces() {
     let mut session =
-        Session::open(demonstrations().find(|it| it.protocol.changes() == ["change_after_own_entry"]).unwrap())
+        Session::from_run(demonstrations().find(|it| it.protocol.changes() == ["change_after_own_entry"]).unwrap())
             .unwrap();
     while session.sim().violations().is_empty() && session.has_future() && session.step() {}
     check(&session, None, &[], &["its voters were [1, 2, 3, 4] until now"]);

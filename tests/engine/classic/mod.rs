@@ -4,7 +4,6 @@
 //! | --- | --- |
 //! | `paper` | The rules, in the order of the paper's sections |
 //! | `cases` | Edge cases of elections and replication, taken from other test suites |
-//! | `scripts` | Golden transcripts of elections, replication and log repair |
 //! | `random` | The five safety properties in random runs with every fault, and liveness after the faults end |
 //! | `extensions` | Snapshots, membership changes, leadership transfer, reads and client sessions |
 //! | `switches` | The failure that each disabled rule causes |
@@ -15,5 +14,4 @@ mod extensions;
 mod lab;
 mod paper;
 mod random;
-mod scripts;
 mod switches;

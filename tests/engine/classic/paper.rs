@@ -2,10 +2,8 @@
 
 use super::lab::{Lab, append, disk, request_vote, settings};
 use raftwerk::raft::classic::{AppendOutcome, Cause, ClassicMessage, ClassicSettings, Disk, Note, Rules, WhenRefused};
-use raftwerk::raft::{
-    AppendError, Family, Payload, ProtocolSettings, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome,
-};
-use raftwerk::scenario::{Record, Start};
+use raftwerk::raft::{AppendError, Family, Payload, Replica, ReplicaId, RequestError, RoleKind, ShutdownOutcome};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientNote, ClientOptions, Command, EventName, LinkConditions, Property, TraceEventKind};
 
@@ -328,8 +326,8 @@ fn only_the_leader_accepts_commands() {
     assert_eq!(lab.append(1), Ok(Some(1)));
 }
 
-fn session(record: Record) -> Session {
-    Session::open(record).expect("a good record")
+fn session(run: Run) -> Session {
+    Session::from_run(run).expect("a valid run")
 }
 
 fn until(session: &mut Session, is_so: impl Fn(&Session) -> bool) {
@@ -344,7 +342,7 @@ fn until(session: &mut Session, is_so: impl Fn(&Session) -> bool) {
 
 #[test]
 fn a_client_is_redirected_to_the_leader_and_acknowledged_once_its_command_is_committed() {
-    let mut session = session(Record::newcomer());
+    let mut session = session(Run::newcomer());
     until(&mut session, |session| session.leader().is_some());
     let (leader, _) = session.leader().expect("just seen");
     until(&mut session, |session| {
@@ -377,7 +375,7 @@ fn a_client_is_redirected_to_the_leader_and_acknowledged_once_its_command_is_com
 
 #[test]
 fn a_node_shuts_down_immediately_and_rejects_a_request_to_resign() {
-    let mut session = session(Record::newcomer());
+    let mut session = session(Run::newcomer());
     session.act(Command::Shutdown { replica: ReplicaId(1), timeout_ms: 1_000 }).expect("it runs");
     assert_eq!(session.sim().ended(ReplicaId(1)), Some(ShutdownOutcome::Completed));
     session.act(Command::Resign { replica: ReplicaId(0) }).expect("it can be asked");
@@ -393,14 +391,9 @@ fn a_node_shuts_down_immediately_and_rejects_a_request_to_resign() {
 fn a_lost_disk_can_cause_two_leaders_in_one_term() {
     let links = LinkConditions { latency_min_us: 50_000, latency_max_us: 50_000, ..LinkConditions::default() };
     let start = Start { epoch: 0, ..Start::default() };
-    let record = Record {
-        replicas: 3,
-        links,
-        protocol: ProtocolSettings::of(Family::Classic),
-        starts: vec![start; 3],
-        ..Record::of(Family::Classic)
-    };
-    let mut session = session(record);
+    let mut run = Run::of(Family::Classic).resized(3);
+    (run.links, run.starts) = (links, vec![start; 3]);
+    let mut session = session(run);
     let campaign = |session: &mut Session, id: u8| {
         let replica = ReplicaId(id);
         let (table, _) = session.sim().timers(replica).expect("it runs");

@@ -7,13 +7,13 @@
 use crate::seeds::seeds;
 use raftwerk::raft::classic::{Backtracking, Cause, ClassicSettings, MessageKind, Note, Rules, WhenRefused};
 use raftwerk::raft::{
-    ClientSettings, Either, Entry, ExecutorMode, Family, Log, Payload, ProtocolSettings, ReplicaId, RoleKind,
+    ClientSettings, Either, Entry, ExecutorMode, Log, Payload, ProtocolSettings, ReplicaId, RoleKind,
 };
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    ClientNote, ClientOptions, Command, LinkConditions, Placed, Property, SendOutcome, Sim, Stream, TraceEventKind,
-    scale,
+    Action, ClientNote, ClientOptions, Command, LinkConditions, Placed, Property, SendOutcome, Sim, Stream,
+    TraceEventKind, scale,
 };
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -33,10 +33,10 @@ const CALM_US: u64 = 40_000_000;
 /// What must have happened at least once over all runs.
 type Coverage = BTreeMap<&'static str, u64>;
 
-struct Run {
-    record: Record,
+struct Trial {
+    scenario: Run,
     sim: Sim,
-    commands: Vec<Placed>,
+    commands: Vec<Placed<Action>>,
     random: Stream,
     /// The highest number delivered on each link.
     delivered: BTreeMap<(ReplicaId, ReplicaId), u32>,
@@ -62,23 +62,22 @@ fn settings(random: &mut Stream) -> ClassicSettings {
     }
 }
 
-impl Run {
+impl Trial {
     fn new(seed: u64) -> Self {
         let mut random = Stream::of_link(seed ^ 0xC1A5_51C0, ReplicaId(20), ReplicaId(21));
         let classic = settings(&mut random);
         let form = if scale(random.draw(), 2) == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
-        let record = Record {
-            title: format!("random {seed}"),
-            replicas: 3 + 2 * u8::try_from(scale(random.draw(), 2)).expect("small"),
+        let mut scenario = Run::new(
+            ProtocolSettings::Classic(classic),
+            3 + 2 * u8::try_from(scale(random.draw(), 2)).expect("small"),
             seed,
-            links: ROUGH,
-            client: ClientSettings { form, ..ClientSettings::default() },
-            protocol: ProtocolSettings::Classic(classic),
-            ..Record::of(Family::Classic)
-        };
-        let sim = Session::open(record.clone()).expect("a good record").sim().clone();
+        );
+        scenario.title = format!("random {seed}");
+        scenario.links = ROUGH;
+        scenario.client = ClientSettings { form, ..ClientSettings::default() };
+        let sim = Session::from_run(scenario.clone()).expect("a valid run").sim().clone();
         let mut run = Self {
-            record,
+            scenario,
             sim,
             commands: Vec::new(),
             random,
@@ -109,9 +108,10 @@ impl Run {
 
     fn fail(&self, what: &str) -> ! {
         let position = self.sim.steps();
-        let record = Record { commands: self.commands.clone(), position, ..self.record.clone() };
+        let mut scenario = self.scenario.clone();
+        (scenario.commands, scenario.position) = (self.commands.clone(), position);
         let at_us = self.sim.now_us();
-        panic!("{what}\nseed {}, after {position} events, at {at_us} µs\n#{}", record.seed, link::encode(&record));
+        panic!("{what}\nseed {}, after {position} events, at {at_us} µs\n#{}", scenario.seed, scenario.to_link());
     }
 
     fn act(&mut self, command: Command) -> bool {
@@ -119,7 +119,7 @@ impl Run {
         if self.sim.apply(placed).is_err() {
             return false;
         }
-        self.commands.push(placed);
+        self.commands.push(placed.into());
         self.check();
         true
     }
@@ -334,7 +334,7 @@ impl Run {
 }
 
 fn run(seed: u64) -> Coverage {
-    let mut run = Run::new(seed);
+    let mut run = Trial::new(seed);
     while run.sim.now_us() < FAULTS_US {
         run.step();
         // Elections are where most can go wrong.

@@ -7,7 +7,7 @@ use crate::seeds::seeds;
 use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::kraft::{Body, Bootstrap, ErrorCode, FetchOutcome, KRaftSettings, Rules};
 use raftwerk::raft::{EpochEnd, Fault, Replica, ReplicaId, RoleKind, TimerKind, UserRequest};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, LinkConditions};
 
@@ -22,8 +22,10 @@ fn cluster(replicas: u8, change: impl FnOnce(&mut KRaftSettings)) -> Session {
     let mut kraft = KRaftSettings::default();
     change(&mut kraft);
     let links = LinkConditions { latency_min_us: 10_000, latency_max_us: 11_000, ..LinkConditions::default() };
-    let record = Record { replicas, links, protocol: ProtocolSettings::KRaft(kraft), ..Record::default() };
-    Session::open(record).expect("a good record")
+    let mut run = Run::default().resized(replicas);
+    run.links = links;
+    run.protocol = ProtocolSettings::KRaft(kraft);
+    Session::from_run(run).expect("a valid run")
 }
 
 fn until(session: &mut Session, what: &str, is_so: impl Fn(&Session) -> bool) {
@@ -226,8 +228,9 @@ fn kafka_18345_a_leader_is_elected_over_slow_links() {
     // Five voters with equal logs and links as slow as half an election timeout.
     for seed in seeds(50) {
         let links = LinkConditions { latency_min_us: 200_000, latency_max_us: 500_000, ..LinkConditions::default() };
-        let record = Record { seed, links, ..Record::default() };
-        let mut session = Session::open(record).expect("a good record");
+        let mut run = Run::default().at_start(seed);
+        run.links = links;
+        let mut session = Session::from_run(run).expect("a valid run");
         until(&mut session, "a leader", |session| session.leader().is_some());
         assert!(session.sim().now_us() < 60_000_000, "seed {seed}: {} µs", session.sim().now_us());
     }

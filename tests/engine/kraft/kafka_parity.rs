@@ -6,7 +6,7 @@ use raftwerk::raft::{
     AppendError, Either, EpochEnd, ExecutorMode, Fault, Log, Payload, Replica, ReplicaId, RequestError, RoleKind,
     TaskError, UserRequest,
 };
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};
 
@@ -271,7 +271,7 @@ fn an_empty_append_with_an_old_epoch_is_rejected_as_empty() {
 
 #[test]
 fn a_fetch_below_the_followers_previous_offset_is_reported() {
-    let mut session = Session::open(Record { replicas: 3, ..Record::default() }).expect("it opens");
+    let mut session = Session::from_run(Run::default().resized(3)).expect("it opens");
     let until = |session: &mut Session, is_so: &dyn Fn(&Session) -> bool| {
         while !is_so(session) {
             assert!(session.step());

@@ -4,7 +4,7 @@ use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::classic::{ClassicSettings, Rules, WhenRefused};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Timer, TimerKind};
-use raftwerk::scenario::{Record, Start};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, LinkConditions};
 
@@ -27,14 +27,11 @@ fn campaign(session: &mut Session, shown: u8) {
 /// Servers with equal logs of so many entries of term 1, of which `leader` has just won the next term.
 fn led_by(leader: u8, settings: ClassicSettings, links: LinkConditions, count: u8, entries: usize) -> Session {
     let start = Start { log: vec![1; entries], epoch: u32::from(entries > 0), ..Start::default() };
-    let record = Record {
-        replicas: count,
-        links,
-        protocol: ProtocolSettings::Classic(settings),
-        starts: vec![start; count.into()],
-        ..Record::default()
-    };
-    let mut session = Session::open(record).expect("a good record");
+    let mut run = Run::default().resized(count);
+    run.links = links;
+    run.protocol = ProtocolSettings::Classic(settings);
+    run.starts = vec![start; count.into()];
+    let mut session = Session::from_run(run).expect("a valid run");
     campaign(&mut session, leader);
     pass(&mut session, SECOND_US / 10);
     assert_eq!(session.leader().map(|(id, _)| id), Some(ReplicaId(leader - 1)));

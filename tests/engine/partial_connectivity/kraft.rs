@@ -4,7 +4,7 @@ use super::{LINKS, SECOND_US, at, check_scenario, cut, leaders, only, pass};
 use raftwerk::explain::{Question, QuestionAnswer, ask};
 use raftwerk::raft::kraft::{KRaftSettings, Rules};
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
-use raftwerk::scenario::{Record, Start};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
 
@@ -18,14 +18,11 @@ fn cluster(rules: Rules, leader: u8, epoch: u32, logs: &[usize], committed: u64)
         leader: Some(ReplicaId(leader - 1)),
         high_watermark: (shown != leader).then(|| committed.min(len as u64)),
     });
-    let record = Record {
-        replicas: u8::try_from(logs.len()).expect("few"),
-        links: LINKS,
-        protocol: ProtocolSettings::KRaft(kraft),
-        starts: starts.collect(),
-        ..Record::default()
-    };
-    Session::open(record).expect("a good record")
+    let mut run = Run::default();
+    (run.links, run.starts) = (LINKS, starts.collect());
+    run.replicas = u8::try_from(logs.len()).expect("few");
+    run.protocol = ProtocolSettings::KRaft(kraft);
+    Session::from_run(run).expect("a valid run")
 }
 
 /// A cluster of `count` empty nodes in which node 3 has just won an election.
@@ -34,14 +31,11 @@ fn led_by_3(rules: Rules, count: usize) -> Session {
     // It stopped as candidate, and asks again at once.
     let starts =
         (1..=count).map(|shown| Start { epoch: 1, voted: (shown == 3).then_some(ReplicaId(2)), ..Start::default() });
-    let record = Record {
-        replicas: u8::try_from(count).expect("few"),
-        links: LINKS,
-        protocol: ProtocolSettings::KRaft(kraft),
-        starts: starts.collect(),
-        ..Record::default()
-    };
-    let mut session = Session::open(record).expect("a good record");
+    let mut run = Run::default();
+    (run.links, run.starts) = (LINKS, starts.collect());
+    run.replicas = u8::try_from(count).expect("few");
+    run.protocol = ProtocolSettings::KRaft(kraft);
+    let mut session = Session::from_run(run).expect("a valid run");
     pass(&mut session, 3 * SECOND_US);
     assert_eq!(session.leader(), Some((ReplicaId(2), 1)));
     session

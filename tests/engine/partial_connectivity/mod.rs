@@ -4,7 +4,6 @@ mod classic;
 mod kraft;
 
 use raftwerk::raft::{ReplicaId, Status};
-use raftwerk::scenario::{Record, to_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, LinkConditions};
 
@@ -56,6 +55,7 @@ fn leaders(session: &mut Session, us: u64) -> Vec<(u8, u32)> {
 
 /// The set-up of a case as a scenario, from its start.
 fn check_scenario(name: &str, title: &str, session: &Session) {
-    let record = Record { title: title.into(), ..session.record().rewound() };
-    raftwerk_course::files::check(format!("scenarios/{name}"), &(to_json(&record) + "\n"));
+    let mut run = session.run().rewound();
+    run.title = title.into();
+    raftwerk_course::files::check(format!("scenarios/{name}"), &(run.to_json() + "\n"));
 }

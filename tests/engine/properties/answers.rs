@@ -5,6 +5,7 @@ use raftwerk::explain::{Question, reason};
 use raftwerk::page::acts::Selected;
 use raftwerk::page::details::details;
 use raftwerk::raft::Replica;
+use raftwerk::reports::wording::{describe, phrases};
 use raftwerk::session::{Condition, Demonstration, Search, Session};
 use raftwerk::view::narration::narration;
 use raftwerk::view::{CellState, inspect, log_table, say};
@@ -121,7 +122,7 @@ fn a_candidate_counts_by_its_own_voters() {
 fn figure_7_is_explained_by_the_last_term() {
     let run = open_link(FIGURE_7);
     let expected = "its last log term, 3, is lower than that of a, b, c, d, e";
-    assert_has(&say::plain(&run, &say::language().reason(say::words(&run), reason(run.sim(), id(7)))), expected);
+    assert_has(&say::plain(&run, &phrases(&run).reason(reason(run.sim(), id(7)))), expected);
     assert_has(&answer(&run, Question::WhyNobodyElected), expected);
     let nodes = say::who_can_win(&run);
     assert_eq!(
@@ -195,7 +196,7 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             text.extend([
                 headline(&run),
                 narration(&run, false).brief.plain(&[]),
-                say::step(&run, run.last_step(), false),
+                say::plain(&run, &describe(&run, run.last_trace(), false)),
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");

@@ -42,9 +42,9 @@ fn log(sim: &Sim, id: ReplicaId) -> &Log {
 /// Visits states of a random run with faults, and returns the run.
 fn visit_states(seed: u64, mut visit: impl FnMut(&Sim, &str)) -> RandomRun {
     let mut random = Random::new(seed);
-    let mut run = RandomRun::new(random.record(seed));
+    let mut run = RandomRun::starting_from(random.cluster(seed));
     for _ in 0..25 {
-        run.go(random.below(120).into());
+        run.advance(random.below(120).into());
         // Timers that expire at this very instant would compete with a forced election.
         while run.sim().next_due_us() == run.sim().now_us() && run.step() {}
         visit(run.sim(), &format!("seed {seed}, event {}", run.events()));
@@ -283,6 +283,7 @@ fn headlines_and_conditions_agree_with_elections() {
                 }
                 _ => {}
             }
+            #[expect(clippy::disallowed_methods, reason = "`Phrases` is public only for the selected language")]
             for language in TONGUES.iter().map(|it| it.catalogue) {
                 let words = language.words(Family::PAPER);
                 assert!(
@@ -291,7 +292,7 @@ fn headlines_and_conditions_agree_with_elections() {
                 );
             }
         });
-        let session = Session::open(run.record()).expect("it opens");
+        let session = Session::from_run(run.run()).expect("it opens");
         let sim = session.sim();
         if session.holds(Condition::NoMajority, 0) {
             coverage.count("no_majority", true);

@@ -53,7 +53,7 @@ fn safe_entries_survive_and_overwritable_ones_are_overwritten() {
                         }
                     }
                     Outlook::Overwritable(demonstration) => {
-                        let run = Session::open(session.demonstrate(demonstration).unwrap().record()).unwrap();
+                        let run = Session::from_run(session.demonstrate(demonstration).unwrap().run()).unwrap();
                         assert!(
                             run.sim().ids().all(|id| entry_on(run.sim(), id, offset) != Some(entry)),
                             "seed {seed}"

@@ -4,10 +4,10 @@
 use crate::properties::script::{Script, id, kraft, open, open_link};
 use raftwerk::raft::kraft::{Behaviour, Note};
 use raftwerk::raft::{ChangeError, Either, ProtocolSettings, RequestError, RoleKind, Timer, TimerKind, Traffic};
-use raftwerk::scenario::{link, to_wire};
+use raftwerk::reports::wording::phrases;
+use raftwerk::scenario::to_current;
 use raftwerk::session::Session;
 use raftwerk::sim::{TraceEvent, TraceEventKind};
-use raftwerk::view::say;
 use serde_json::{Value, json};
 
 fn both<T>(replicas: u8, settings: Value, run: impl Fn(&mut Session) -> T) -> [T; 2] {
@@ -16,7 +16,7 @@ fn both<T>(replicas: u8, settings: Value, run: impl Fn(&mut Session) -> T) -> [T
 
 #[test]
 fn the_behaviour_defaults_to_the_latest_and_survives_sharing() {
-    let shared = |run: &mut Session| to_wire(&open_link(&link::encode(&run.record())).record()).behaviour;
+    let shared = |run: &mut Session| to_current(&open_link(&run.run().to_link()).run()).behaviour;
     assert_eq!(both(3, json!({}), shared), [1, 2]);
     assert_eq!(shared(&mut open(json!({"format": 1, "protocol": {"kraft": {}}}))), 4);
     assert_eq!([3, 4].map(|behaviour| shared(&mut kraft(behaviour, 3, json!({})))), [2, 4]);
@@ -57,11 +57,11 @@ fn a_prospective_returns_to_a_leader_that_its_log_does_not_list() {
     assert!(old.status(3).end_offset < old.status(4).end_offset);
 
     // The runs are equal up to the partition; the last command heals it.
-    let mut record = old.record().rewound();
-    record.commands.pop();
-    let ProtocolSettings::KRaft(settings) = &mut record.protocol else { panic!("a KRaft run") };
+    let mut run = old.run().rewound();
+    run.commands.pop();
+    let ProtocolSettings::KRaft(settings) = &mut run.protocol else { panic!("a KRaft run") };
     settings.behaviour = Behaviour::V2;
-    let mut new = Session::open(record).expect("it opens");
+    let mut new = Session::from_run(run).expect("it opens");
     new.seek(new.length());
     new.run_ms(6_000);
     new.apply(json!("heal"));
@@ -172,6 +172,6 @@ fn a_change_that_timed_out_is_reported_as_in_force() {
         TraceEventKind::Note(note) if json!(note) == json!({"change_refused": {"why": "timed_out"}}) => Some(note),
         _ => None,
     });
-    let text = say::language().note(id(2), &note.expect("the change times out")).plain(&[]);
+    let text = phrases(&run).note(id(2), &note.expect("the change times out")).plain(&[]);
     assert!(text.contains("in effect but not committed"), "{text}");
 }

@@ -2,27 +2,27 @@
 
 use crate::properties::script::open_link;
 use raftwerk::raft::Family;
-use raftwerk::scenario::{Record, from_json, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Difference::{Command, Moment};
 use raftwerk::session::{Opening, Session};
 use std::collections::BTreeMap;
 
 /// Opens a record in small pieces, as the page does, and checks that nothing is lost.
-fn migrate(name: &str, record: &Record) -> Session {
-    let mut opening = Opening::new(record.clone()).expect("a valid record");
+fn migrate(name: &str, run: &Run) -> Session {
+    let mut opening = Opening::of(run.clone()).expect("a valid run");
     while !opening.go_on(50).unwrap_or_else(|error| panic!("{name}: {error}")) {}
     let session = opening.finish().expect("it opens");
-    let migrated = session.record();
-    let times = |it: &Record| {
+    let migrated = session.run();
+    let times = |it: &Run| {
         let mut times: Vec<u64> =
             it.commands.iter().map(|it| it.at_us).chain(it.plans.iter().map(|it| it.at_us)).collect();
         times.sort_unstable();
         times
     };
-    assert_eq!(times(&migrated), times(record), "{name}");
-    assert_eq!(migrated.at_start(migrated.seed), record.at_start(record.seed), "{name}");
-    assert_eq!(migrated.chapters, record.chapters, "{name}");
-    let shared = open_link(&link::encode(&migrated));
+    assert_eq!(times(&migrated), times(run), "{name}");
+    assert_eq!(migrated.at_start(migrated.seed), run.at_start(run.seed), "{name}");
+    assert_eq!(migrated.chapters, run.chapters, "{name}");
+    let shared = open_link(&migrated.to_link());
     assert_eq!((shared.difference(), shared.digests()), (None, session.digests()), "{name}");
     session
 }
@@ -34,17 +34,17 @@ fn all_links_open_and_only_those_that_meet_a_corrected_rule_differ() {
     assert_eq!(lines.len(), 80);
     for line in lines {
         let [name, fragment, _, protocol, _] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("five columns") };
-        let record = link::decode(fragment).unwrap_or_else(|error| panic!("{name}: {error}")).expect("a record");
-        assert_eq!(record.chapters.is_empty(), name != "chapters");
-        let session = migrate(name, &record);
+        let run = Run::from_link(fragment).unwrap_or_else(|error| panic!("{name}: {error}")).expect("a run");
+        assert_eq!(run.chapters.is_empty(), name != "chapters");
+        let session = migrate(name, &run);
         if let Some(difference) = session.difference() {
             differing.push((name, difference));
             continue;
         }
-        assert_eq!((session.position(), session.playhead_us()), (record.position, record.playhead_us), "{name}");
+        assert_eq!((session.position(), session.playhead_us()), (run.position, run.playhead_us), "{name}");
         // KRaft's protocol digest has kept its layout, so it checks the verdict independently. In one run a response differs
         // after the last command without any effect on the state, which a link cannot detect.
-        if record.protocol.family() == Family::KRaft && name != "every-option-kraft" {
+        if run.protocol.family() == Family::KRaft && name != "every-option-kraft" {
             assert_eq!(format!("{:016x}", session.digests().protocol), protocol, "{name}");
         }
     }
@@ -72,8 +72,8 @@ fn all_files_open_as_the_same_runs() {
     let files: Vec<&str> = include_str!("../../golden/preview/files.jsonl").lines().collect();
     assert_eq!(files.len(), 14);
     for file in files {
-        let record = from_json(file).expect("a valid file");
-        assert_eq!(migrate(&record.title, &record).difference(), None, "{}", record.title);
+        let run = Run::from_json(file).expect("a valid file");
+        assert_eq!(migrate(&run.title, &run).difference(), None, "{}", run.title);
     }
 }
 
@@ -81,6 +81,6 @@ fn all_files_open_as_the_same_runs() {
 fn a_misspelt_field_of_a_preview_file_is_still_an_error() {
     let file = r#"{"format": 1, "protocol": {"kraft": {}}, "chapters": [{"position": "1", "text": "a", "panel": "logs"}],
         "view": {"selection": {"node": 1}, "tasks": 0}}"#;
-    assert_eq!(from_json(file).expect("a valid file").chapters[0].text, "a");
-    assert_eq!(from_json(&file.replace("tasks", "task")).expect_err("a typo").path, "view.task");
+    assert_eq!(Run::from_json(file).expect("a valid file").chapters[0].text, "a");
+    assert_eq!(Run::from_json(&file.replace("tasks", "task")).expect_err("a typo").path, "view.task");
 }

@@ -3,7 +3,7 @@
 use raftwerk::hunt::{random_command, random_record};
 use raftwerk::raft::kraft::Bootstrap;
 use raftwerk::raft::{ProtocolSettings, ReplicaId, ReplicaSet};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::sim::{Command, Placed, Sim, Stream, scale};
 
 pub struct Random(Stream);
@@ -30,12 +30,12 @@ impl Random {
     }
 
     /// The settings of a hunt, with those varied as well that a hunt leaves at their defaults. All safety rules are on.
-    pub fn record(&mut self, seed: u64) -> Record {
-        let mut record = random_record(seed);
-        let subsets = 1 << record.replicas;
+    pub fn cluster(&mut self, seed: u64) -> Run {
+        let mut run = random_record(seed);
+        let subsets = 1 << run.replicas;
         let non_voters = ReplicaSet(self.below(subsets) & self.below(subsets) & !1);
-        record.client.poll_state_max_age_ms = self.pick(&[0, 0, 10]);
-        match &mut record.protocol {
+        run.client.poll_state_max_age_ms = self.pick(&[0, 0, 10]);
+        match &mut run.protocol {
             ProtocolSettings::KRaft(kraft) => {
                 kraft.bootstrap = if self.below(8) == 0 { Bootstrap::Nobody } else { Bootstrap::Voters };
                 kraft.observers = non_voters;
@@ -57,7 +57,7 @@ impl Random {
                 raft.catch_up_rounds = self.pick(&[1, 10]);
             }
         }
-        record
+        run
     }
 }
 

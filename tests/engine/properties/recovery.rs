@@ -9,7 +9,6 @@ use raftwerk::explain::{QuestionAnswer, prospect};
 use raftwerk::hunt::RandomRun;
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings};
 use raftwerk::raft::{Fault, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind};
-use raftwerk::scenario::link;
 use raftwerk::sim::{Command, LinkConditions, PPM, Property, Sim};
 use std::collections::BTreeMap;
 
@@ -176,9 +175,9 @@ fn a_healed_cluster_elects_a_leader_and_every_member_catches_up() {
     let seeds = seeds(600);
     for seed in seeds.clone() {
         let mut random = Random::new(seed);
-        let mut run = RandomRun::new(random.record(seed));
+        let mut run = RandomRun::starting_from(random.cluster(seed));
         // A run alternates between 500 events with faults and 500 calm ones. Stop during its first or second faulty phase.
-        run.go((random.pick(&[0, 1_000]) + 100 + random.below(400)).into());
+        run.advance((random.pick(&[0, 1_000]) + 100 + random.below(400)).into());
         let mut sim = run.sim().clone();
         let outcome = recover(&mut sim);
         let protocol = &sim.settings().protocol;
@@ -187,7 +186,7 @@ fn a_healed_cluster_elects_a_leader_and_every_member_catches_up() {
         match outcome.filter(|_| sim.violations().iter().all(|it| is_excused(it.property))) {
             Some(outcome) => *outcomes.entry((format!("{:?}", protocol.family()), outcome)).or_insert(0_u64) += 1,
             None => {
-                println!("seed {seed} ends in\n{}\nbefore healing: #{}", describe(&sim), link::encode(&run.record()));
+                println!("seed {seed} ends in\n{}\nbefore healing: #{}", describe(&sim), run.run().to_link());
                 failed.push(seed);
             }
         }

@@ -1,7 +1,7 @@
 //! Drives a session with the JSON commands of scenario files. Nodes count from 1.
 
 use raftwerk::raft::{ReplicaId, Status};
-use raftwerk::scenario::{command_from_json, from_json, link};
+use raftwerk::scenario::{Run, action_from_wire, read_json};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEvent};
 use serde_json::{Value, json};
@@ -11,11 +11,11 @@ pub const fn id(node: u8) -> ReplicaId {
 }
 
 pub fn open(scenario: Value) -> Session {
-    Session::open(from_json(&scenario.to_string()).expect("a valid scenario")).expect("it opens")
+    Session::from_run(Run::from_json(&scenario.to_string()).expect("a valid scenario")).expect("it opens")
 }
 
 pub fn open_link(fragment: &str) -> Session {
-    Session::open(link::decode(fragment).expect("a valid link").expect("a record")).expect("it opens")
+    Session::from_run(Run::from_link(fragment).expect("a valid link").expect("a run")).expect("it opens")
 }
 
 pub fn raft(replicas: u8, settings: Value) -> Session {
@@ -32,7 +32,8 @@ pub fn kraft(behaviour: u16, replicas: u8, mut settings: Value) -> Session {
 }
 
 pub fn command(command: Value) -> Command {
-    command_from_json(&command.to_string()).expect("a valid command")
+    let wire = read_json("command", &command.to_string()).expect("the JSON of a command");
+    action_from_wire(&wire).expect("a valid command").as_command().expect("a basic command")
 }
 
 pub trait Script {

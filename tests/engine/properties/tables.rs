@@ -3,7 +3,7 @@
 use crate::properties::random::Random;
 use crate::seeds::seeds;
 use raftwerk::raft::{Family, ProtocolSettings, Replica, ReplicaId, Verdict};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::setup::paste::{self, Answer, Meaning, Scope};
 use raftwerk::setup::{Cell, Column, Role, Table, evaluate};
@@ -12,7 +12,7 @@ use raftwerk::view::findings::finding;
 use raftwerk::view::narration::narration;
 
 pub fn table(logs: &str) -> Table {
-    let mut table = Table::empty(&Record::newcomer().into());
+    let mut table = Table::empty(&Run::newcomer());
     table.paste(logs).unwrap();
     table
 }
@@ -52,11 +52,12 @@ pub fn disturb(session: &mut Session, random: &mut Random) {
 }
 
 pub fn cluster(family: Family, seed: u64, random: &mut Random) -> Session {
-    let mut record = Record { seed, replicas: random.pick(&[3, 4, 5, 5]), ..Record::of(family) };
-    if let ProtocolSettings::Classic(raft) = &mut record.protocol {
+    let mut run = Run::of(family).at_start(seed);
+    run.replicas = random.pick(&[3, 4, 5, 5]);
+    if let ProtocolSettings::Classic(raft) = &mut run.protocol {
         raft.batch = random.pick(&[1, 16]);
     }
-    Session::open(record).unwrap()
+    Session::from_run(run).unwrap()
 }
 
 #[test]
@@ -136,7 +137,7 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
             // A single "12" may have lost a space.
             let answers: Vec<_> =
                 (1..=logs.len()).map(|line| Answer::Mark((line, 1), Scope::Single, Meaning::Entry)).collect();
-            let mut pasted = Table::empty(&Record::newcomer().into());
+            let mut pasted = Table::empty(&Run::newcomer());
             pasted.use_rows(paste::read(&text, &answers).rows.unwrap());
             assert_eq!(column(&pasted, Column::Log), logs, "seed {seed}");
             start(&pasted);
@@ -148,9 +149,8 @@ fn states_of_real_runs_are_accepted_and_rebuilt() {
 fn arbitrary_tables_give_a_finding_or_a_run() {
     for seed in seeds(3_000) {
         let mut random = Random::new(seed);
-        let mut table = Table::empty(
-            &Record { replicas: random.pick(&[1, 2, 3, 3]), ..Record::of(random.pick(&Family::ALL)) }.into(),
-        );
+        let (replicas, family) = (random.pick(&[1, 2, 3, 3]), random.pick(&Family::ALL));
+        let mut table = Table::empty(&Run::of(family).resized(replicas));
         for row in &mut table.rows {
             row.role = random.pick(&[
                 Role::Follower,
@@ -207,7 +207,7 @@ fn a_wrong_next_index_is_corrected() {
 #[test]
 fn timeouts_and_link_delays_decide_an_election() {
     for (timeout, winner) in [("150", None), ("170", None), ("180", Some((ReplicaId(1), 1)))] {
-        let mut table = Table::empty(&Record::newcomer().into());
+        let mut table = Table::empty(&Run::newcomer());
         table.rows[0].role = Role::Crashed;
         table.rows[1].set(Column::Timeout, "150");
         table.rows[2].set(Column::Timeout, timeout);

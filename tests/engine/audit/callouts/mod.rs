@@ -153,7 +153,7 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
     let mut report = Report::default();
     let random =
         seeds(300).map(runs::random).chain(seeds(156).map(runs::changed)).chain(seeds(1).flat_map(runs::each_change));
-    let all = random.chain(runs::demonstrations()).chain(cases::records()).map(Run::from);
+    let all = random.chain(runs::demonstrations()).chain(cases::runs());
     for run in sample(all.chain(seeds(80).map(|seed| disks::random(seed, false)))) {
         audit_run(run, &mut report);
     }

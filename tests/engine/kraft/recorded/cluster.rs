@@ -5,7 +5,9 @@ use super::recording::{Action, NodeState, Recording};
 use raftwerk::executor::MICROS_PER_MILLI;
 use raftwerk::raft::kraft::{Behaviour, KRaftSettings, VoterSource};
 use raftwerk::raft::{ClientSettings, Either, ExecutorMode, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet};
-use raftwerk::sim::{Command, FlightName, LinkConditions, NetworkMessage, Placed, Sim, SimSettings, TraceEventKind};
+use raftwerk::sim::{
+    Command, Extensions, FlightName, LinkConditions, NetworkMessage, Placed, Sim, SimSettings, TraceEventKind,
+};
 use std::collections::BTreeMap;
 
 /// Longer than any recording.
@@ -58,14 +60,17 @@ impl Cluster {
             behaviour,
             ..KRaftSettings::default()
         };
-        let sim = Sim::new(SimSettings {
-            replicas: recording.nodes,
-            seed: recording.seed,
-            links: LinkConditions { latency_min_us: LATENCY_US, latency_max_us: LATENCY_US, ..Default::default() },
-            client: ClientSettings { form, ..ClientSettings::default() },
-            protocol: ProtocolSettings::KRaft(settings),
-            disks: Vec::new(),
-        });
+        let sim = Sim::with_extensions(
+            SimSettings {
+                replicas: recording.nodes,
+                seed: recording.seed,
+                links: LinkConditions { latency_min_us: LATENCY_US, latency_max_us: LATENCY_US, ..Default::default() },
+                client: ClientSettings { form, ..ClientSettings::default() },
+                protocol: ProtocolSettings::KRaft(settings),
+                disks: Vec::new(),
+            },
+            Extensions::default(),
+        );
         Self {
             sim,
             has_voter_set: voters_from != VoterSource::Configured,

@@ -1,12 +1,5 @@
 //! Checked events a second, natively: deliveries, timers and commands, with all invariants on.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
-
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]
     native::main();
@@ -16,7 +9,7 @@ fn main() {
 mod native {
     use criterion::{BatchSize, Criterion, Throughput};
     use raftwerk::raft::{Family, ReplicaId};
-    use raftwerk::scenario::Record;
+    use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::{Command, Placed, Sim};
 
@@ -31,7 +24,7 @@ mod native {
 
     /// A cluster that has had a leader for a while, and the leader.
     fn warm(family: Family, replicas: u8) -> (Sim, ReplicaId) {
-        let mut session = Session::open(Record { replicas, ..Record::of(family) }).expect("a good record");
+        let mut session = Session::from_run(Run::of(family).resized(replicas)).expect("a good record");
         while session.sim().steps() < 20_000 {
             session.step();
         }

@@ -1,12 +1,5 @@
 //! A run of a million events, natively: how long it takes to go anywhere in it, and how much memory it needs.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
-
 fn main() {
     #[cfg(not(target_arch = "wasm32"))]
     native::main();
@@ -15,7 +8,7 @@ fn main() {
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use raftwerk::raft::ReplicaId;
-    use raftwerk::scenario::Record;
+    use raftwerk::scenario::Run;
     use raftwerk::session::Session;
     use raftwerk::sim::{ClientOptions, Command, LinkConditions, Stream, scale};
 
@@ -38,7 +31,7 @@ mod native {
 
     fn measure(name: &str, every_us: u32) {
         let before = resident();
-        let mut session = Session::open(Record::default()).expect("a good record");
+        let mut session = Session::from_run(Run::default()).expect("a good record");
         if every_us > 0 {
             session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
             session.act(Command::SetRate { client: 0, every_us }).expect("it is there");
@@ -70,7 +63,9 @@ mod native {
     fn measure_long() {
         let before = resident();
         let links = LinkConditions { latency_min_us: 500, latency_max_us: 1_500, ..LinkConditions::default() };
-        let mut session = Session::open(Record { links, ..Record::default() }).expect("a good record");
+        let mut run = Run::default();
+        run.links = links;
+        let mut session = Session::from_run(run).expect("a good record");
         session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
         session.act(Command::SetRate { client: 0, every_us: 10_000 }).expect("it is there");
         session.seek(10 * EVENTS);

@@ -1,8 +1,4 @@
 #![doc = include_str!("crate.md")]
-#![cfg_attr(
-    test,
-    allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "tests cover the released calls")
-)]
 
 pub use compat::paths::{page, view};
 #[doc(hidden)]
@@ -19,7 +15,6 @@ struct ExecutorManual;
 pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]
 mod app;
-#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the product no longer uses it")]
 mod compat;
 #[cfg(test)]
 #[path = "../tests/common/seeds.rs"]

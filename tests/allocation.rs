@@ -1,14 +1,7 @@
 //! Once warm, an event allocates nothing.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
-
 use raftwerk::raft::{ClientSettings, ExecutorMode, Family, ProtocolSettings};
-use raftwerk::sim::{LinkConditions, Sim, SimSettings};
+use raftwerk::sim::{Extensions, LinkConditions, Sim, SimSettings};
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 use std::alloc::System;
 
@@ -27,7 +20,7 @@ fn a_warm_idle_cluster_allocates_nothing() {
 fn allocates_nothing(protocol: ProtocolSettings, client: ClientSettings) {
     let settings =
         SimSettings { replicas: 5, seed: 1, links: LinkConditions::default(), client, protocol, disks: Vec::new() };
-    let mut sim = Sim::new(settings);
+    let mut sim = Sim::with_extensions(settings, Extensions::default());
     for _ in 0..20_000 {
         sim.step();
     }

@@ -323,7 +323,7 @@ fn faults(module: &str, here: &[&str], source: &str) -> Vec<String> {
         if is_module && name != module && !allowed.contains(&name.as_str()) {
             faults.push(format!("{module} may not import {name}"));
         }
-        if is_module && name != module && is_public && place != ["compat", "paths"] {
+        if is_module && name != module && is_public && !matches!(place, ["compat", "paths" | "text"]) {
             faults.push(format!("{module} re-exports {name}"));
         }
         if WEB.contains(&name.as_str()) && !is_web && !is_real_time {
@@ -437,7 +437,7 @@ fn every_module_imports_only_the_modules_that_it_is_allowed_to() {
     let wrong = files().into_iter().flat_map(|(here, source)| {
         let parts: Vec<&str> = here.iter().map(String::as_str).collect();
         let name = here.join("/");
-        // A module of the engine re-exports its own released names.
+        // A module may re-export the former names of its own items.
         let source = source.replace(&format!("pub use crate::compat::{}::*;", parts[parts.len() - 1]), "");
         faults(parts[0], &parts, &source).into_iter().map(move |fault| format!("{name}: {fault}"))
     });

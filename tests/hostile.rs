@@ -2,12 +2,6 @@
 //! use more than 64 MB or a second of CPU time. At least one in ten must reach the validator, and one in a hundred a
 //! replay.
 #![cfg(not(target_arch = "wasm32"))]
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
 
 #[path = "../fuzz/once.rs"]
 mod once;
@@ -19,8 +13,8 @@ use miniz_oxide::deflate::compress_to_vec;
 use once::plain::{seal, unpacked};
 use peak_alloc::PeakAlloc;
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::link::{self, LinkError};
-use raftwerk::scenario::{Code, Record, from_json};
+use raftwerk::scenario::link::LinkError;
+use raftwerk::scenario::{Code, Run};
 use raftwerk::session::Opening;
 use raftwerk::sim::{Command, Plan, Stream, scale};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -147,16 +141,16 @@ fn any_decoded_payload_survives_a_round_trip() {
 fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() {
     let _alone = alone();
     // Plans that all come due at once, and cannot be carried out.
-    let mut record = Record::default();
+    let mut record = Run::default();
     let command = Command::Resume { replica: ReplicaId(0) };
-    record.plans = vec![Plan { at_us: 0, command }; 100_000];
-    let link = link::encode(&record);
+    record.plans = vec![Plan { at_us: 0, command: command.into() }; 100_000];
+    let link = record.to_link();
     assert!(link.len() < 1_000, "{} characters", link.len());
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
     let start = ThreadTime::now();
-    let record = link::decode(&link).expect("it is good").expect("it is a link");
-    let mut opening = Opening::new(record).expect("it opens");
+    let record = Run::from_link(&link).expect("it is good").expect("it is a link");
+    let mut opening = Opening::of(record).expect("it opens");
     assert!(opening.go_on(1).is_ok());
     assert!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
@@ -173,7 +167,7 @@ fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() 
     packed.insert(0, 1);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
-    assert!(link::decode(&seal(&packed)).is_err());
+    assert!(Run::from_link(&seal(&packed)).is_err());
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
 }
 
@@ -192,12 +186,12 @@ fn open_payloads(mut lot: Lot, count: u64) -> Reached {
     for turn in 0..count {
         let payload = lot.payload(turn);
         let start = ThreadTime::now();
-        match link::decode(&payload) {
+        match Run::from_link(&payload) {
             Ok(None) => assert!(payload.trim_start_matches('#').is_empty(), "{payload}"),
             Ok(Some(record)) => {
                 reached.validated += 1;
                 let steps = if turn % 32 == 0 { STEPS_OF_SOME } else { STEPS };
-                if let Ok(mut opening) = Opening::new(record) {
+                if let Ok(mut opening) = Opening::of(record) {
                     let is_done = opening.go_on(steps);
                     // Some end before their first step.
                     reached.replayed += u64::from(opening.progress().0 > 0 || is_done == Ok(true));
@@ -248,7 +242,7 @@ fn a_payload_that_decompresses_beyond_the_size_limit_is_rejected() {
     packed.insert(0, 1);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
-    let error = link::decode(&seal(&packed)).expect_err("it is too much");
+    let error = Run::from_link(&seal(&packed)).expect_err("it is too much");
     assert!(matches!(error, LinkError::Invalid(error) if error.code == Code::TooMuch));
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
 }
@@ -261,7 +255,7 @@ fn mutated_or_deeply_nested_json_causes_no_panic() {
     for _ in 0..20_000 {
         let mut bytes = good.as_bytes().to_vec();
         lot.mutate(&mut bytes);
-        let _ = from_json(&String::from_utf8_lossy(&bytes));
+        let _ = Run::from_json(&String::from_utf8_lossy(&bytes));
     }
-    assert_eq!(from_json(&"[".repeat(100_000)).expect_err("it is deep").code, Code::Shape);
+    assert_eq!(Run::from_json(&"[".repeat(100_000)).expect_err("it is deep").code, Code::Shape);
 }

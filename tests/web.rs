@@ -3,13 +3,6 @@
 //!
 //! `cargo xtask fix` writes the expected digests natively, so both targets are compared with the same file.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
-
 #[cfg(target_arch = "wasm32")]
 #[path = "common/contract.rs"]
 mod contract;
@@ -37,8 +30,8 @@ fn check_all() -> usize {
 }
 
 fn digests(fragment: &str) -> String {
-    let record = raftwerk::scenario::link::decode(fragment).expect("a good link").expect("a link");
-    let session = raftwerk::session::Session::open(record).expect("it opens");
+    let record = raftwerk::scenario::Run::from_link(fragment).expect("a good link").expect("a link");
+    let session = raftwerk::session::Session::from_run(record).expect("it opens");
     let digests = session.digests();
     format!("{:016x} {:016x} {:016x}", digests.state, digests.protocol, digests.run)
 }

@@ -150,7 +150,7 @@ fn random(args: &Args, cluster: Option<&Run>) -> Report {
 /// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
 fn exhaustive(args: &Args, family: Family) -> Option<Report> {
     let mut all = ExhaustiveSearch::of(
-        minimal_cluster(family, args.off.as_deref())?.into(),
+        minimal_cluster(family, args.off.as_deref())?,
         Bounds { epochs: 2, writes: 1, restarts: 1 },
     );
     let (start, bar) = (Instant::now(), progress(args.seconds));

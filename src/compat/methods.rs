@@ -16,6 +16,7 @@ impl ViolationSearch {
 impl Runs {
     /// The earlier runs with their indexes, newest first. The current run is not included.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `saved`")]
     pub fn earlier(&self, outside: &dyn PageEnvironment) -> Vec<(usize, Record)> {
         self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
     }

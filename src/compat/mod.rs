@@ -1,6 +1,6 @@
 //! Released API that the product no longer uses under these names. See `docs/reference/promises.md`.
 
-#![allow(clippy::disallowed_fields, reason = "the released calls read the released fields")]
+#![expect(deprecated, clippy::disallowed_types, clippy::disallowed_fields, reason = "these are the released calls")]
 
 mod floor;
 mod islands;

@@ -112,8 +112,8 @@ pub trait Labels {
     /// The short name of a node or a client: `3`, `c1`.
     fn mark(&self, id: ReplicaId) -> Sentence;
 
-    /// The kinds of events by which the event list can be filtered. `view::Sieve` identifies a kind by its index in
-    /// this list.
+    /// The kinds of events by which the event list can be filtered. `view::EventFilter` identifies a kind by its index
+    /// in this list.
     fn event_kinds(&self) -> [&'static str; 8];
 
     /// Describes an executor's task in a few words.

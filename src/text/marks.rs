@@ -45,7 +45,7 @@ pub trait Marks {
     /// A heading, and each keyboard shortcut with its effect.
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]);
 
-    /// The glossary terms that have no [`Art`](crate::text::Art), each with its definition.
+    /// The glossary terms that have no [`GlossaryTerm`](crate::text::GlossaryTerm), each with its definition.
     fn further_terms(&self) -> Vec<(&'static str, &'static str)> {
         Vec::new()
     }

@@ -153,7 +153,7 @@ pub trait PageTexts {
     fn future_left(&self, from: &str, fork: &Fork, length: u64) -> Sentence;
 
     /// One line about a run: its protocol, its position, and how many commands it has.
-    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    #[expect(deprecated, reason = "a released signature")]
     fn run(&self, record: &crate::scenario::Record) -> String;
 
     /// Describes a learner's answer or action in a lesson. `choices` are the texts of the options.

@@ -157,7 +157,7 @@ label_tables! {
         pub heading: &'static str = label("search-find-a-violation"),
         /// Says what the panel does.
         pub note: &'static str = label("search-help"),
-        /// The label of the search goal, and its options in the order of `page::hunting::AIMS`.
+        /// The label of the search goal, and its options in the order of `page::hunting::SEARCH_CONDITIONS`.
         pub aim: (&'static str, [&'static str; 5]) = (
             label("search-until"),
             [

@@ -1,10 +1,10 @@
 //! The page without a browser, its text and its lessons.
 #![cfg(not(target_arch = "wasm32"))]
-#![allow(
+#![expect(
     clippy::disallowed_types,
     clippy::disallowed_methods,
     clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
+    reason = "the successors of the banned items are private"
 )]
 
 #[path = "../common/seeds.rs"]
@@ -21,6 +21,7 @@ mod outside;
 mod page;
 mod practice;
 mod protocol_view;
+mod released;
 mod stage_sources;
 mod storage;
 mod text;

@@ -1,18 +1,19 @@
 //! The page without a browser: the open run, the state that persists between visits, and the effects of actions.
 
 use crate::outside::Storage;
+use crate::storage::tab::begin_run;
 use raftwerk::lesson::{self, Lesson, LessonStart, LessonWording, Stage, StudentResponse};
 use raftwerk::page::acts::{ClusterAction, Selected, menu};
 use raftwerk::page::hunting::{HuntMsg, SearchOptions, Task, work};
 use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::page::outside::{PageEnvironment, Slot};
-use raftwerk::page::runs::{Run, RunsMsg};
+use raftwerk::page::runs::{self, RunsMsg};
 use raftwerk::page::school::LessonMsg;
 use raftwerk::page::time::{Pace, TimeMsg};
 use raftwerk::page::traced::TraceMsg;
 use raftwerk::page::{BranchMsg, Msg, Page, Redraw};
 use raftwerk::raft::{ReplicaId, ReplicaSet};
-use raftwerk::scenario::{Chapter, Record, link};
+use raftwerk::scenario::{Chapter, Run, link};
 use raftwerk::session::Session;
 use raftwerk::sim::{Property, client_id};
 use raftwerk::text::Notice;
@@ -42,7 +43,7 @@ fn elected(outside: &mut Storage) -> Page {
 }
 
 fn moment(page: &Page) -> String {
-    link::encode(&page.session().expect("a run").record())
+    page.session().expect("a run").run().to_link()
 }
 
 #[test]
@@ -67,13 +68,13 @@ fn a_storage_failure_is_reported_once() {
 #[test]
 fn opening_another_link_resets_playback_the_notice_and_the_panel() {
     let mut outside = Storage::default();
-    let other = link::encode(&Record { seed: 9, ..Record::newcomer() });
+    let other = Run::newcomer().at_start(9).to_link();
     let mut page = Page::new(&other, &mut outside);
     page.update(Msg::Time(TimeMsg::Pace(Pace::Fast)), 0, &mut outside);
     page.update(Msg::Time(TimeMsg::PlayPause), 0, &mut outside);
     page.update(Msg::Tell(Notice::NothingLeft), 0, &mut outside);
     page.update(Msg::Look(ViewMsg::Show(Panel::Safety)), 0, &mut outside);
-    page.update(Msg::Runs(RunsMsg::Address(link::encode(&Record::newcomer()))), 0, &mut outside);
+    page.update(Msg::Runs(RunsMsg::Address(Run::newcomer().to_link())), 0, &mut outside);
     assert_eq!((page.time.pace(), page.time.is_going()), (Pace::Flowing, false));
     assert_eq!((page.notice.clone(), page.look.panel), (None, Panel::Narration));
 }
@@ -82,15 +83,15 @@ fn opening_another_link_resets_playback_the_notice_and_the_panel() {
 fn a_linked_run_is_saved_only_after_an_action_and_the_users_own_run_is_kept() {
     let mut outside = Storage::default();
     let own = moment(&elected(&mut outside));
-    let guest = link::encode(&Record { seed: 9, replicas: 3, ..Record::newcomer() });
+    let guest = Run::newcomer().at_start(9).resized(3).to_link();
     let mut page = Page::new(&guest, &mut outside);
     assert!(page.runs.is_guest());
     page.update(Msg::Leave, 0, &mut outside);
     assert_eq!(outside.read(Slot::Run), Some(own.clone()), "looking keeps nothing");
     page.update(Msg::Act(ClusterAction::Crash(ReplicaId(1))), 0, &mut outside);
     assert!(!page.runs.is_guest());
-    let earlier = page.runs.earlier(&outside);
-    assert!(earlier.iter().any(|(_, record)| link::encode(record) == own), "one's own is among the earlier runs");
+    let mut saved = page.runs.saved(&outside).into_iter().filter_map(|run| run.record);
+    assert!(saved.any(|run| Run::from(run).to_link() == own), "the user's own run is among the saved runs");
 }
 
 #[test]
@@ -102,7 +103,7 @@ fn an_invalid_link_shows_only_its_error_and_an_invalid_file_changes_nothing() {
     assert!(matches!(page.notice, Some(Notice::CannotOpen(_))));
     assert_eq!(moment(&page), own);
     page.update(Msg::Runs(RunsMsg::Address("1.AAAA".into())), 0, &mut outside);
-    assert!(matches!(page.runs.run(), Run::Bad(_)) && page.session().is_none());
+    assert!(matches!(page.runs.run(), runs::Run::Bad(_)) && page.session().is_none());
     page.update(Msg::Runs(RunsMsg::Back), 0, &mut outside);
     assert_eq!(moment(&page), own);
 }
@@ -166,12 +167,13 @@ fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
     };
     let chapter =
         |_| Chapter { position: 0, text: (0..1_200).map(|_| letter()).collect(), choices: Vec::new(), right: None };
-    let record = Record { chapters: (0..1_000).map(chapter).collect(), ..Record::newcomer() };
-    assert!(link::encode(&record).len() > link::FRAGMENT_MAX);
+    let mut record = Run::newcomer();
+    record.chapters = (0..1_000).map(chapter).collect();
+    assert!(record.to_link().len() > link::FRAGMENT_MAX);
     let mut page = Page::new("", &mut outside);
-    page.update(Msg::Runs(RunsMsg::Begin(Box::new(record))), 0, &mut outside);
+    page.update(begin_run(record), 0, &mut outside);
     page.update(Msg::Leave, 0, &mut outside);
-    assert_eq!(page.session().expect("it is shown").settings().chapters.len(), 1_000);
+    assert_eq!(page.session().expect("it is shown").base().chapters.len(), 1_000);
     let next = Page::new("", &mut outside);
     assert_eq!((moment(&next), &next.notice), (before, &None), "the next visit finds the run before it");
 }
@@ -367,7 +369,7 @@ fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
     page.update(begin("two-leaders"), 0, &mut outside);
     page.update(Msg::School(LessonMsg::Leave), 0, &mut outside);
     assert!(page.school.latest().is_some(), "its run is still there");
-    page.update(Msg::Runs(RunsMsg::Begin(Box::new(Record::newcomer()))), 0, &mut outside);
+    page.update(begin_run(Run::newcomer()), 0, &mut outside);
     assert!(page.school.latest().is_none() && page.school.has_left());
     page.update(Msg::School(LessonMsg::Resume), 0, &mut outside);
     assert!(page.school.latest().is_some());
@@ -378,9 +380,9 @@ fn a_new_cluster_does_not_offer_the_previous_lesson_for_sharing() {
 fn a_nodes_hint_states_its_election_timeout_and_its_side_of_a_partition() {
     let mut outside = Storage::default();
     let mut page = Page::new("", &mut outside);
-    let names = ["Ada", "Bo", "Cy"].map(str::to_owned).into();
-    let record = Record { replicas: 3, names, ..Record::newcomer() };
-    page.update(Msg::Runs(RunsMsg::Begin(Box::new(record))), 0, &mut outside);
+    let mut record = Run::newcomer().resized(3);
+    record.names = ["Ada", "Bo", "Cy"].map(str::to_owned).into();
+    page.update(begin_run(record), 0, &mut outside);
     let hint = |page: &Page, place: usize| page.scene.as_ref().expect("a stage").nodes[place].hint.clone();
     let patience = hint(&page, 0);
     assert!(patience.starts_with("times out at ") && patience.ends_with(" s"), "{patience}");

@@ -1,7 +1,7 @@
 //! The plain data that the page draws.
 
 use raftwerk::raft::{ReplicaId, Verdict};
-use raftwerk::scenario::{Record, Start, link};
+use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Groups, TraceEventKind};
 use raftwerk::view::costs::{Costs, costs};
@@ -18,7 +18,9 @@ fn a_log_that_differs_from_the_leaders_is_marked() {
     // Node 1 is about to win with the longer history; node 3 holds records that it does not have.
     let start = |log: &[u32], voted| Start { log: log.to_vec(), epoch: 4, voted, ..Start::default() };
     let starts = vec![start(&[1, 1, 3], Some(ReplicaId(0))), start(&[1, 1, 3], None), start(&[1, 1, 2, 2], None)];
-    let mut session = Session::open(Record { replicas: 3, starts, ..Record::default() }).expect("it opens");
+    let mut run = Run::default().resized(3);
+    run.starts = starts;
+    let mut session = Session::from_run(run).expect("it opens");
     while session.leader().is_none() {
         assert!(session.step());
     }
@@ -36,7 +38,7 @@ fn a_log_that_differs_from_the_leaders_is_marked() {
 }
 
 fn session(replicas: u8, seed: u64) -> Session {
-    Session::open(Record { replicas, seed, ..Record::default() }).expect("it opens")
+    Session::from_run(Run::default().resized(replicas).at_start(seed)).expect("it opens")
 }
 
 #[test]
@@ -202,8 +204,8 @@ fn the_narration_explains_a_vote_under_a_disabled_rule_and_the_resulting_violati
         for (rule, says) in
             [("one_vote", "although it already voted for"), ("compare_logs", "is less up-to-date than the voter’s")]
         {
-            let record = link::decode(&runs[rule]).expect("a good link").expect("a link");
-            let mut session = Session::open(record).expect("it opens");
+            let record = Run::from_link(&runs[rule]).expect("a good link").expect("a link");
+            let mut session = Session::from_run(record).expect("it opens");
             while session.sim().violations().is_empty() && session.step() {}
             let lines = lines(&session, 1, session.position());
             assert!(lines.iter().any(|line| line.text.contains(says)), "{rule}");

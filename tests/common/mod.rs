@@ -21,7 +21,7 @@ pub fn run_with_tasks(seed: u64, steps: u64) -> Session {
 }
 
 fn run(seed: u64, steps: u64, with_tasks: bool) -> Session {
-    let mut session = Session::open(record(seed)).expect("a good record");
+    let mut session = Session::from_run(record(seed)).expect("a good record");
     let mut random = Stream::of_link(seed ^ 0x5a5a, ReplicaId(22), ReplicaId(23));
     while session.position() < steps {
         for _ in 0..if with_tasks { scale(random.draw(), 4) } else { 0 } {

@@ -93,7 +93,7 @@ impl Faults {
 
     /// Even seeds run KRaft.
     pub fn cluster(&mut self, seed: u64) -> Run {
-        let mut run = Run::from(random_record(seed).with_latest_behaviour());
+        let mut run = random_record(seed).with_latest_behaviour();
         if let ProtocolSettings::Classic(raft) = &mut run.protocol {
             raft.off.set_pipelining(self.below(2) == 0);
         }

@@ -1,5 +1,6 @@
 //! The generated files are up to date. `cargo xtask fix` regenerates them.
 
+use raftwerk::scenario::Run;
 use raftwerk_course::files::check;
 use std::path::Path;
 
@@ -8,24 +9,23 @@ fn the_stored_links_encode_their_scenarios() {
     for name in ["newcomer", "kraft", "figure-7", "figure-8d"] {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scenarios/{name}.json"));
         let text = std::fs::read_to_string(path).expect("the file is there");
-        let record = raftwerk::scenario::from_json(&text).expect("a good scenario");
-        check(format!("scenarios/{name}.link"), &raftwerk::scenario::link::encode(&record));
-        assert!(name != "newcomer" || record == raftwerk::scenario::Record::newcomer(), "the page's own newcomer");
+        let record = Run::from_json(&text).expect("a good scenario");
+        check(format!("scenarios/{name}.link"), &record.to_link());
+        assert!(name != "newcomer" || record == Run::newcomer(), "the page's own newcomer");
     }
 }
 
 /// Bundled scenarios and links replay with matching digests.
 #[test]
 fn every_stored_scenario_and_link_opens_without_a_warning() {
-    use raftwerk::scenario::{from_json, link};
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &Path| std::fs::read_to_string(path).expect("the file is there");
     let mut all = Vec::new();
     for entry in std::fs::read_dir(root.join("scenarios")).expect("a folder") {
         let path = entry.expect("an entry").path();
         let record = match path.extension().and_then(|ending| ending.to_str()) {
-            Some("json") => from_json(&read(&path)).expect("a good scenario"),
-            Some("link") => link::decode(&read(&path)).expect("a good link").expect("a link"),
+            Some("json") => Run::from_json(&read(&path)).expect("a good scenario"),
+            Some("link") => Run::from_link(&read(&path)).expect("a good link").expect("a link"),
             _ => continue,
         };
         all.push((path.display().to_string(), record));
@@ -33,11 +33,11 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
     for line in read(&root.join("tests/golden/links.txt")).lines().filter(|line| !line.starts_with('#')) {
         let mut words = line.split(' ');
         let (name, fragment) = (words.next().expect("a name"), words.next().expect("a link"));
-        all.push((name.to_owned(), link::decode(fragment).expect("a good link").expect("a link")));
+        all.push((name.to_owned(), Run::from_link(fragment).expect("a good link").expect("a link")));
     }
     assert!(all.len() > 80, "{}", all.len());
     for (name, record) in all {
-        let session = raftwerk::session::Session::open(record).expect("it opens");
+        let session = raftwerk::session::Session::from_run(record).expect("it opens");
         assert_eq!(session.difference(), None, "{name}");
     }
 }
@@ -45,11 +45,11 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
 /// A cluster of 25 with a leader, and a client that appends twenty records a second for half a minute.
 #[test]
 fn the_benchmark_link_is_up_to_date() {
-    use raftwerk::scenario::Record;
     use raftwerk::session::Session;
     use raftwerk::sim::Command;
-    let record = Record { replicas: 25, title: "Twenty records a second".into(), ..Record::default() };
-    let mut session = Session::open(record).expect("a good record");
+    let mut record = Run::default().resized(25);
+    record.title = "Twenty records a second".into();
+    let mut session = Session::from_run(record).expect("a good record");
     while session.sim().now_us() < 5_000_000 {
         assert!(session.step());
     }
@@ -63,6 +63,7 @@ fn the_benchmark_link_is_up_to_date() {
         session.set_playhead(at_us);
         session.act(Command::Append { replica: leader, key: 1, value, count: 1 }).expect("it leads");
     }
-    let record = Record { position: begins, playhead_us: 0, ..session.record() };
-    check("tests/e2e/busy.link", &raftwerk::scenario::link::encode(&record));
+    let mut record = session.run();
+    (record.position, record.playhead_us) = (begins, 0);
+    check("tests/e2e/busy.link", &record.to_link());
 }

@@ -1,11 +1,5 @@
 //! Links, scenario files, generated schemas, imported logs and pasted logs.
 #![cfg(not(target_arch = "wasm32"))]
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,7 +1,7 @@
 //! Every file in `scenarios/` is valid, has the formatting of `to_json`, and runs.
 
 use raftwerk::raft::RoleKind;
-use raftwerk::scenario::{from_json, to_json};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use std::fs;
 use std::path::Path;
@@ -17,9 +17,9 @@ fn every_scenario_opens_runs_and_elects_a_leader_without_a_violation() {
         }
         count += 1;
         let text = fs::read_to_string(&path).expect("a file");
-        let record = from_json(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        raftwerk_course::files::check(&path, &(to_json(&record) + "\n"));
-        let mut session = Session::open(record).expect("it opens");
+        let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        raftwerk_course::files::check(&path, &(record.to_json() + "\n"));
+        let mut session = Session::from_run(record).expect("it opens");
         let mut led = false;
         for _ in 0..2_000 {
             if !session.step() {
@@ -38,11 +38,11 @@ fn every_scenario_opens_runs_and_elects_a_leader_without_a_violation() {
 
 #[test]
 fn bad_input_names_its_field() {
-    let good = to_json(&raftwerk::scenario::Record::default());
+    let good = Run::default().to_json();
     let bad = |from: &str, to: &str| {
         let text = good.replacen(from, to, 1);
         assert_ne!(text, good, "{from} is there");
-        from_json(&text).expect_err("it is bad")
+        Run::from_json(&text).expect_err("it is bad")
     };
     assert_eq!(bad("\"replicas\": 5", "\"replicas\": 26").path, "replicas");
     assert_eq!(bad("\"latency_min_us\": 60000", "\"latency_min_us\": 120001").path, "links.latency_min_us");
@@ -62,10 +62,10 @@ fn inconsistent_initial_states_name_their_field() {
     use raftwerk::raft::ProtocolSettings;
     use raftwerk::raft::ReplicaId;
     use raftwerk::raft::kraft::KRaftSettings;
-    use raftwerk::scenario::{Record, Start, validate};
-    let good = || Record {
-        replicas: 3,
-        starts: vec![
+    use raftwerk::scenario::Start;
+    let good = || {
+        let mut run = Run::default().resized(3);
+        run.starts = vec![
             Start {
                 log: vec![1, 1, 2],
                 epoch: 3,
@@ -75,19 +75,19 @@ fn inconsistent_initial_states_name_their_field() {
             },
             Start { log: vec![1, 1, 2], epoch: 3, leader: Some(ReplicaId(1)), ..Start::default() },
             Start { log: vec![1, 1], epoch: 2, voted: Some(ReplicaId(2)), high_watermark: Some(2), ..Start::default() },
-        ],
-        ..Record::default()
+        ];
+        run
     };
-    let session = Session::open(good()).expect("it opens");
+    let session = Session::from_run(good()).expect("it opens");
     let ends = |id| session.sim().status(ReplicaId(id)).map(|status| status.end_offset);
     assert_eq!([ends(0), ends(1), ends(2)], [Some(3), Some(3), Some(2)]);
-    let again = raftwerk::scenario::link::decode(&raftwerk::scenario::link::encode(&session.record()));
-    assert_eq!(again, Ok(Some(session.record())));
+    let again = Run::from_link(&session.run().to_link());
+    assert_eq!(again, Ok(Some(session.run())));
 
-    let bad = |change: fn(&mut Record)| {
+    let bad = |change: fn(&mut Run)| {
         let mut record = good();
         change(&mut record);
-        validate(&record).expect_err("it contradicts itself").path
+        record.validate().expect_err("it contradicts itself").path
     };
     assert_eq!(
         bad(|it| {
@@ -113,7 +113,7 @@ fn inconsistent_initial_states_name_their_field() {
             kraft.observers.insert(ReplicaId(id));
         }
         record.protocol = ProtocolSettings::KRaft(kraft);
-        validate(&record).map_err(|error| error.path)
+        record.validate().map_err(|error| error.path)
     };
     assert_eq!(observers(&[2]), Err("starts[2].voted".into()), "an observer did not vote for itself");
     assert_eq!(observers(&[0, 1, 2]), Err("protocol.kraft.observers".into()));
@@ -123,7 +123,7 @@ fn inconsistent_initial_states_name_their_field() {
 #[test]
 fn seeds_that_differ_beyond_53_bits_give_different_runs() {
     let run = |seed| {
-        let mut session = Session::open(raftwerk::scenario::Record { seed, ..Default::default() }).expect("it opens");
+        let mut session = Session::from_run(Run::default().at_start(seed)).expect("it opens");
         for _ in 0..50 {
             session.step();
         }

@@ -3,7 +3,7 @@
 use crate::{raftwerk, utf16};
 use raftwerk::page::store::backup;
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::setup::{Column, Table};
 use raftwerk::sim::Command;
@@ -14,7 +14,7 @@ const PAGE: &str = "https://example.org/raft/";
 const COMMANDS: [&[&str]; 3] = [&["run", "-", "--events", "5"], &["link", "-"], &["experiment", "-", "--trials", "2"]];
 
 fn table(logs: [&str; 3]) -> String {
-    let mut table = Table::empty(&Record { replicas: 3, ..Record::newcomer() }.into());
+    let mut table = Table::empty(&Run::newcomer().resized(3));
     table.rows.iter_mut().zip(logs).for_each(|(row, log)| row.set(Column::Log, log));
     table.link().unwrap()
 }
@@ -34,7 +34,7 @@ fn saved_run() -> (Session, String) {
 
 fn experiment_url() -> String {
     let design = r#"%7B"preset":"cold_start","trials":3,"seed":7,"settings":[%7B"nodes":3%7D]%7D"#;
-    format!("{PAGE}?lang=en&experiment={design}#{}", link::encode(&Record::newcomer().into_new_run()))
+    format!("{PAGE}?lang=en&experiment={design}#{}", Run::newcomer().into_new_run().to_link())
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn every_document_with_a_run_is_read_by_every_command() {
     let released = std::fs::read_to_string("../tests/golden/documents.txt").unwrap();
     let fragments: Vec<String> = released.lines().map(str::to_owned).chain([table(["1 1 2", "1 1", "1"])]).collect();
     let urls = fragments.iter().flat_map(|it| [format!("{PAGE}#{it}\r\n"), format!("{PAGE}?view=protocol%23{it}).")]);
-    let step = json!({ "link": link::encode(&Record::newcomer()), "note": "Why?" });
+    let step = json!({ "link": Run::newcomer().to_link(), "note": "Why?" });
     let walkthrough = json!({ "raftwerk_walkthrough": 1, "steps": [step] }).to_string();
     for text in urls.chain(fragments.clone()).chain([saved_run().1, walkthrough, experiment_url()]) {
         for args in COMMANDS {
@@ -57,10 +57,10 @@ fn a_state_table_starts_its_run_and_keeps_its_link() {
     let fragment = table(["1 1 2", "1 1", "1"]);
     let run = raftwerk(&["run", &fragment, "--json", "--events", "0"], "");
     assert!(run.stderr.contains("state table"), "{}", run.stderr);
-    let record = link::decode(run.json()["outcome"]["fragment"].as_str().unwrap()).unwrap().unwrap();
+    let record = Run::from_link(run.json()["outcome"]["fragment"].as_str().unwrap()).unwrap().unwrap();
     assert_eq!(record.starts.iter().map(|start| start.log.len()).collect::<Vec<_>>(), [3, 2, 1]);
     assert_eq!(raftwerk(&["link", &fragment, "--json"], "").json()["fragment"], fragment);
-    assert!(link::decode(&fragment).unwrap_err().to_string().contains("state table"));
+    assert!(Run::from_link(&fragment).unwrap_err().to_string().contains("state table"));
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn an_unfinished_state_table_has_a_link_but_no_run() {
 #[test]
 fn a_saved_run_gives_its_current_branch() {
     let (session, file) = saved_run();
-    let fragment = link::encode(&session.record());
+    let fragment = session.run().to_link();
     assert_eq!(raftwerk(&["link", "-", "--json"], &file).json()["fragment"], fragment);
     assert_eq!(raftwerk(&["run", "-"], &file).stdout, raftwerk(&["run", &fragment], "").stdout);
     assert!(raftwerk(&["link", "-"], &file).stderr.contains("2 branches"));
@@ -84,7 +84,7 @@ fn a_saved_run_gives_its_current_branch() {
 #[test]
 fn an_experiment_link_keeps_its_design() {
     let csv = |args: &[&str]| raftwerk(&[&["experiment", "--csv"], args].concat(), "").stdout;
-    let (url, base) = (experiment_url(), link::encode(&Record::newcomer().into_new_run()));
+    let (url, base) = (experiment_url(), Run::newcomer().into_new_run().to_link());
     let expected =
         csv(&[&base, "--preset", "cold_start", "--trials", "3", "--seed", "7", "--setting", r#"{"nodes":3}"#]);
     assert_eq!(expected.lines().count(), 4);

@@ -1,12 +1,5 @@
 //! Runs the `raftwerk` binary. The embedded page is tested by `cargo xtask test install`.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "tests also cover the released calls"
-)]
-
 mod documents;
 mod explain;
 mod golden;

@@ -3,11 +3,6 @@
 //! This crate contains no user-facing text and no browser code. Use it through `raftwerk`, which re-exports its
 //! modules. Hidden items are public only so that the page can use them, and may change in any release.
 
-#![cfg_attr(
-    test,
-    allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "tests cover the released calls")
-)]
-
 use raftwerk_engine::{executor, raft, sim};
 
 #[doc(hidden)]
@@ -22,7 +17,6 @@ pub mod lesson;
 #[doc(hidden)]
 pub mod outcome;
 #[doc(hidden)]
-#[allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "a frozen generator, without extensions")]
 pub mod practice;
 pub mod scenario;
 pub mod session;

@@ -204,7 +204,7 @@ impl<L: Localized> PageTexts for L {
         )
     }
 
-    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    #[expect(deprecated, reason = "a released signature")]
     fn run(&self, record: &crate::scenario::Record) -> String {
         let (protocol, event) = (self.words(record.protocol.family()).protocol, record.position);
         match record.commands.len() {

@@ -14,7 +14,7 @@ use raftwerk::lesson::beat::Beats;
 use raftwerk::lesson::unit::{self, Unit};
 use raftwerk::lesson::{self, ChapterWording, Course, Lesson, LessonStart, LessonWording, Question, StudentResponse};
 use raftwerk::raft::ReplicaSet;
-use raftwerk::scenario::link;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::text::TONGUES;
 use raftwerk::view::draw::text_columns;
@@ -135,7 +135,7 @@ fn every_lesson_fits_its_text_and_can_be_completed() {
             continue;
         }
         if lesson.chapters.is_empty() {
-            let record = link::decode(&lesson.still).expect("a valid link").expect("a link");
+            let record = Run::from_link(&lesson.still).expect("a valid link").expect("a link");
             assert_eq!(words.title, record.title, "lessons/en.json, {}", lesson.name);
             continue;
         }

@@ -1,13 +1,14 @@
 //! A seed keeps its problem, natively and in wasm (`tests/web.rs`). The golden file is never regenerated.
 
 use raftwerk::practice::{Kind, Problem};
-use raftwerk::scenario::Record;
 use raftwerk::session::Session;
 
 fn fingerprint(problem: &Problem) -> String {
     let answer: Vec<_> = problem.answer().into_iter().map(|(_, values)| values).collect();
     let events = problem.demonstrations().into_iter().map(|(record, positions)| {
-        let session = Session::open(Record { position: positions.end, ..record.clone() }).unwrap();
+        let mut run = record.clone();
+        run.position = positions.end;
+        let session = Session::from_run(run).unwrap();
         format!("{}:{:08x}", positions.start, session.digests().protocol >> 32)
     });
     format!("{} {answer:?} {}", problem.case.rule().id, events.collect::<Vec<_>>().join(" "))

@@ -5,7 +5,7 @@ use crate::seeds::{is_quick, seeds};
 use raftwerk::page::practice::{exhibits, explanation};
 use raftwerk::practice::{Case, Delivery, Kind, Message, NodeState, Problem, Question};
 use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
-use raftwerk::scenario::link;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::TraceEventKind;
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,8 +62,9 @@ fn the_answer_agrees_with_playing_the_linked_run() {
     for problem in &*PROBLEMS {
         let url = url(problem);
         for (index, (record, positions)) in problem.demonstrations().into_iter().enumerate() {
-            let start = raftwerk::scenario::Record { position: positions.start, ..record.clone() };
-            let mut session = Session::open(link::decode(&link::encode(&start)).unwrap().unwrap()).unwrap();
+            let mut start = record.clone();
+            start.position = positions.start;
+            let mut session = Session::from_run(Run::from_link(&start.to_link()).unwrap().unwrap()).unwrap();
             let mut copy = session.clone();
             let ((), checks) = raftwerk::raft::checks::record(|| positions.clone().for_each(|_| assert!(copy.step())));
             match &problem.question {

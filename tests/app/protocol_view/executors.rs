@@ -1,6 +1,6 @@
 use crate::protocol_view::runs::{cluster, random_schedules, time_out};
 use raftwerk::raft::{ExecutorMode, Family};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
 use raftwerk::view::protocol::Transition;
@@ -30,9 +30,9 @@ fn a_message_passes_through_the_queue_task_by_task() {
 fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
     for family in Family::ALL {
         let mut session = cluster(family, 3);
-        let mut record = Record { replicas: 3, ..Record::of(family) };
+        let mut record = Run::of(family).resized(3);
         record.client.form = ExecutorMode::OnePoll;
-        let (mut other, mut mirror) = (Session::open(record).unwrap(), Mirror::new(&session));
+        let (mut other, mut mirror) = (Session::from_run(record).unwrap(), Mirror::new(&session));
         for _ in 0..300 {
             session.step();
             let comparison = mirror.compare(&session).unwrap();
@@ -51,9 +51,11 @@ fn both_modes_reach_the_same_state_under_manual_schedules() {
     let mut mirror = None;
     random_schedules(|session, context| {
         let comparison = mirror.get_or_insert_with(|| Mirror::new(session)).compare(session).unwrap();
-        assert_ne!(comparison.executors.form, session.settings().client.form, "{context}");
-        let reorders_tasks =
-            session.commands().iter().any(|it| matches!(it.command, Command::RunNow { event: EventName::Task { .. } }));
+        assert_ne!(comparison.executors.form, session.base().client.form, "{context}");
+        let reorders_tasks = session
+            .actions()
+            .iter()
+            .any(|it| matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Task { .. } })));
         assert!(reorders_tasks || !comparison.has_diverged, "{context}");
     });
 }

@@ -6,7 +6,6 @@ use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::page::protocol::{Bulk, Pane, ProtocolMsg};
 use raftwerk::page::{Msg, Page};
 use raftwerk::raft::{Family, ReplicaId};
-use raftwerk::scenario::link;
 
 fn open(query: &str, fragment: &str) -> Page {
     let mut page = Page::new(fragment, &mut Storage::default());
@@ -45,7 +44,7 @@ fn a_link_restores_the_view_and_any_selection() {
                 |page: &Page| (page.look.chosen, page.look.panel, page.panels(50.0).unwrap(), page.narration());
             let sent = screen(&page);
             send(&mut page, Msg::Look(ViewMsg::Show(Panel::Share)));
-            let copy = open(&page.address_of_view(""), &link::encode(&page.session().unwrap().record()));
+            let copy = open(&page.address_of_view(""), &page.session().unwrap().run().to_link());
             assert_eq!(screen(&copy), sent);
         }
     }

@@ -2,20 +2,20 @@
 
 use crate::storage::tab::{Origin, Tab};
 use raftwerk::page::export::{file_name, range};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::text::Failure;
 use raftwerk::view::export::lines;
 
 #[test]
 fn appended_text_is_ignored_if_the_checksum_matches() {
-    let fragment = link::encode(&Record { seed: 99, ..Record::newcomer() });
+    let fragment = Run::newcomer().at_start(99).to_link();
     for tail in ["。", "%E3%80%82", "，然后看第三课", "&shareTo=weixin", "?utm_source=x", "_", ". See"] {
-        assert_eq!(Tab::at(&Origin::default(), &format!("#{fragment}{tail}")).session().settings().seed, 99);
+        assert_eq!(Tab::at(&Origin::default(), &format!("#{fragment}{tail}")).session().base().seed, 99);
         let mut tab = Tab::at(&Origin::default(), &format!("{}{tail}", &fragment[..fragment.len() - 1]));
         assert!(tab.page.session().is_none(), "a truncated link stays an error");
         tab.paste(&format!("https://example.org/?projector%23{fragment}{tail}"));
-        assert_eq!(tab.session().settings().seed, 99);
+        assert_eq!(tab.session().base().seed, 99);
     }
 }
 

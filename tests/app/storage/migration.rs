@@ -4,7 +4,7 @@ use crate::storage::tab::{Origin, Tab};
 use raftwerk::page::choices::{ChoicesMsg, SystemOverride};
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::{Msg, store};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::text::Notice;
 use std::cell::RefCell;
@@ -25,12 +25,12 @@ fn version_1_0_runs_open_unchanged_and_can_be_deleted() {
     let links = format!("{}\n{}", origin.borrow()["run.1"], origin.borrow()["earlier.1"]);
     let mut tab = Tab::new(&origin);
     assert_eq!(tab.page.choices.is_dark, SystemOverride::Yes);
-    assert_eq!(Some(&*link::encode(&tab.session().record())), links.lines().next());
+    assert_eq!(Some(&*tab.session().run().to_link()), links.lines().next());
     tab.start_run("new");
     let old = tab.saved().split_off(1);
     for (run, fragment) in old.iter().zip(links.lines()) {
         tab.open_saved(&run.id);
-        assert_eq!(link::encode(&tab.session().record()), fragment);
+        assert_eq!(tab.session().run().to_link(), fragment);
         tab.toggle(0);
     }
     assert_eq!(tab.saved().len(), 5);
@@ -46,7 +46,9 @@ fn a_run_saved_by_an_old_tab_is_not_overwritten() {
     let origin = Origin::default();
     let mut tab = Tab::new(&origin);
     tab.start_run("new");
-    origin.borrow_mut().insert("run.1".into(), link::encode(&Record { title: "old".into(), ..Record::newcomer() }));
+    let mut old = Run::newcomer();
+    old.title = "old".into();
+    origin.borrow_mut().insert("run.1".into(), old.to_link());
     tab.toggle(0);
     assert_eq!(tab.titles(), ["new", "old"]);
 }
@@ -81,10 +83,10 @@ fn preview_preferences_apply_until_they_are_changed() {
 fn preview_runs_open_and_are_saved_again() {
     let golden = include_str!("../../golden/preview/links.txt").lines().filter(|line| !line.starts_with('#'));
     for fragment in golden.filter_map(|line| line.split(' ').nth(1)) {
-        let original = link::decode(fragment).unwrap().unwrap();
+        let original = Run::from_link(fragment).unwrap().unwrap();
         let mut tab = Tab::new(&storage(&[("run.1", fragment)]));
         tab.settle();
-        assert_eq!(tab.session().record(), Session::open(original.clone()).unwrap().record());
+        assert_eq!(tab.session().run(), Session::from_run(original.clone()).unwrap().run());
         let differs = tab.session().difference().is_some();
         assert_eq!(tab.page.notice.is_some(), differs);
 
@@ -92,6 +94,6 @@ fn preview_runs_open_and_are_saved_again() {
         let edited = tab.branches();
         tab.reload();
         assert_eq!((tab.branches(), &tab.page.notice), (edited, &None));
-        assert_eq!(tab.saved().iter().any(|run| run.record.as_ref() == Some(&original)), differs);
+        assert_eq!(tab.saved().into_iter().filter_map(|run| run.record).any(|run| Run::from(run) == original), differs);
     }
 }

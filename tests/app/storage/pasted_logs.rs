@@ -5,7 +5,7 @@ use raftwerk::page::Msg;
 use raftwerk::page::documents::{Direction, DocumentMsg};
 use raftwerk::page::editor::EditorMsg;
 use raftwerk::page::look::{Panel, ViewMsg};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::setup::paste::{Answer, Meaning, Scope};
 use raftwerk::setup::{Column, Problem};
 
@@ -34,11 +34,11 @@ fn logs_pasted_outside_the_fields_go_to_the_editor() {
 
 #[test]
 fn a_link_still_opens_and_a_damaged_one_is_named() {
-    let (mut tab, link) = (editor(), link::encode(&Record { seed: 77, ..Record::newcomer() }));
+    let (mut tab, link) = (editor(), Run::newcomer().at_start(77).to_link());
     tab.paste(&format!("https://example.org/#{}", &link[..link.len() - 2]));
     assert!(tab.page.notice.is_some() && tab.page.editor.as_ref().unwrap().pasted.is_empty());
     tab.paste(&format!("https://example.org/#{link}"));
-    assert_eq!(tab.session().settings().seed, 77);
+    assert_eq!(tab.session().base().seed, 77);
 }
 
 fn can_start(tab: &Tab) -> bool {

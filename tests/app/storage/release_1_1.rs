@@ -30,7 +30,7 @@ fn drafts_open_without_loss_and_are_edited_in_place() {
     let mut tab = upgraded_tab();
     assert!(tab.page.author.is_active);
     tab.reload();
-    assert_eq!(tab.session().settings().title, "Lecture 4");
+    assert_eq!(tab.session().base().title, "Lecture 4");
     assert_eq!(tab.page.author.draft.title, "Elections 选举");
     assert_eq!(tab.notes(), ["Five \"followers\"\nand no leader", "Who wins?"]);
     let step = tab.selected_step();

@@ -12,9 +12,9 @@ use raftwerk::page::practice::Progress;
 use raftwerk::page::school::finished_lessons;
 use raftwerk::practice::Kind;
 use raftwerk::raft::{Family, ReplicaId};
-use raftwerk::scenario::{Record, link, to_json};
+use raftwerk::scenario::Run;
 use raftwerk::setup::{Column, Role};
-use raftwerk::sim::Command;
+use raftwerk::sim::{Action, Command};
 use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -41,17 +41,17 @@ fn upgraded_tab(version: &str) -> Tab {
     tab
 }
 
-fn crash(node: u8) -> Command {
-    Command::Crash { replica: ReplicaId(node), keep_unflushed: false }
+fn crash(node: u8) -> Action {
+    Command::Crash { replica: ReplicaId(node), keep_unflushed: false }.into()
 }
 
-fn commands(record: &Record) -> Vec<(u64, Command)> {
+fn commands(record: &Run) -> Vec<(u64, Action)> {
     record.commands.iter().map(|placed| (placed.step, placed.command)).collect()
 }
 
 /// The Raft options of a run, which must have the changes that the recording made.
-fn changed_options(record: &Record) -> Value {
-    let options = serde_json::from_str::<Value>(&to_json(record)).unwrap()["protocol"]["classic"].take();
+fn changed_options(record: &Run) -> Value {
+    let options = serde_json::from_str::<Value>(&record.to_json()).unwrap()["protocol"]["classic"].take();
     assert_eq!(options["variants"], json!(["no_reset_on_vote", "commit_if_on_all"]));
     assert_eq!(options["quorum"], json!({ "election": 4, "commit": 2 }));
     options
@@ -63,7 +63,7 @@ fn assert_table_is_whole(tab: &Tab) {
         [["Leader", "S2", "S3"], ["1 1 3", "1 1 2", "1"], ["", "3", ""], ["", "", "150"]]
     );
     assert_eq!(tab.editor().table.rows[0].role, Role::Leader);
-    assert_eq!(changed_options(&tab.editor().table.settings().try_into().unwrap())["backtracking"], "term_hint");
+    assert_eq!(changed_options(&tab.editor().table.settings())["backtracking"], "term_hint");
 }
 
 fn assert_walkthrough_is_whole(tab: &Tab) {
@@ -74,7 +74,7 @@ fn assert_walkthrough_is_whole(tab: &Tab) {
     for (step, position) in steps.iter().zip([26, 27]) {
         let session = step.open().unwrap();
         assert_eq!((session.position(), session.difference()), (position, None));
-        changed_options(&session.record());
+        changed_options(&session.run());
     }
 }
 
@@ -84,10 +84,10 @@ fn the_tabs_run_opens_with_both_branches() {
     for (version, position) in [("1.2", 26), ("1.3", 27), ("1.4", 27), ("1.5", 27)] {
         let mut shared = Tab::at(&Origin::default(), &fragment(version, "run"));
         shared.settle();
-        assert_eq!(link::encode(&shared.session().record()), fragment(version, "run"));
+        assert_eq!(shared.session().run().to_link(), fragment(version, "run"));
         let mut tab = upgraded_tab(version);
         for _ in 0..2 {
-            assert_eq!(link::encode(&tab.session().record()), area(version, "localStorage")["run.1"]);
+            assert_eq!(tab.session().run().to_link(), area(version, "localStorage")["run.1"]);
             assert_eq!(
                 (tab.session().position(), tab.session().difference(), &tab.page.notice),
                 (position, None, &None)
@@ -95,7 +95,7 @@ fn the_tabs_run_opens_with_both_branches() {
             let [(original, first), (branch, second)] = <[_; 2]>::try_from(tab.branches()).unwrap();
             assert_eq!((original.name.as_str(), original.length, branch.length), ("Node 3 fails", 61, position));
             assert_eq!((commands(&first), commands(&second)), (vec![(60, crash(2))], vec![(20, crash(0))]));
-            let fork = branch.fork.unwrap();
+            let fork = tab.session().fork_of(branch.id).unwrap();
             assert_eq!((fork.from, fork.step, fork.at_us, fork.command), (0, 20, 1_310_172, crash(0)));
             assert_eq!(changed_options(&first), changed_options(&second));
             tab.reload();
@@ -109,7 +109,7 @@ fn saved_runs_are_listed_and_edited_in_place() {
         let mut tab = upgraded_tab(version);
         assert_eq!(tab.titles(), ["Lecture 5 分支", "Base", "KRaft"]);
         tab.open_saved(&tab.saved()[2].id);
-        let record = tab.session().record();
+        let record = tab.session().run();
         assert_eq!((record.protocol.family(), record.replicas, record.seed), (Family::KRaft, 3, 5));
         assert_eq!((commands(&record), record.position, tab.session().difference()), (vec![(40, crash(1))], 41, None));
         tab.toggle(1);

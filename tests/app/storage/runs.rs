@@ -8,7 +8,7 @@ use proptest::test_runner::RngSeed;
 use raftwerk::page::runs::RunsMsg;
 use raftwerk::page::time::TimeMsg;
 use raftwerk::page::{BranchMsg, Msg, store};
-use raftwerk::scenario::{Record, link};
+use raftwerk::scenario::Run;
 use raftwerk::text::Notice;
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ fn each_run_has_one_entry_and_each_tab_reloads_its_own() {
     }
     assert_eq!(left.titles(), ["right", "left", "c", "b", "a"]);
     left.reload();
-    assert_eq!(left.session().settings().title, "left");
+    assert_eq!(left.session().base().title, "left");
     assert_eq!(Tab::new(&origin).branches(), right.branches());
 }
 
@@ -92,7 +92,7 @@ fn a_failed_write_changes_nothing_and_offers_a_complete_backup() {
     for title in ["a", "b", "c"] {
         tab.start_run(title);
     }
-    let unsaved = tab.page.runs.unsaved().find(|run| run.settings().title == "unsaved").unwrap();
+    let unsaved = tab.page.runs.unsaved().find(|run| run.base().title == "unsaved").unwrap();
     let mut elsewhere = Tab::new(&Origin::default());
     elsewhere.paste(&store::backup(unsaved)[0]);
     assert_eq!(elsewhere.branches(), branches);
@@ -103,7 +103,7 @@ fn an_invalid_backup_is_rejected() {
     let mut tab = Tab::new(&Origin::default());
     branch_off(&mut tab);
     let (before, file) = (tab.branches(), store::backup(tab.session()).remove(0));
-    let other_cluster = link::encode(&Record { replicas: 3, ..Record::newcomer() });
+    let other_cluster = Run::newcomer().resized(3).to_link();
     for (path, value) in [
         ("", serde_json::json!([])),
         ("/0/id", 0.into()),
@@ -125,7 +125,7 @@ fn an_invalid_backup_is_rejected() {
 fn edits_to_a_shared_run_survive_a_reload() {
     let edits: [fn(&mut Tab); 2] = [|tab| tab.toggle(1), |tab| tab.send(Msg::Title("mine".into()))];
     for edit in edits {
-        let mut tab = Tab::at(&Origin::default(), &link::encode(&Record::default()));
+        let mut tab = Tab::at(&Origin::default(), &Run::default().to_link());
         edit(&mut tab);
         let before = tab.branches();
         tab.reload();

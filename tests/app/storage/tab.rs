@@ -8,7 +8,7 @@ use raftwerk::page::school::LessonMsg;
 use raftwerk::page::store::{self, SavedRun};
 use raftwerk::page::{Msg, Page};
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::{BranchView, Session};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -105,7 +105,12 @@ pub struct Tab {
 }
 
 /// Every branch of a run.
-pub type Branches = Vec<(BranchView, Record)>;
+pub type Branches = Vec<(BranchView, Run)>;
+
+/// The message that starts a run, which must not use an extension.
+pub fn begin_run(run: Run) -> Msg {
+    Msg::Runs(RunsMsg::Begin(Box::new(run.try_into().unwrap())))
+}
 
 impl Tab {
     pub fn new(origin: &Origin) -> Self {
@@ -148,7 +153,9 @@ impl Tab {
     }
 
     pub fn start_run(&mut self, title: &str) {
-        self.send(Msg::Runs(RunsMsg::Begin(Box::new(Record { title: title.into(), ..Record::newcomer() }))));
+        let mut run = Run::newcomer();
+        run.title = title.into();
+        self.send(begin_run(run));
     }
 
     pub fn start_lesson(&mut self, name: &str, start: LessonStart) {
@@ -191,7 +198,7 @@ impl Tab {
 
     pub fn branches(&self) -> Branches {
         let session = self.session();
-        let record = |id| session.beside(id).as_ref().unwrap_or(session).record();
+        let record = |id| session.beside(id).as_ref().unwrap_or(session).run();
         session.branches().into_iter().map(|view| (view.clone(), record(view.id))).collect()
     }
 
@@ -200,6 +207,6 @@ impl Tab {
     }
 
     pub fn titles(&self) -> Vec<String> {
-        self.saved().into_iter().filter_map(|run| Some(run.record?.title)).collect()
+        self.saved().into_iter().filter_map(|run| Some(Run::from(run.record?).title)).collect()
     }
 }

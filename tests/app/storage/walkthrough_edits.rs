@@ -222,7 +222,7 @@ fn a_dropped_walkthrough_returns_to_its_step() {
 
     tab.start_run("mine");
     tab.reload();
-    assert_eq!((tab.page.walkthrough(), tab.session().settings().title.as_str()), (None, "mine"));
+    assert_eq!((tab.page.walkthrough(), tab.session().base().title.as_str()), (None, "mine"));
 }
 
 #[test]

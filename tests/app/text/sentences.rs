@@ -3,7 +3,7 @@
 use raftwerk::explain::{Question, QuestionAnswer};
 use raftwerk::page::settings::{Kind, fields};
 use raftwerk::raft::{ClientResponse, Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, classic};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::sim::CommandError;
 use raftwerk::text::{
     Answers, Chinese, Details, English, Events, GlossaryTerm, Labels, Language, Part, Referent, STABLE, Sentence,
@@ -94,7 +94,7 @@ fn every_setting_option_and_rule_has_a_label_in_every_language() {
             assert!(!language.setting(field.path).0.is_empty(), "{}", field.path);
             if let Kind::Choice(get, set) = field.kind {
                 let is_option = |&index: &usize| {
-                    let mut record = Record::of(family);
+                    let mut record = Run::of(family).try_into().unwrap();
                     set(&mut record, index);
                     get(&record) == Some(index)
                 };

@@ -1,7 +1,7 @@
 //! The keys and values that the package returns are those of release 1.0, which wrote `tests/golden/fields.txt`.
 
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::link;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{EventName, Property};
 use raftwerk::text::STABLE;
@@ -53,8 +53,8 @@ fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet
 fn observed() -> BTreeSet<String> {
     let mut lines = BTreeSet::new();
     for line in std::fs::read_to_string("tests/golden/links.txt").unwrap().lines().take(LINKS) {
-        let record = link::decode(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
-        let mut session = Session::open(record).unwrap();
+        let record = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
+        let mut session = Session::from_run(record).unwrap();
         let end = session.position();
         collect(&session, &mut Vec::new(), &mut lines);
         session.seek(0);

@@ -39,7 +39,7 @@ fn no_text_uses_a_nonstandard_phrase() {
             texts.extend(unit.answers.into_iter().flat_map(|mut it| [it.questions.remove(0), it.answer]));
         }
     }
-    let title = |file| raftwerk::scenario::from_json(&fs::read_to_string(file).unwrap()).unwrap().title;
+    let title = |file| raftwerk::scenario::Run::from_json(&fs::read_to_string(file).unwrap()).unwrap().title;
     texts.extend(files("scenarios", "json").into_iter().map(title));
     let lines = include_str!("nonstandard.txt").lines().filter(|line| !line.starts_with('#'));
     let mut errors = Vec::new();

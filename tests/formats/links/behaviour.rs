@@ -1,6 +1,6 @@
 //! A KRaft file without `behaviour` opens under the first of behaviours 2, 4 and 1 that reproduces it.
 
-use raftwerk::scenario::{Code, InputError, from_json, link, to_json, to_wire};
+use raftwerk::scenario::{Code, InputError, Run, to_current};
 use raftwerk::session::{Difference, Opening, Session};
 use serde_json::{Value, json};
 
@@ -21,12 +21,12 @@ fn without_behaviour(text: &str) -> Value {
 }
 
 fn open(file: &Value) -> Result<Session, InputError> {
-    Session::open(from_json(&file.to_string())?)
+    Session::from_run(Run::from_json(&file.to_string())?)
 }
 
 fn outcome(file: &Value) -> (u16, Option<Difference>) {
     let session = open(file).unwrap();
-    (to_wire(&session.record()).behaviour, session.difference())
+    (to_current(&session.run()).behaviour, session.difference())
 }
 
 /// The same cluster after 1,000 events without commands, so that only the digest identifies the behaviour.
@@ -34,14 +34,14 @@ fn without_commands(behaviour: u16) -> Value {
     let file = with(with(old_file(), "commands", json!([])), "view", json!({ "position": "1000" }));
     // Without loss, behaviours 2 and 4 give the same run.
     let file = with(file, "links", json!({ "loss_ppm": 100_000 }));
-    without_behaviour(&to_json(&open(&with(file, "behaviour", behaviour.into())).unwrap().record()))
+    without_behaviour(&open(&with(file, "behaviour", behaviour.into())).unwrap().run().to_json())
 }
 
 #[test]
 fn a_file_of_the_first_release_opens_as_the_same_run() {
     assert_eq!(outcome(&old_file()), (1, None));
     let explicit = open(&with(old_file(), "behaviour", 1.into())).unwrap();
-    assert_eq!(open(&old_file()).unwrap().record(), explicit.record());
+    assert_eq!(open(&old_file()).unwrap().run(), explicit.run());
 }
 
 #[test]
@@ -81,8 +81,8 @@ fn a_file_that_fits_every_behaviour_gets_the_fourth_only_without_a_recorded_run(
     for (view, behaviour) in [(json!({}), 4), (json!({ "position": "1000" }), 2)] {
         let file = with(with(without_commands(1), "view", view), "plans", plans.clone());
         assert_eq!(outcome(&file), (behaviour, None));
-        let shared = link::decode(&link::encode(&from_json(&file.to_string()).unwrap())).unwrap().unwrap();
-        assert_eq!(to_wire(&shared).behaviour, behaviour);
+        let shared = Run::from_link(&Run::from_json(&file.to_string()).unwrap().to_link()).unwrap().unwrap();
+        assert_eq!(to_current(&shared).behaviour, behaviour);
     }
 }
 
@@ -104,7 +104,7 @@ fn a_file_that_fits_no_behaviour_gets_the_closest_one() {
 #[test]
 fn all_replays_respect_the_step_budget() {
     for (behaviour, expected) in [(2, 9), (4, 18), (1, 27)] {
-        let mut opening = Opening::new(from_json(&without_commands(behaviour).to_string()).unwrap()).unwrap();
+        let mut opening = Opening::of(Run::from_json(&without_commands(behaviour).to_string()).unwrap()).unwrap();
         let mut pauses = 0;
         while !opening.go_on(100).unwrap() {
             let (done, total) = opening.progress();
@@ -119,8 +119,8 @@ fn all_replays_respect_the_step_budget() {
 fn every_golden_kraft_run_opens_without_its_behaviour() {
     let mut count = 0;
     for line in include_str!("../../golden/links.txt").lines() {
-        let record = link::decode(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
-        let file = without_behaviour(&to_json(&record));
+        let record = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
+        let file = without_behaviour(&record.to_json());
         if file["protocol"].get("kraft").is_some() {
             assert_eq!(outcome(&file).1, None, "{line}");
             count += 1;

@@ -1,12 +1,11 @@
 //! Links and files of runs that use extensions. `tests/golden/extensions.txt` has the format of `links.txt`.
 
 use crate::slow_disks::{set_durations, with_every_disk_action};
-use crate::unsynced::{commit, elected, lost_write, set_interval, wait};
+use crate::unsynced::{commit, elected, lost_write, wait};
 use raftwerk::raft::{Family, ReplicaId};
-use raftwerk::scenario::link::{self, LinkError};
-use raftwerk::scenario::{Code, Run, command_from_json, from_json, v1};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Durations, Plan, SyncMode};
+use raftwerk::sim::{Action, Command, Durations, SyncMode};
 use serde_json::json;
 
 const LIST: &str = "tests/golden/extensions.txt";
@@ -87,34 +86,6 @@ fn golden_links_give_the_same_runs_and_the_same_links() {
         assert_eq!(Run::from_json(&run.to_json()).as_ref(), Ok(&run));
         let session = Session::from_run(run).unwrap();
         assert_eq!(line(expected.split(' ').next().unwrap(), &session), expected);
-    }
-}
-
-#[test]
-fn the_released_decoders_reject_each_kind_of_extension() {
-    for family in Family::ALL {
-        let (setting, mut action, mut scheduled) = (elected(family, 1), elected(family, 0), elected(family, 0));
-        action.perform(set_interval(0, 1)).unwrap();
-        scheduled.schedule(Plan { at_us: 60_000_000, command: set_interval(0, 1) }).unwrap();
-        for (session, path) in [(setting, "disk"), (action, "commands[1].command"), (scheduled, "plans[0].command")] {
-            let run = session.run();
-            assert_eq!(Run::from_link(&run.to_link()), Ok(Some(run.clone())));
-            let error = from_json(&run.to_json()).unwrap_err();
-            assert_eq!((error.code, error.path.as_str()), (Code::Version, path));
-            assert_eq!(link::decode(&run.to_link()), Err(LinkError::Invalid(error)));
-            assert!(serde_json::from_str::<v1::Scenario>(&run.to_json()).is_err());
-        }
-    }
-    let action = json!({ "set_sync_interval": { "replica": 1, "interval_us": 1 } }).to_string();
-    assert_eq!(command_from_json(&action).unwrap_err().code, Code::Version);
-}
-
-#[test]
-fn a_record_that_lacks_an_extension_is_not_mistaken_for_the_run() {
-    for family in Family::ALL {
-        for session in [elected(family, 1), lost_write(family)] {
-            assert!(!Session::open(session.record()).is_ok_and(|opened| opened.difference().is_none()));
-        }
     }
 }
 

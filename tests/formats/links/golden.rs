@@ -7,7 +7,7 @@ use crate::common;
 use crate::links::schema;
 use raftwerk::executor::NEVER;
 use raftwerk::raft::{Encoder, Family, ReplicaId, StateEdit, TimerKind};
-use raftwerk::scenario::{Chapter, Record, from_json, link, to_json};
+use raftwerk::scenario::{Chapter, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Plan, Sim};
 use serde_json::{Value, json};
@@ -25,8 +25,8 @@ fn lines() -> Vec<(String, String, String)> {
     list.lines().filter(|line| !line.starts_with('#')).map(line).collect()
 }
 
-fn opened(text: &str) -> Record {
-    link::decode(text).expect("a good link").expect("a link")
+fn opened(text: &str) -> Run {
+    Run::from_link(text).expect("a good link").expect("a link")
 }
 
 fn digests(session: &Session) -> String {
@@ -35,8 +35,8 @@ fn digests(session: &Session) -> String {
 }
 
 /// A run of a few hundred steps with a crash, a restart and an append.
-fn played(record: Record) -> Session {
-    let mut session = Session::open(record).expect("it opens");
+fn played(record: Run) -> Session {
+    let mut session = Session::from_run(record).expect("it opens");
     for turn in 0..4_u8 {
         session.seek(session.position() + 60);
         let leader = session.leader().map_or(ReplicaId(0), |(leader, _)| leader);
@@ -63,13 +63,13 @@ fn merge(into: &mut Value, from: &Value) {
 }
 
 /// Records that together say all there is to say.
-fn wanted() -> Vec<(String, Record)> {
+fn wanted() -> Vec<(String, Run)> {
     let mut all = Vec::new();
-    let of = |fields: Value| from_json(&fields.to_string()).unwrap_or_else(|error| panic!("{error}: {fields}"));
+    let of = |fields: Value| Run::from_json(&fields.to_string()).unwrap_or_else(|error| panic!("{error}: {fields}"));
     for protocol in ["kraft", "classic"] {
         // The least that a file can say: its defaults are frozen too.
         let least = json!({ "format": 1, "protocol": { protocol: {} } });
-        all.push((format!("least-{protocol}"), played(of(least)).record()));
+        all.push((format!("least-{protocol}"), played(of(least)).run()));
     }
     for protocol in ["kraft", "classic"] {
         let mut every = json!({ "format": 1, "seed": "12", "protocol": { protocol: {} } });
@@ -78,7 +78,7 @@ fn wanted() -> Vec<(String, Record)> {
                 merge(&mut every, &fields);
             }
         }
-        all.push((format!("every-option-{protocol}"), played(of(every)).record()));
+        all.push((format!("every-option-{protocol}"), played(of(every)).run()));
     }
     for (name, fields) in schema::options() {
         let mut base = json!({ "format": 1, "seed": "11" });
@@ -86,17 +86,17 @@ fn wanted() -> Vec<(String, Record)> {
             base["protocol"] = json!({ "classic": {} });
         }
         merge(&mut base, &fields);
-        all.push((name, played(of(base)).record()));
+        all.push((name, played(of(base)).run()));
     }
     let start = json!({ "log": [[1, 2], [2, 1]], "epoch": 3, "voted": 2, "leader": 2, "high_watermark": "2" });
     let mut starts = vec![start; 5];
     starts[1]["high_watermark"] = Value::Null;
     let started = json!({ "format": 1, "protocol": { "kraft": {} }, "starts": starts, "names": ["S1", "", "c", "d", "节点 ①"],
         "title": "<b>what happens</b>", "replicas": 5, "seed": u64::MAX.to_string() });
-    all.push(("starts-and-names".into(), played(of(started)).record()));
-    all.push(("one-node".into(), played(Record { replicas: 1, ..Record::default() }).record()));
-    all.push(("twenty-five-nodes".into(), played(Record { replicas: 25, ..Record::default() }).record()));
-    let mut shown = played(Record::default()).record();
+    all.push(("starts-and-names".into(), played(of(started)).run()));
+    all.push(("one-node".into(), played(Run::default().resized(1)).run()));
+    all.push(("twenty-five-nodes".into(), played(Run::default().resized(25)).run()));
+    let mut shown = played(Run::default()).run();
     let chapter = |place: usize| Chapter {
         position: 10 * place as u64,
         text: format!("Chapter {place}"),
@@ -107,7 +107,7 @@ fn wanted() -> Vec<(String, Record)> {
     all.push(("chapters".into(), shown.clone()));
     shown.chapters[2].right = Some(3);
     all.push(("right-answer".into(), shown));
-    let mut planned = Session::open(Record::default()).expect("it opens");
+    let mut planned = Session::from_run(Run::default()).expect("it opens");
     for (at_us, replica) in [(500_000, 1), (1_500_000, 2), (90_000_000, 3)] {
         planned
             .plan(Plan { at_us, command: Command::Crash { replica: ReplicaId(replica), keep_unflushed: true } })
@@ -115,33 +115,33 @@ fn wanted() -> Vec<(String, Record)> {
     }
     planned.seek(120);
     planned.set_playhead(planned.next_due_us().min(NEVER - 1));
-    all.push(("plans".into(), planned.record()));
-    let mut within = Session::open(Record::default()).expect("it opens");
+    all.push(("plans".into(), planned.run()));
+    let mut within = Session::from_run(Run::default()).expect("it opens");
     within.seek(50);
     assert!(within.step_task() && within.is_open());
-    all.push(("within-a-step".into(), within.record()));
-    let mut wiped = played(Record::of(Family::Classic));
+    all.push(("within-a-step".into(), within.run()));
+    let mut wiped = played(Run::of(Family::Classic));
     let _ = wiped.act(Command::Crash { replica: ReplicaId(4), keep_unflushed: false });
     wiped.act(Command::Restart { replica: ReplicaId(4), is_wiped: true }).expect("it is down");
     wiped.seek(wiped.position() + 30);
-    all.push(("wiped".into(), wiped.record()));
-    let mut repaired = played(Record::of(Family::Classic).with_latest_behaviour());
+    all.push(("wiped".into(), wiped.run()));
+    let mut repaired = played(Run::of(Family::Classic).with_latest_behaviour());
     let (leader, _) = repaired.leader().expect("a leader");
     let is_follower = |&id: &ReplicaId| id != leader && repaired.sim().replica(id).is_some();
     let replica = repaired.sim().ids().find(is_follower).expect("a running follower");
     let wipe = [Command::Crash { replica, keep_unflushed: false }, Command::Restart { replica, is_wiped: true }];
     repaired.act_all(&wipe).expect("it is running");
     repaired.seek(repaired.position() + 100);
-    all.push(("wiped-and-repaired".into(), repaired.record()));
+    all.push(("wiped-and-repaired".into(), repaired.run()));
     let variants = raftwerk::raft::Variant::ALL.iter().map(|it| (it.name(), json!({ "variants": [it.name()] })));
     for (name, raft) in variants.chain([("quorum", json!({ "quorum": { "election": 4, "commit": 2 } }))]) {
         all.push((
             format!("changed-{name}"),
-            played(of(json!({ "format": 1, "protocol": { "classic": raft } }))).record(),
+            played(of(json!({ "format": 1, "protocol": { "classic": raft } }))).run(),
         ));
     }
     // A leader gathers records for a moment, which no random run cuts short.
-    let mut lingers = Session::open(Record::of(Family::KRaft)).expect("it opens");
+    let mut lingers = Session::from_run(Run::of(Family::KRaft)).expect("it opens");
     assert!(lingers.elect(ReplicaId(0)));
     lingers.act(Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 }).expect("it leads");
     let pending = lingers.sim().pending();
@@ -149,10 +149,10 @@ fn wanted() -> Vec<(String, Record)> {
         |event: &EventName| matches!(event, EventName::Timer { timer, .. } if timer.kind == TimerKind::Linger);
     let event = pending.into_iter().map(|it| it.name).find(is_linger).expect("it lingers");
     lingers.act(Command::RunNow { event }).expect("it is to come");
-    all.push(("linger".into(), lingers.record()));
+    all.push(("linger".into(), lingers.run()));
     let starts = json!([{ "log": [[1, 1], [3, 2]], "epoch": 3, "voted": 1 }, { "log": [[1, 1], [2, 1]], "epoch": 4, "voted": 2 }, { "log": [[1, 1]], "epoch": 3 }]);
     let mut edited =
-        Session::open(of(json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3, "starts": starts })))
+        Session::from_run(of(json!({ "format": 1, "protocol": { "classic": {} }, "replicas": 3, "starts": starts })))
             .unwrap();
     let edit = |node, edit| Command::Edit { replica: ReplicaId(node), edit };
     let setup = [
@@ -163,7 +163,7 @@ fn wanted() -> Vec<(String, Record)> {
         edit(0, StateEdit::Progress { follower: ReplicaId(2), next_index: 3, match_index: 1 }),
     ];
     edited.act_all(&setup).unwrap();
-    all.push(("edited-state".into(), played(edited.record()).record()));
+    all.push(("edited-state".into(), played(edited.run()).run()));
     // Behaviour 4 has more state: a leader that tracks two disks of one node, and a sole voter's check-quorum deadline.
     for (name, kraft) in [
         ("second-disk", json!({ "voters_from": "log", "auto_join": true })),
@@ -174,12 +174,12 @@ fn wanted() -> Vec<(String, Record)> {
             { "at_us": "6000000", "command": { "restart": { "replica": 1, "is_wiped": true } } }]);
         let file =
             json!({ "format": 1, "behaviour": 4, "protocol": { "kraft": kraft }, "replicas": 3, "plans": plans });
-        let mut session = Session::open(of(file)).expect("it opens");
+        let mut session = Session::from_run(of(file)).expect("it opens");
         while session.playhead_us() < 7_500_000 && session.step() {}
-        all.push((format!("behaviour-4-{name}"), session.record()));
+        all.push((format!("behaviour-4-{name}"), session.run()));
     }
     // Long runs with faults of every kind.
-    all.extend((1_000..1_030).map(|seed| (format!("run-{seed}"), common::faulty_run(seed, 500).record())));
+    all.extend((1_000..1_030).map(|seed| (format!("run-{seed}"), common::faulty_run(seed, 500).run())));
     all
 }
 
@@ -187,15 +187,15 @@ fn wanted() -> Vec<(String, Record)> {
 const NEVER_SAID: &str = "TimerKind:retry_backoff";
 
 /// Runs whose commands say what no record of those says yet.
-fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Record)) {
+fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Run)) {
     let lacks = |said: &BTreeSet<String>| schema::all().iter().any(|name| !said.contains(name) && name != NEVER_SAID);
     for seed in 0..3_000_u64 {
         if !lacks(said) {
             break;
         }
         let session = if seed % 3 == 0 { common::run_with_tasks(seed, 400) } else { common::faulty_run(seed, 400) };
-        let mut record = session.record();
-        let value: Value = serde_json::from_str(&to_json(&record)).expect("JSON");
+        let mut record = session.run();
+        let value: Value = serde_json::from_str(&record.to_json()).expect("JSON");
         let new =
             |command: &Value| schema::said(&json!({ "commands": [command] })).iter().any(|name| !said.contains(name));
         let Some(last) = value["commands"].as_array().expect("a list").iter().rposition(new) else { continue };
@@ -203,12 +203,12 @@ fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Record)) {
         record.plans.clear();
         let end = record.commands[last].step + 1;
         (record.position, record.tasks, record.playhead_us, record.digest) = (end, 0, 0, None);
-        let mut session = Session::open(record).expect("the beginning of a run is a run");
+        let mut session = Session::from_run(record).expect("the beginning of a run is a run");
         for _ in 0..10 {
             session.step();
         }
-        let record = session.record();
-        said.extend(schema::said(&serde_json::from_str(&to_json(&record)).expect("JSON")));
+        let record = session.run();
+        said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
         add(format!("commands-{seed}"), record);
     }
 }
@@ -219,20 +219,20 @@ fn every_option_and_command_has_a_golden_link() {
     let mut said = BTreeSet::new();
     for link in known.values() {
         let record = opened(link);
-        said.extend(schema::said(&serde_json::from_str(&to_json(&record)).expect("JSON")));
+        said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
     }
     for (_, run) in super::extensions::golden() {
         said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
     }
     if raftwerk_course::files::is_updating() {
         let mut list = std::fs::read_to_string(LIST).expect("the list is there");
-        let mut add = |name: String, record: Record| {
-            let session = Session::open(record.clone()).expect("it opens");
-            list += &format!("{name} {} {}\n", link::encode(&record), digests(&session));
+        let mut add = |name: String, record: Run| {
+            let session = Session::from_run(record.clone()).expect("it opens");
+            list += &format!("{name} {} {}\n", record.to_link(), digests(&session));
         };
         for (name, record) in wanted() {
             if !known.contains_key(&name) {
-                said.extend(schema::said(&serde_json::from_str(&to_json(&record)).expect("JSON")));
+                said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
                 add(name, record);
             }
         }
@@ -255,10 +255,10 @@ fn golden_links_give_the_same_runs_and_encode_to_the_same_links() {
     assert!(lines.len() >= 75, "{} links", lines.len());
     for (name, link, expected) in lines {
         let record = opened(&link);
-        let session = Session::open(record).expect("it opens");
+        let session = Session::from_run(record).expect("it opens");
         assert_eq!(digests(&session), expected, "{name}");
         assert_eq!(session.difference(), None, "{name}");
-        assert_eq!(link::encode(&session.record()), link, "{name}: shared again");
+        assert_eq!(session.run().to_link(), link, "{name}: shared again");
     }
 }
 
@@ -281,7 +281,7 @@ impl Future<'_> {
 fn a_later_version_with_more_state_opens_the_same_links_as_the_same_runs() {
     for (name, link, expected) in lines() {
         let record = opened(&link);
-        let session = Session::open(record).expect("it opens");
+        let session = Session::from_run(record).expect("it opens");
         let digest = |rack| format!("{:016x}", Future { sim: session.sim(), rack }.digest());
         assert!(expected.starts_with(&digest(0)), "{name}: the new part is as it always was");
         assert!(!expected.starts_with(&digest(1)), "{name}: the new part is in use");
@@ -294,17 +294,17 @@ fn golden_files_open_as_the_same_runs_as_their_links() {
     const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/files.jsonl");
     let mut files = std::fs::read_to_string(FILES).unwrap_or_default();
     let links = lines().into_iter().map(|(name, link, _)| (name, link));
-    let records: Vec<(String, Record)> = links.map(|(name, link)| (name, opened(&link))).collect();
+    let records: Vec<(String, Run)> = links.map(|(name, link)| (name, opened(&link))).collect();
     if raftwerk_course::files::is_updating() {
         for (_, record) in &records[files.lines().count()..] {
-            let file: Value = serde_json::from_str(&to_json(record)).expect("JSON");
+            let file: Value = serde_json::from_str(&record.to_json()).expect("JSON");
             files += &format!("{file}\n");
         }
         std::fs::write(FILES, &files).expect("the list can be written");
     }
     assert_eq!(files.lines().count(), records.len(), "cargo xtask fix adds what is missing");
     for (file, (name, record)) in files.lines().zip(records) {
-        assert_eq!(from_json(file).unwrap_or_else(|error| panic!("{name}: {error}")), record, "{name}");
+        assert_eq!(Run::from_json(file).unwrap_or_else(|error| panic!("{name}: {error}")), record, "{name}");
     }
 }
 
@@ -313,12 +313,12 @@ fn golden_files_open_as_the_same_runs_as_their_links() {
 fn truncating_a_link_or_changing_any_character_is_detected() {
     for (name, link, _) in lines() {
         for place in 0..link.len() {
-            assert!(link::decode(&link[..place]).is_err() || place == 0, "{name}, cut at {place}");
+            assert!(Run::from_link(&link[..place]).is_err() || place == 0, "{name}, cut at {place}");
             let without = [&link[..place], &link[place + 1..]].concat();
-            assert!(link::decode(&without).is_err(), "{name}, without {place}");
+            assert!(Run::from_link(&without).is_err(), "{name}, without {place}");
             let other = if link.as_bytes()[place] == b'A' { "B" } else { "A" };
             let changed = [&link[..place], other, &link[place + 1..]].concat();
-            assert!(link::decode(&changed).is_err(), "{name}, {place} changed");
+            assert!(Run::from_link(&changed).is_err(), "{name}, {place} changed");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The scenario files that released versions opened, with the links and digests that they gave for them.
 
 use raftwerk::raft::Variant;
-use raftwerk::scenario::{Record, Run, from_json, link};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use serde_json::{Value, json};
 
@@ -16,18 +16,18 @@ fn digests(session: &Session) -> Value {
     json!({ "state": state, "protocol": protocol, "run": run })
 }
 
-fn file(recorded: &Value) -> Record {
-    from_json(&recorded["file"].to_string()).unwrap_or_else(|error| panic!("{}: {error}", recorded["name"]))
+fn file(recorded: &Value) -> Run {
+    Run::from_json(&recorded["file"].to_string()).unwrap_or_else(|error| panic!("{}: {error}", recorded["name"]))
 }
 
 #[test]
 fn each_file_and_its_link_give_the_recorded_run_and_link() {
     for recorded in recordings().filter(|it| it["file"]["disk"].is_null()) {
         let (name, fragment) = (&recorded["name"], recorded["link"].as_str().unwrap().split_once('#').unwrap().1);
-        for record in [file(&recorded), link::decode(fragment).unwrap().unwrap()] {
-            let session = Session::open(record).unwrap();
+        for record in [file(&recorded), Run::from_link(fragment).unwrap().unwrap()] {
+            let session = Session::from_run(record).unwrap();
             assert_eq!((&digests(&session), session.difference()), (&recorded["digest"], None), "{name}");
-            assert_eq!(link::encode(&session.record()), fragment, "{name}");
+            assert_eq!(session.run().to_link(), fragment, "{name}");
         }
     }
 }
@@ -56,7 +56,7 @@ fn a_file_with_only_settings_and_plans_keeps_the_rules_of_1_3() {
         let mut unplayed = recorded.clone();
         unplayed["file"].as_object_mut().unwrap().retain(|key, _| key != "behaviour" && key != "view");
         let play = |unplayed: &Value| {
-            let mut session = Session::open(file(unplayed)).unwrap();
+            let mut session = Session::from_run(file(unplayed)).unwrap();
             session.seek(file(&recorded).position);
             digests(&session)
         };
@@ -73,6 +73,6 @@ fn each_variant_and_each_quorum_size_changes_its_recorded_run() {
         let recorded = recordings().find(|it| it["name"] == format!("changed-{name}")).expect(name);
         let mut standard = file(&recorded);
         standard.protocol.clear_changes();
-        assert_ne!(digests(&Session::open(standard).unwrap())["state"], recorded["digest"]["state"], "{name}");
+        assert_ne!(digests(&Session::from_run(standard).unwrap())["state"], recorded["digest"]["state"], "{name}");
     }
 }

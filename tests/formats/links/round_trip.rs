@@ -6,7 +6,7 @@ use crate::seeds::{cases, is_quick, seeds};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::raft::ReplicaId;
-use raftwerk::scenario::{Record, Run, from_json, link, to_json};
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName};
 
@@ -53,15 +53,16 @@ fn the_random_scenarios_cover_the_whole_schema() {
 fn node_names_survive_a_round_trip() {
     let names =
         ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "constructor", "toString", "hasOwnProperty", "NaN", ""];
-    let record = Record { replicas: 10, names: names.map(str::to_owned).to_vec(), ..Record::default() };
-    let again = link::decode(&link::encode(&record)).expect("a good link").expect("a link");
+    let mut record = Run::default().resized(10);
+    record.names = names.map(str::to_owned).to_vec();
+    let again = Run::from_link(&record.to_link()).expect("a good link").expect("a link");
     assert_eq!(again.names, names);
-    assert_eq!(from_json(&to_json(&record)).expect("a good file").names, names);
+    assert_eq!(Run::from_json(&record.to_json()).expect("a good file").names, names);
 }
 
 /// Fifty things done by hand, as somebody does who clicks while events pass.
 fn by_hand(seed: u64) -> Session {
-    let mut session = Session::open(common::record(seed * 2)).expect("it opens");
+    let mut session = Session::from_run(common::record(seed * 2)).expect("it opens");
     let mut done = 0;
     let mut turn = 0_u64;
     while done < 50 {
@@ -99,7 +100,7 @@ fn by_hand(seed: u64) -> Session {
 
 #[test]
 fn a_link_with_fifty_manual_commands_stays_under_600_characters() {
-    let lengths: Vec<usize> = (0..20).map(|seed| link::encode(&by_hand(seed).record()).len()).collect();
+    let lengths: Vec<usize> = (0..20).map(|seed| by_hand(seed).run().to_link().len()).collect();
     assert!(lengths.iter().all(|&length| length < 600), "{lengths:?}");
 }
 
@@ -107,10 +108,10 @@ fn a_link_with_fifty_manual_commands_stays_under_600_characters() {
 #[test]
 fn seeds_survive_json_without_rounding() {
     let digest = |seed: u64| {
-        let record = Record { seed, ..Record::default() };
-        let again = from_json(&to_json(&record)).expect("a good file");
+        let record = Run::default().at_start(seed);
+        let again = Run::from_json(&record.to_json()).expect("a good file");
         assert_eq!(again.seed, seed);
-        let mut session = Session::open(again).expect("it opens");
+        let mut session = Session::from_run(again).expect("it opens");
         session.seek(200);
         session.digests().run
     };

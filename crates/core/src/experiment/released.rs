@@ -1,11 +1,6 @@
 //! The released calls that cannot carry extensions.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::design::{Design, Preset, Setting};
 use super::study::Study;
@@ -16,6 +11,7 @@ impl Study {
     ///
     /// # Errors
     /// [`InputError`] if the design exceeds a limit, or a setting describes no valid cluster.
+    #[deprecated(since = "1.6.0", note = "use `of`")]
     pub fn new(base: &Record, design: Design) -> Result<Self, InputError> {
         Self::of(&base.clone().into(), design)
     }
@@ -24,6 +20,7 @@ impl Study {
     ///
     /// # Errors
     /// [`InputError`] if there is no such trial, or it uses an extension.
+    #[deprecated(since = "1.6.0", note = "use `trial_run`")]
     pub fn run(&self, setting: usize, number: u32) -> Result<Record, InputError> {
         self.trial_run(setting, number)?.try_into()
     }
@@ -32,6 +29,7 @@ impl Study {
 impl Preset {
     /// See [`defaults_for`](Self::defaults_for).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `defaults_for`")]
     pub fn effective_defaults(self, base: &Record) -> Setting {
         self.defaults_for(&base.clone().into())
     }

@@ -99,15 +99,16 @@ pub struct Explanation {
     pub is_open: bool,
 }
 
-/// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet.
+/// Like [`explain_step`], for a trace without extended events.
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `explain_step`")]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
     explain_step(StepTrace::new(trace, &[]), is_open)
 }
 
-/// Like [`explain`], for a trace with extended events. [`Trigger`] cannot hold an extended action, so such an action is
-/// reported as a task of its node.
-#[doc(hidden)]
+/// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet. [`Trigger`] cannot
+/// hold an extended action, so such an action is reported as a task of its node.
+#[must_use]
 pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trace = step.events;
     let trigger = trace
@@ -235,8 +236,11 @@ mod tests {
             theirs: LogEnd { epoch: 0, end: 0 },
             ours: LogEnd { epoch: 0, end: 0 },
         }));
-        let vote = explain(
-            &[event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)],
+        let vote = explain_step(
+            StepTrace::new(
+                &[event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)],
+                &[],
+            ),
             false,
         );
         assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
@@ -248,8 +252,11 @@ mod tests {
             have: 2,
             need: 2,
         }));
-        let election = explain(
-            &[event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))],
+        let election = explain_step(
+            StepTrace::new(
+                &[event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))],
+                &[],
+            ),
             false,
         );
         assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));

@@ -1,21 +1,19 @@
 //! Generates random settings and faults.
 
-#![allow(clippy::disallowed_types, reason = "the released generators create clusters without extensions")]
-
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use crate::raft::{
     ClientSettings, ExecutorMode, Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, StateMachineRequest,
 };
-use crate::scenario::Record;
+use crate::scenario::Run;
 use crate::sim::{
     ClientOptions, Command, EventName, FlightName, Groups, LinkConditions, Sim, Stream, Writes, client_id, scale,
 };
 
-/// A record with settings drawn from the seed: 1 to 9 nodes, loss, duplication, reordering and protocol options. Even
+/// A run with settings drawn from the seed: 1 to 9 nodes, loss, duplication, reordering and protocol options. Even
 /// seeds run KRaft, and odd seeds run the paper's Raft.
 #[must_use]
-pub fn random_record(seed: u64) -> Record {
+pub fn random_record(seed: u64) -> Run {
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
     let mut draw = |bound| scale(random.draw(), bound);
     let bootstrap = if draw(2) == 0 { Bootstrap::Voters } else { Bootstrap::Nobody };
@@ -49,46 +47,46 @@ pub fn random_record(seed: u64) -> Record {
     };
     let form = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
     let client = ClientSettings { form, ..ClientSettings::default() };
-    Record { replicas, seed, links, client, protocol, ..Record::default() }
+    Run { replicas, seed, links, client, protocol, ..Run::default() }
 }
 
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
 /// settings are adjusted so that the rule takes effect.
 #[must_use]
-pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Record> {
-    let mut record = random_record(seed);
-    if let ProtocolSettings::Classic(settings) = &mut record.protocol
+pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Run> {
+    let mut run = random_record(seed);
+    if let ProtocolSettings::Classic(settings) = &mut run.protocol
         && rule.starts_with("lease_")
     {
         settings.reads = Reads::Lease;
         settings.rules.check_quorum = true;
         // A second leader is elected most easily if it needs only one vote besides its own.
         settings.newcomers = ReplicaSet::default();
-        record.replicas = 3;
+        run.replicas = 3;
     }
-    if let ProtocolSettings::Classic(settings) = &mut record.protocol
+    if let ProtocolSettings::Classic(settings) = &mut run.protocol
         && settings.reads == Reads::Lease
         && Variant::named(rule).is_some_and(|variant| !variant.supports_leases())
     {
         settings.reads = Reads::Index;
     }
-    record.protocol.apply_change(rule).then_some(record)
+    run.protocol.apply_change(rule).then_some(run)
 }
 
 /// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
 /// `off`.
 #[must_use]
-pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Record> {
+pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Run> {
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
     let mut protocol = ProtocolSettings::of(family);
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
         settings.rules.pre_vote = false;
     }
-    let mut record = Record { replicas: 3, links, protocol, ..Record::default() };
+    let mut run = Run { replicas: 3, links, protocol, ..Run::default() };
     if let Some(off) = off {
-        return record.protocol.apply_change(off).then_some(record);
+        return run.protocol.apply_change(off).then_some(run);
     }
-    Some(record)
+    Some(run)
 }
 
 /// Whether the Raft clients use separate events instead of one poll. Each protocol gets both forms.

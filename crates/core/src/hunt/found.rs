@@ -1,11 +1,6 @@
 //! The released form of a search result.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::play::{FoundRun, SearchFinding};
 use crate::scenario::Record;
@@ -13,6 +8,7 @@ use crate::session::Session;
 
 /// A [`FoundRun`] without extensions.
 #[derive(Clone, Debug)]
+#[deprecated(since = "1.6.0", note = "use `FoundRun`")]
 pub struct Found {
     pub shows: SearchFinding,
     pub record: Record,

@@ -15,12 +15,11 @@ mod shrink;
 pub use crate::compat::hunt::*;
 pub use all::{Bounds, ExhaustiveSearch};
 pub use draw::{minimal_cluster, random_command, random_record, random_record_without_rule};
-#[expect(clippy::disallowed_types, reason = "a released path")]
+#[expect(deprecated, reason = "a released path")]
 pub use found::Found;
 pub use play::{FoundRun, SearchFinding};
 pub use random::RandomRun;
+#[expect(deprecated, reason = "released paths")]
 pub use released::{shrink, without};
 pub use search::{RandomSearch, SearchCriteria};
-pub use shrink::RunShrinker;
-#[doc(hidden)]
-pub use shrink::without_action;
+pub use shrink::{RunShrinker, without_action};

@@ -46,7 +46,7 @@ impl RandomRun {
     /// # Panics
     /// If `record` was not validated.
     #[must_use]
-    pub(super) fn starting_from(record: Run) -> Self {
+    pub fn starting_from(record: Run) -> Self {
         let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
         let random = Stream::of_link(record.seed ^ 0x4855_4e54, ReplicaId(20), ReplicaId(21));
         // If voters are identified by their directory ids, a node with a new disk is a different voter, so safety still
@@ -74,7 +74,7 @@ impl RandomRun {
 
     /// The run with its actions so far, at the current position.
     #[must_use]
-    pub(super) fn run(&self) -> Run {
+    pub fn run(&self) -> Run {
         Run { commands: self.commands.clone(), position: self.sim.steps(), ..self.record.clone() }
     }
 
@@ -84,8 +84,8 @@ impl RandomRun {
         &self.sim
     }
 
-    /// Runs `events` more events, or until a safety property is violated.
-    pub(super) fn advance(&mut self, events: u64) -> Option<FoundRun> {
+    /// Runs up to `events` more events. If one violates a safety property, stops there and returns the run.
+    pub fn advance(&mut self, events: u64) -> Option<FoundRun> {
         let end = self.events() + events;
         while self.events() < end && self.step() {
             let broken = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));

@@ -1,11 +1,6 @@
 //! The released calls that cannot carry extensions.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::all::{Bounds, ExhaustiveSearch};
 use super::found::Found;
@@ -21,17 +16,20 @@ impl RandomRun {
     /// # Panics
     /// If `record` was not validated.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `starting_from`")]
     pub fn new(record: Record) -> Self {
         Self::starting_from(record.into())
     }
 
     /// The run so far.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `run`")]
     pub fn record(&self) -> Record {
         Record::without_extensions(self.run())
     }
 
     /// Runs this many events, or until a safety property is violated.
+    #[deprecated(since = "1.6.0", note = "use `advance`")]
     pub fn go(&mut self, events: u64) -> Option<Found> {
         Found::of(self.advance(events)?)
     }
@@ -42,6 +40,7 @@ impl RandomSearch {
     ///
     /// # Panics
     /// If the cluster was not validated.
+    #[deprecated(since = "1.6.0", note = "use `search`")]
     pub fn go(&mut self, events: u64) -> Option<Found> {
         Found::of(self.search(events)?)
     }
@@ -53,11 +52,13 @@ impl ExhaustiveSearch {
     /// # Panics
     /// If `record` was not validated.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `of`")]
     pub fn new(record: Record, bounds: Bounds) -> Self {
         Self::of(record.into(), bounds)
     }
 
     /// See [`explore`](Self::explore). A run that uses an extension is not returned.
+    #[deprecated(since = "1.6.0", note = "use `explore`")]
     pub fn deepen(&mut self) -> Option<Found> {
         Found::of(self.explore()?)
     }
@@ -69,12 +70,14 @@ impl RunShrinker {
     /// # Panics
     /// If the run of `found` cannot be opened.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `of`")]
     pub fn new(found: Found) -> Self {
         Self::of(found.into())
     }
 
     /// The [smallest run](Self::smallest) without its extensions.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `smallest`")]
     pub const fn least(&self) -> &Found {
         &self.released
     }
@@ -85,6 +88,7 @@ impl RunShrinker {
 /// # Panics
 /// If the run of `found` cannot be opened.
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `FoundRun::shrunk`")]
 pub fn shrink(found: Found) -> Found {
     FoundRun::from(found).shrunk().without_extensions()
 }
@@ -94,6 +98,7 @@ pub fn shrink(found: Found) -> Found {
 /// # Panics
 /// If the run cannot be opened.
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `without_action`")]
 pub fn without(record: &Record, act: usize) -> Record {
     Record::without_extensions(without_action(&record.clone().into(), act))
 }

@@ -15,7 +15,7 @@ const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 pub struct SearchCriteria {
     /// The only cluster to search, or `None` for random settings. [`RandomSearch::in_cluster`] accepts a cluster with
     /// extensions.
-    #[expect(clippy::disallowed_types, reason = "a released field")]
+    #[expect(deprecated, reason = "a released field")]
     pub cluster: Option<crate::scenario::Record>,
     /// Only clusters with this protocol.
     pub family: Option<Family>,
@@ -44,7 +44,7 @@ impl SearchCriteria {
             }
         };
         let is_wanted = self.family.is_none_or(|family| family == record.protocol.family());
-        is_wanted.then(|| record.into())
+        is_wanted.then_some(record)
     }
 }
 

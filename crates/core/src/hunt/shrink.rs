@@ -38,7 +38,7 @@ enum ShrinkStep {
 pub struct RunShrinker {
     least: FoundRun,
     /// The value that [`least`](Self::least) returns.
-    #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
+    #[expect(deprecated, reason = "a released call returns a reference to it")]
     pub(super) released: super::found::Found,
     acts: Vec<TimedAction>,
     next: Option<ShrinkStep>,

@@ -5,7 +5,7 @@ use super::delivery::NodeState;
 use super::random::RandomStream;
 use super::run::Run;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::scenario::Record;
+use crate::scenario;
 use crate::sim::Command;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub struct Candidacy {
     pub votes: ReplicaSet,
     pub wins: bool,
     /// The run up to the end of the election.
-    pub record: Record,
+    pub record: scenario::Run,
     /// The position just before the timeout that starts the election.
     pub position: u64,
 }

@@ -9,7 +9,7 @@ use super::response::Response;
 use super::run::Run;
 use crate::raft::ReplicaId;
 use crate::raft::classic::Rule;
-use crate::scenario::Record;
+use crate::scenario;
 use std::ops::Range;
 
 /// Far more runs than the rarest case needs.
@@ -45,7 +45,7 @@ pub struct Problem {
     pub case: Case,
     pub question: Question,
     /// The run from which the question is taken.
-    pub record: Record,
+    pub record: scenario::Run,
 }
 
 impl Problem {
@@ -90,7 +90,7 @@ impl Problem {
         };
         // The stored progress recognises a repeated answer by its seed.
         let seed = !seed.wrapping_mul(16).wrapping_add(index);
-        Self { kind, seed, case, question, record: Record { position, ..run.record() } }
+        Self { kind, seed, case, question, record: scenario::Run { position, ..run.record() } }
     }
 
     /// The decisions of a run, or else the problem itself.
@@ -112,7 +112,7 @@ impl Problem {
     /// The runs that demonstrate the answer, each with the positions from which a step is to be played: one run for
     /// each candidate or listed event.
     #[must_use]
-    pub fn demonstrations(&self) -> Vec<(&Record, Range<u64>)> {
+    pub fn demonstrations(&self) -> Vec<(&scenario::Run, Range<u64>)> {
         let event = |it: &Delivery| (&self.record, it.position..it.position + 1);
         match &self.question {
             Question::Delivery(delivery) => vec![event(delivery)],

@@ -3,16 +3,16 @@
 use super::random::RandomStream;
 use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
 use crate::raft::{Either, ProtocolSettings, ReplicaId, RoleKind};
-use crate::scenario::{Record, from_json};
-use crate::sim::{Command, FlightName, Groups, NetworkMessage, Placed, Sim, SimSettings};
+use crate::scenario;
+use crate::sim::{Command, Extensions, FlightName, Groups, NetworkMessage, Placed, Sim, SimSettings};
 use std::sync::LazyLock;
 
 const ENTRIES_MAX: u64 = 8;
 const TERM_MAX: u32 = 8;
 const STEPS_MAX: u64 = 400;
 
-static CLUSTER: LazyLock<Record> =
-    LazyLock::new(|| from_json(include_str!("cluster.json")).expect("cluster.json is a valid scenario"));
+static CLUSTER: LazyLock<scenario::Run> =
+    LazyLock::new(|| scenario::Run::from_json(include_str!("cluster.json")).expect("cluster.json is a valid scenario"));
 
 /// The settings with every rule enabled.
 pub(super) fn correct_settings() -> &'static ClassicSettings {
@@ -30,18 +30,19 @@ pub(super) struct Run {
 
 impl Run {
     pub fn new(seed: u64, off: RuleOptions) -> Self {
-        let Record { replicas, links, client, .. } = *CLUSTER;
+        let scenario::Run { replicas, links, client, .. } = *CLUSTER;
         let protocol = ProtocolSettings::Classic(ClassicSettings { off, ..correct_settings().clone() });
-        let sim = Sim::new(SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() });
+        let settings = SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() };
+        let sim = Sim::with_extensions(settings, Extensions::default());
         Self { sim, commands: Vec::new(), value: 1 }
     }
 
     /// The run so far, positioned at its end.
-    pub fn record(&self) -> Record {
-        Record {
+    pub fn record(&self) -> scenario::Run {
+        scenario::Run {
             seed: self.sim.settings().seed,
             protocol: self.sim.settings().protocol.clone(),
-            commands: self.commands.clone(),
+            commands: self.commands.iter().copied().map(Into::into).collect(),
             position: self.sim.steps(),
             ..CLUSTER.clone()
         }

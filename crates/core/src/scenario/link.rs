@@ -9,6 +9,7 @@
 //! The decoder ignores the punctuation that chat and mail programs append to a URL, and reverses the percent-encoding
 //! that an address bar or a redirect service adds.
 
+#[expect(deprecated, reason = "released paths")]
 pub use super::released::{decode, encode};
 
 use super::run::Run;
@@ -173,27 +174,26 @@ fn trim_tail(text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Record;
 
     #[test]
     fn an_empty_fragment_is_no_link() {
-        assert_eq!(decode(""), Ok(None));
-        assert_eq!(decode("#"), Ok(None));
+        assert_eq!(Run::from_link(""), Ok(None));
+        assert_eq!(Run::from_link("#"), Ok(None));
     }
 
     #[test]
     fn cutting_or_changing_any_character_is_noticed() {
-        let link = encode(&Record { title: "a title".into(), seed: u64::MAX, ..Record::default() });
-        assert_eq!(decode(&link).map(|r| r.map(|r| r.seed)), Ok(Some(u64::MAX)));
+        let link = Run { title: "a title".into(), seed: u64::MAX, ..Run::default() }.to_link();
+        assert_eq!(Run::from_link(&link).map(|r| r.map(|r| r.seed)), Ok(Some(u64::MAX)));
         for cut in 1..link.len() {
-            assert!(decode(&link[..link.len() - cut]).is_err(), "cut {cut}");
-            assert_eq!(decode(&link[cut..]).err(), Some(LinkError::Damaged), "cut {cut} in front");
+            assert!(Run::from_link(&link[..link.len() - cut]).is_err(), "cut {cut}");
+            assert_eq!(Run::from_link(&link[cut..]).err(), Some(LinkError::Damaged), "cut {cut} in front");
         }
         for place in 0..link.len() {
             for with in ["A", "b", "_", "9", ".", "%"] {
                 let mut changed = link.clone();
                 changed.replace_range(place..=place, with);
-                assert!(changed == link || decode(&changed).is_err(), "{with} at {place}");
+                assert!(changed == link || Run::from_link(&changed).is_err(), "{with} at {place}");
             }
         }
     }
@@ -201,14 +201,14 @@ mod tests {
     #[test]
     fn an_unknown_version_is_told_apart_from_damage() {
         let text = "7.AAAA";
-        assert_eq!(decode(&format!("{text}{}", checksum(text))), Err(LinkError::Unknown("7".into())));
-        assert_eq!(decode("7.AAAAAAAAAA"), Err(LinkError::Damaged));
+        assert_eq!(Run::from_link(&format!("{text}{}", checksum(text))), Err(LinkError::Unknown("7".into())));
+        assert_eq!(Run::from_link("7.AAAAAAAAAA"), Err(LinkError::Damaged));
     }
 
     #[test]
     fn the_payload_needs_no_escaping_and_b05_ends_in_a_letter_or_digit() {
         for seed in 0..500 {
-            let link = encode(&Record { title: "50% & up 节点 ①".into(), seed, ..Record::default() });
+            let link = Run { title: "50% & up 节点 ①".into(), seed, ..Run::default() }.to_link();
             let (_, payload) = link.split_once('.').expect("an envelope");
             assert!(payload.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_'));
             assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
@@ -217,19 +217,19 @@ mod tests {
 
     #[test]
     fn what_programs_add_behind_an_address_is_ignored() {
-        let link = encode(&Record::default());
+        let link = Run::default().to_link();
         for tail in [".", ").", ">", "\"", ",", "*", "%0A", "%20", " \n", "!?", "%22", "%3E).", "%0a%20.%2C"] {
-            assert!(matches!(decode(&format!("{link}{tail}")), Ok(Some(_))), "{tail:?}");
+            assert!(matches!(Run::from_link(&format!("{link}{tail}")), Ok(Some(_))), "{tail:?}");
         }
         for tail in ["&x=1", "%41", "%2", "%", "%0", "%+d", "%é", "é%20"] {
-            assert_eq!(decode(&format!("{link}{tail}")), Err(LinkError::Damaged), "{tail:?}");
+            assert_eq!(Run::from_link(&format!("{link}{tail}")), Err(LinkError::Damaged), "{tail:?}");
         }
     }
 
     #[test]
     fn malformed_fragments_are_damaged_links() {
         for text in ["#%", "#%E0%A4%A", "#abc%abc", "#%00", "#%FF%FE", "##"] {
-            assert_eq!(decode(text), Err(LinkError::Damaged), "{text}");
+            assert_eq!(Run::from_link(text), Err(LinkError::Damaged), "{text}");
         }
     }
 }

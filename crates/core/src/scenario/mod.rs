@@ -21,10 +21,10 @@ pub use json::read_json;
 #[doc(hidden)]
 pub use json::{action_from_wire, action_to_wire, from_current, to_current};
 pub use plain::{plain, plain_names};
-#[expect(clippy::disallowed_types, reason = "a released path")]
-pub use released::Record;
+#[expect(deprecated, reason = "released paths")]
 pub use released::{
-    command_from_json, command_to_wire, from_json, into_command, into_record, read_scenario, to_json, to_wire, validate,
+    Record, command_from_json, command_to_wire, from_json, into_command, into_record, read_scenario, to_json, to_wire,
+    validate,
 };
 pub use run::{Chapter, Run, Start};
 #[doc(hidden)]

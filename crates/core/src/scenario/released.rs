@@ -1,12 +1,7 @@
 //! [`Record`] and its functions, as released in version 1.2. They convert to and from [`Run`], and reject a run that
 //! uses an extension.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::json::{action_from_wire, action_to_wire, from_current, read_json, to_current};
 use super::link::LinkError;
@@ -18,6 +13,7 @@ use crate::sim::{Action, Command, Extensions, LinkConditions, Placed, Plan};
 
 /// A run without extensions. [`Run`] succeeds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[deprecated(since = "1.6.0", note = "use `Run`")]
 pub struct Record {
     /// The title, which may be empty.
     pub title: String,
@@ -215,12 +211,14 @@ impl Default for Record {
 ///
 /// # Errors
 /// [`InputError`] with the path of the first invalid field.
+#[deprecated(since = "1.6.0", note = "use `Run::validate`")]
 pub fn validate(record: &Record) -> Result<(), InputError> {
     record.to_run().validate()
 }
 
 /// See [`Run::to_link`].
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `Run::to_link`")]
 pub fn encode(record: &Record) -> String {
     record.to_run().to_link()
 }
@@ -229,6 +227,7 @@ pub fn encode(record: &Record) -> String {
 ///
 /// # Errors
 /// [`LinkError`], also if the run uses an extension.
+#[deprecated(since = "1.6.0", note = "use `Run::from_link`")]
 pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
     Ok(Run::from_link(fragment)?.map(Record::try_from).transpose()?)
 }
@@ -237,6 +236,7 @@ pub fn decode(fragment: &str) -> Result<Option<Record>, LinkError> {
 ///
 /// # Errors
 /// [`InputError`], also if the run uses an extension.
+#[deprecated(since = "1.6.0", note = "use `Run::from_json`")]
 pub fn from_json(text: &str) -> Result<Record, InputError> {
     Run::from_json(text)?.try_into()
 }
@@ -245,12 +245,14 @@ pub fn from_json(text: &str) -> Result<Record, InputError> {
 ///
 /// # Errors
 /// As with [`from_json`].
+#[deprecated(since = "1.6.0", note = "use `Run::read`")]
 pub fn read_scenario(what: &str, text: &str) -> Result<Record, InputError> {
     Run::read(what, text)?.try_into()
 }
 
 /// See [`Run::to_json`].
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `Run::to_json`")]
 pub fn to_json(record: &Record) -> String {
     record.to_run().to_json()
 }
@@ -259,6 +261,7 @@ pub fn to_json(record: &Record) -> String {
 ///
 /// # Errors
 /// [`InputError`] if it is invalid.
+#[deprecated(since = "1.6.0", note = "use `Run::from_json`")]
 pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
     from_current(wire.into())?.try_into()
 }
@@ -266,6 +269,7 @@ pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
 /// Converts a record to the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps all
 /// options.
 #[must_use]
+#[deprecated(since = "1.6.0", note = "use `Run::to_json`")]
 pub fn to_wire(record: &Record) -> v1::Scenario {
     to_current(&record.to_run()).into()
 }

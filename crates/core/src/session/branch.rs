@@ -90,13 +90,13 @@ pub(super) struct UndoState {
 
 /// A summary of a branch, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(clippy::disallowed_fields, reason = "`fork` is a released field")]
 pub struct BranchView {
     /// The branch's id, counted from 0.
     pub id: u32,
     /// The name that the user gave it, which may be empty.
     pub name: String,
     /// Where it began; `None` for the first branch, and if it began with an action that is not a command.
+    #[deprecated(since = "1.6.0", note = "use `Session::fork_of`")]
     pub fork: Option<Fork>,
     /// The furthest position reached, in steps.
     pub length: u64,

@@ -282,6 +282,7 @@ impl Session {
 
     /// All branches in order of id, including the current one.
     #[must_use]
+    #[expect(deprecated, reason = "`fork` is a released field")]
     pub fn branches(&self) -> Vec<BranchView> {
         let view = |head: &BranchHeader, history: &History, is_current| BranchView {
             id: head.id,
@@ -299,8 +300,9 @@ impl Session {
         all
     }
 
-    /// Where and why a branch began; `None` for the first one.
-    #[doc(hidden)]
+    /// The position and the action at which the branch `id` began. Returns `None` for the first branch, and if there is
+    /// no such branch.
+    #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
         self.others.iter().map(|branch| &branch.head).chain([&self.head]).find(|head| head.id == id)?.fork
     }

@@ -75,7 +75,7 @@ pub struct Session {
     /// The run as it was opened, without its actions, which are in the history.
     base: Run,
     /// The value that [`settings`](Self::settings) returns.
-    #[expect(clippy::disallowed_types, reason = "a released call returns a reference to it")]
+    #[expect(deprecated, reason = "a released call returns a reference to it")]
     released: crate::scenario::Record,
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
@@ -109,7 +109,7 @@ fn initial_disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
     protocol.disk_of(DiskContents { epoch, leader, voted, committed, log })
 }
 
-#[expect(clippy::disallowed_types, reason = "a released call returns it")]
+#[expect(deprecated, reason = "a released call returns it")]
 fn released_view(run: &Run) -> crate::scenario::Record {
     crate::scenario::Record::without_extensions(run.clone())
 }
@@ -349,6 +349,7 @@ impl Session {
         self.history.visit(first, last.min(self.length()), |sim, _| each(sim));
     }
 
+    #[expect(deprecated, reason = "the released `settings` returns the title too")]
     pub fn set_title(&mut self, title: String) {
         self.released.title.clone_from(&title);
         self.base.title = title;

@@ -1,11 +1,6 @@
 //! The released calls that cannot carry extensions.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::Session;
 use super::branch::ActError;
@@ -18,12 +13,14 @@ impl Session {
     ///
     /// # Errors
     /// [`InputError`] if the record is invalid, or one of its commands is not possible at its position.
+    #[deprecated(since = "1.6.0", note = "use `from_run`")]
     pub fn open(record: Record) -> Result<Self, InputError> {
         Self::from_run(record.into())
     }
 
     /// The settings, the seed and the title, without extensions. The commands may be out of date.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `base`")]
     pub const fn settings(&self) -> &Record {
         &self.released
     }
@@ -31,23 +28,27 @@ impl Session {
     /// The [run](Self::run) without its extensions. If it uses any, the record keeps the digests of the true run, so
     /// opening it fails or reports a [difference](Self::difference). `Record::try_from` rejects such a run at once.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `run`")]
     pub fn record(&self) -> Record {
         Record::without_extensions(self.run())
     }
 
     /// The commands among the [actions](Self::actions).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `actions`")]
     pub fn commands(&self) -> &[Placed] {
         self.history.commands()
     }
 
     /// The commands among the [scheduled actions](Self::scheduled).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `scheduled`")]
     pub fn plans(&self) -> &[Plan] {
         &self.history.plans()[self.history.about_to_miss(self.playhead_us).count()..]
     }
 
     /// The commands among the [skipped actions](Self::skipped).
+    #[deprecated(since = "1.6.0", note = "use `skipped`")]
     pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         self.history.missed().chain(self.history.about_to_miss(self.playhead_us))
     }
@@ -79,6 +80,7 @@ impl Opening {
     ///
     /// # Errors
     /// [`InputError`] if the record is invalid.
+    #[deprecated(since = "1.6.0", note = "use `of`")]
     pub fn new(record: Record) -> Result<Self, InputError> {
         Self::of(record.into())
     }

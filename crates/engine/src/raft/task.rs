@@ -13,7 +13,7 @@ use crate::executor::Work;
 #[derive(Clone, Debug)]
 pub enum Task {
     /// Polls the state, handles one message and updates the listeners. Used only with
-    /// [`Form::OnePoll`](super::Form::OnePoll).
+    /// [`ExecutorMode::OnePoll`](super::ExecutorMode::OnePoll).
     Poll,
     /// Lets the replica do the work that is due, such as starting an election or sending heartbeats.
     PollState,

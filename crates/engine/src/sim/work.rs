@@ -83,8 +83,9 @@ pub struct NodeWork {
     pub ready: Vec<WaitingTask>,
     /// The tasks that are due later, in order.
     pub scheduled: Vec<WaitingTask>,
-    /// The number of received messages that have not been handled yet in [`Form::OnePoll`](crate::raft::Form::OnePoll).
-    /// In the default mode this is 0, because each message is a task.
+    /// The number of received messages that have not been handled yet in
+    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll). In the default mode this is 0, because each
+    /// message is a task.
     pub inbox: usize,
     /// The number of outgoing messages that wait for work to end.
     pub withheld: usize,

@@ -250,7 +250,7 @@ impl ClassicReplica {
         for read in reads {
             match read.reader {
                 Reader::Client { ticket, .. } => {
-                    self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx)
+                    self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
                 }
                 Reader::Server { id, ticket } => {
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: None });

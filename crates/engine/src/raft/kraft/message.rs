@@ -222,8 +222,8 @@ pub enum Body {
         answer: ResponseHeader,
         /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
-        /// The whole snapshot, of which this response transfers at most [`PIECE`](super::snapshot::PIECE) records;
-        /// `None` after an error.
+        /// The whole snapshot, of which this response transfers at most [`CHUNK_RECORDS`](super::CHUNK_RECORDS)
+        /// records; `None` after an error.
         snapshot: Option<Arc<Snapshot>>,
     },
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.

@@ -174,6 +174,7 @@ impl Sim {
     /// # Panics
     /// If the number of replicas is not 1 to 25. Callers validate external settings first.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `with_extensions`")]
     pub fn new(settings: SimSettings) -> Self {
         Self::with_extensions(settings, Extensions::default())
     }

@@ -70,7 +70,8 @@ pub(super) struct Workload {
     /// When work last ended or was rescheduled. A task that was due before then has had to wait for work.
     pub last_work_end_us: u64,
     /// Whether messages that arrived while the node was blocked are still unhandled. This is needed only with
-    /// [`Form::OnePoll`](crate::raft::Form::OnePoll), where messages wait in an inbox instead of being tasks.
+    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll), where messages wait in an inbox instead of being
+    /// tasks.
     pub has_backlog: bool,
     /// A summary of the replica's persistent and applied state after its last task, to detect what the next task
     /// changes.

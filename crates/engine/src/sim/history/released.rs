@@ -4,12 +4,7 @@
 //! results omit all other actions. Each one delegates to the newer method that it links to, which new code should call
 //! instead.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_methods,
-    clippy::disallowed_fields,
-    reason = "these are the released calls"
-)]
+#![expect(deprecated, reason = "these are the released calls")]
 
 use super::History;
 use crate::sim::cluster::Sim;
@@ -19,6 +14,7 @@ use crate::sim::settings::SimSettings;
 impl History {
     /// Like [`starting_from`](Self::starting_from), for a new cluster with these settings.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `starting_from`")]
     pub fn new(settings: SimSettings, commands: Vec<Placed>, plans: Vec<Plan>) -> Self {
         let actions = commands.into_iter().map(Into::into).collect();
         Self::starting_from(Sim::new(settings), actions, plans.into_iter().map(Into::into).collect())
@@ -26,40 +22,47 @@ impl History {
 
     /// The commands among the [actions](Self::actions).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `actions`")]
     pub fn commands(&self) -> &[Placed] {
         self.actions.view(|all| all.iter().filter_map(Placed::as_command).collect())
     }
 
     /// The commands among the [scheduled actions](Self::scheduled).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `scheduled`")]
     pub fn plans(&self) -> &[Plan] {
         self.plans.view(|all| all.iter().filter_map(Plan::as_command).collect())
     }
 
     /// The commands among the [skipped actions](Self::skipped).
+    #[deprecated(since = "1.6.0", note = "use `skipped`")]
     pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
         self.skipped().filter_map(|(plan, why)| Some((plan.as_command()?, why)))
     }
 
     /// The commands among [`about_to_skip`](Self::about_to_skip).
+    #[deprecated(since = "1.6.0", note = "use `about_to_skip`")]
     pub fn about_to_miss(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
         self.about_to_skip(at_us).filter_map(|(plan, why)| Some((plan.as_command()?, why)))
     }
 
     /// The commands among [`all_scheduled`](Self::all_scheduled).
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `all_scheduled`")]
     pub fn all_plans(&self) -> Vec<Plan> {
         self.all_scheduled().iter().filter_map(Plan::as_command).collect()
     }
 
     /// The [next action](Self::next_action), if it is a command.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `next_action`")]
     pub fn next_command(&self) -> Option<Placed> {
         self.next_action()?.as_command()
     }
 
     /// The [next scheduled action](Self::next_scheduled), if it is a command.
     #[must_use]
+    #[deprecated(since = "1.6.0", note = "use `next_scheduled`")]
     pub fn next_plan(&self) -> Option<Plan> {
         self.next_scheduled()?.as_command()
     }

@@ -97,7 +97,7 @@ fn value(language: &dyn Language, session: &Session, value: Value) -> String {
     wording::plain(session, &language.value(language.words_of(session.sim()), value))
 }
 
-/// A leader's replication state for another replica, in the order of [`crate::text::Words::peers`].
+/// A leader's replication state for another replica, in the order of [`crate::text::Terminology::peers`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerLine {
     pub id: ReplicaId,

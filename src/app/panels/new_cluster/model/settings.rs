@@ -3,14 +3,14 @@
 //! Each field is identified by its path in a scenario. Values stay text until they are applied and validated, so an
 //! invalid field keeps its input.
 
-#![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "the released fields are those of a record")]
-
 use crate::app::common::model::fields::{format_number, read};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
-use crate::scenario::{Code, InputError, Record, Run, validate};
+#[expect(deprecated, reason = "the released form reads and writes a `Record`")]
+use crate::scenario::Record;
+use crate::scenario::{Code, InputError, Run};
 use crate::sim::{LinkConditions, Property};
 
 /// A field of the form.
@@ -22,6 +22,7 @@ pub struct Field {
 
 /// The type of a field, with its getter and setter. A getter returns `None` if the protocol lacks the setting.
 #[derive(Clone, Copy)]
+#[allow(deprecated, reason = "the released accessors take a `Record`; `expect` does not cover derived code")]
 pub enum Kind {
     /// A number. The first value is the number of stored units in one displayed unit.
     Number(u32, fn(&Record) -> Option<u32>, fn(&mut Record, u32)),
@@ -33,6 +34,7 @@ pub enum Kind {
 }
 
 /// The getter and the setter of a setting.
+#[expect(deprecated, reason = "the released accessors take a `Record`")]
 type Accessors<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
 
 /// The getter and the setter of a protocol-specific setting.
@@ -61,6 +63,7 @@ const fn checkbox(path: &'static str, (get, set): Accessors<bool>) -> Field {
 }
 
 /// The fields that precede the protocol's own.
+#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const LEADING_FIELDS: [Field; 2] = [
     Field {
         path: "replicas",
@@ -74,6 +77,7 @@ const LEADING_FIELDS: [Field; 2] = [
 ];
 
 /// The fields that follow the protocol's own.
+#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const TRAILING_FIELDS: [Field; 5] = [
     Field {
         path: "links.latency_min_us",
@@ -115,6 +119,7 @@ const TRAILING_FIELDS: [Field; 5] = [
 /// In the order of the field's options.
 const VOTERS_FROM: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
 
+#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const KRAFT: [Field; 8] = [
     Field {
         path: "protocol.kraft.observers",
@@ -167,6 +172,7 @@ const KRAFT: [Field; 8] = [
     number("protocol.kraft.snapshot_every", part!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
+#[expect(deprecated, reason = "the released accessors take a `Record`")]
 const CLASSIC: [Field; 13] = [
     number("protocol.classic.election_min_ms", part!(Classic, raft => raft.election_min_ms)),
     number("protocol.classic.election_max_ms", part!(Classic, raft => raft.election_max_ms)),
@@ -327,6 +333,7 @@ pub struct Draft {
     pub error: Option<InputError>,
 }
 
+#[expect(deprecated, clippy::disallowed_methods, reason = "the released accessors take a `Record`")]
 impl Draft {
     /// The form filled with a record's settings.
     #[must_use]
@@ -378,7 +385,7 @@ impl Draft {
             // They may refer to nodes that the resized cluster lacks.
             (record.plans, record.starts, record.names) = (Vec::new(), Vec::new(), Vec::new());
         }
-        validate(&record)?;
+        Run::from(record.clone()).validate()?;
         Ok(record)
     }
 }
@@ -426,6 +433,7 @@ impl Network {
 
 /// A new cluster with the given protocol, size, network and seed. All other settings have their defaults.
 #[must_use]
+#[expect(deprecated, reason = "a released signature")]
 pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
     let newcomer = Record::newcomer();
     let usual = if newcomer.protocol.family() == family { newcomer } else { Record::of(family) };

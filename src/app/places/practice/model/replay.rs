@@ -2,7 +2,6 @@
 
 use crate::app::stage::playback::model::player::{PlaybackState, TimeMsg};
 use crate::practice::Problem;
-use crate::scenario::Run;
 use crate::session::Session;
 use std::ops::Range;
 
@@ -25,7 +24,7 @@ pub struct Replay {
 /// The run of a demonstration at a position, or else at the demonstration's start.
 pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>) -> Session {
     let (record, positions) = problem.demonstrations().swap_remove(demonstration);
-    let mut run = Run::from(record.clone());
+    let mut run = record.clone();
     run.position = position.unwrap_or(positions.start);
     run.commands.retain(|placed| placed.step < positions.end);
     Session::from_run(run).expect("a generated run can be replayed")

@@ -72,11 +72,11 @@ pub struct Measures {
     pub water: f64,
 }
 
-/// The measures of a node with a radius. With `has_large_places`, its log shows four large entries instead of six small
-/// ones.
+/// The measures of a node with a radius. With `has_large_entries`, its log shows four large entries instead of six
+/// small ones.
 #[must_use]
-pub fn measures(radius: f64, rem: f64, has_large_places: bool) -> Measures {
-    let place = radius * if has_large_places { 0.42 } else { 0.31 };
+pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
+    let place = radius * if has_large_entries { 0.42 } else { 0.31 };
     let ring = radius * 1.27;
     let strip = ring + rem * 0.95;
     Measures {
@@ -84,7 +84,7 @@ pub fn measures(radius: f64, rem: f64, has_large_places: bool) -> Measures {
         outer: radius * 1.33,
         strip,
         place,
-        step: radius * if has_large_places { 0.49 } else { 0.36 },
+        step: radius * if has_large_entries { 0.49 } else { 0.36 },
         half: radius.min(rem * 1.7),
         foot: (radius * 1.33).max(radius.max(rem * 1.15) + rem * 0.6),
         coast: (radius * 0.2).max(4.0),

@@ -3,7 +3,7 @@
 //! The product uses [`Overlay`]. Only this file names [`Panel`]: programs can assign the released field `ViewState::panel`,
 //! so the open overlay has to be stored there.
 
-#![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`Look::panel` is a released field")]
+#![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
 
 use super::ending::Ending;
 use crate::app::common::model::route::Screen;

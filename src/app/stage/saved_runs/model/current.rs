@@ -53,7 +53,7 @@ pub enum RunsMsg {
     /// Continues or cancels a long replay.
     Answer(bool),
     /// Starts a new run.
-    #[expect(clippy::disallowed_types, reason = "a released signature")]
+    #[expect(deprecated, reason = "a released signature")]
     Begin(Box<scenario::Record>),
     /// Returns to the user's own run, or to the previous one.
     Back,

@@ -27,7 +27,7 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
 /// Shows why a link is invalid. No other run is shown instead.
 pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
     let (heading, says) = language().bad_link(error);
-    #[expect(clippy::disallowed_types, reason = "the default cluster has no extensions")]
+    #[expect(deprecated, reason = "the released message holds a `Record`")]
     let newcomer =
         on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
     html! {

@@ -8,7 +8,7 @@ use crate::lesson::challenge::Attempt;
 use crate::session::Session;
 use crate::text::Notice;
 
-/// The value of `School::run` while the solution is shown.
+/// The value of `LessonPlayer::run` while the solution is shown.
 const SOLUTION: &str = "solution";
 
 impl RunControl<'_> {

@@ -89,7 +89,7 @@ impl Entries {
         if is_mirror_original {
             all.insert(0, Entry::legacy(&mirror));
         }
-        // Lines with a tab belong to the default implementation of `Outside::items`.
+        // Lines with a tab belong to the default implementation of `PageEnvironment::items`.
         for link in outside.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
             let legacy = Entry::legacy(link);
             if !link.is_empty() && !all.iter().any(|entry| entry.id == legacy.id) {

@@ -18,7 +18,7 @@ const TAB_RUN: &str = "run";
 /// A row in the list of saved runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-#[allow(clippy::disallowed_types, clippy::disallowed_fields, reason = "`record` is a released field")]
+#[allow(deprecated, clippy::disallowed_fields, reason = "`record` is a released field that derived code uses")]
 pub struct SavedRun {
     pub id: String,
     /// The current branch; `None` if this version cannot read the entry, or the run uses an extension.

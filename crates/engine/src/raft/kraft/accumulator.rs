@@ -63,7 +63,7 @@ impl Accumulator {
     }
 
     /// Whether a batch is complete, so that the leader drains without waiting for the linger timer.
-    pub(super) const fn has_complete(&self) -> bool {
+    pub(super) const fn has_complete_batch(&self) -> bool {
         self.complete_batches > 0
     }
 

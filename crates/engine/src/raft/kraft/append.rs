@@ -16,8 +16,8 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::AppendError;
 
 impl KRaftReplica {
-    /// Adds a client's records to the accumulator, and returns the offset of the last one. Combines Kafka's
-    /// `prepareAppend` and `schedulePreparedAppend`.
+    /// Adds `count` client records to the accumulator, and returns the offset of the last one. The records set `key` to
+    /// `value`, `value + 1` and so on. Combines Kafka's `prepareAppend` and `schedulePreparedAppend`.
     pub(super) fn prepare_append(
         &mut self,
         epoch: u32,
@@ -26,6 +26,7 @@ impl KRaftReplica {
         count: u8,
         cx: &mut Cx<'_>,
     ) -> Result<u64, AppendError> {
+        // This only records the check for display. The tests below select the error.
         self.check_is_leader(i32::try_from(epoch).unwrap_or(i32::MAX));
         let Role::Leader { is_first_record_due, .. } = &self.role else {
             return Err(AppendError::NotLeader { epoch });
@@ -59,11 +60,12 @@ impl KRaftReplica {
 
     /// The offset that the next record added to the accumulator will have.
     pub(super) fn next_prepared_offset(&self) -> u64 {
-        let first = match &self.role {
+        // If the control records that start the epoch are not in the log yet, they will precede the buffered records.
+        let first_records_len = match &self.role {
             Role::Leader { is_first_record_due: true, granting, .. } => self.first_records(*granting).len(),
             _ => 0,
         };
-        self.log.end_offset() + (first + self.accumulator.len()) as u64
+        self.log.end_offset() + (first_records_len + self.accumulator.len()) as u64
     }
 
     /// Appends the control records that start the epoch, such as LeaderChange, unless they are already in the log.
@@ -74,17 +76,17 @@ impl KRaftReplica {
         let Role::Leader { is_first_record_due, granting, .. } = &mut self.role else {
             return;
         };
-        let (is_first, granting) = (std::mem::take(is_first_record_due), *granting);
+        let (starts_epoch, granting) = (std::mem::take(is_first_record_due), *granting);
         let is_expired = self.timers.is_expired(LINGER, cx.now_us);
-        let drains = !self.accumulator.is_empty() && (is_expired || self.accumulator.has_complete());
-        if !is_first && !drains {
+        let drains = !self.accumulator.is_empty() && (is_expired || self.accumulator.has_complete_batch());
+        if !starts_epoch && !drains {
             return;
         }
-        let before = self.log.end_offset();
-        if is_first {
+        let old_end = self.log.end_offset();
+        if starts_epoch {
             self.log.append_batch(self.epoch, &self.first_records(granting));
-            applied!(rulebook::LEADER_CHANGE, ["offset" = before]);
-            cx.note(Note::LeaderChangeAppended { offset: before });
+            applied!(rulebook::LEADER_CHANGE, ["offset" = old_end]);
+            cx.note(Note::LeaderChangeAppended { offset: old_end });
         }
         if drains {
             self.log.append_entries(self.accumulator.entries());
@@ -94,35 +96,43 @@ impl KRaftReplica {
             self.accumulator.clear();
             cx.disarm(&mut self.timers, LINGER);
         }
-        self.read_voters(before, cx);
+        // A new voter set takes effect as soon as its record is in the log.
+        self.read_voters(old_end, cx);
+        // The leader sends no Fetch, so it records its own progress here.
         let (end_offset, directory) = (self.log.end_offset(), self.sender_directory());
         if let Role::Leader { followers, .. } = &mut self.role
             && let Some(own) = followers.get_mut(self.id)
         {
             (own.end_offset, own.directory) = (Some(end_offset), directory);
         }
-        // The high watermark is updated before the flush, as in Kafka.
+        // As in Kafka, the high watermark is updated before the flush. Both happen in this call, so no crash separates
+        // them. If syncs take time, `sync_limit` keeps the unsynced records from counting towards a commit.
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
-        if self.served_end() > before {
+        // Respond to the Fetch requests that are waiting for records, if the new ones may be fetched.
+        if self.fetchable_end() > old_end {
             self.complete_parked(cx);
         }
     }
 
-    /// The end offset of the records that followers may fetch. If disk syncs run in the background, that is the end of
-    /// the synced records. Otherwise there is no limit, because Kafka's leader responds to Fetch before it syncs.
-    pub(super) fn served_end(&self) -> u64 {
+    /// The end offset of the records that followers may fetch. Normally there is no limit, because Kafka's leader
+    /// responds to Fetch before it syncs its log to disk. Only if the simulation runs syncs in the background are
+    /// followers limited to the synced records.
+    pub(super) fn fetchable_end(&self) -> u64 {
         if self.sync_limit.is_background == Some(true) { self.sync_limit.end } else { u64::MAX }
     }
 
-    /// Handles the end of a delayed sync, after which more of the leader's own log counts towards the high watermark.
+    /// Handles the end of a sync that took time. More of the leader's own log now counts towards the high watermark,
+    /// and waiting Fetch requests get a response if there is something new for them.
     #[cold]
     pub(super) fn on_synced(&mut self, cx: &mut Cx<'_>) {
         self.sync_limit.has_advanced = false;
-        let before = self.high_watermark;
+        let old_high_watermark = self.high_watermark;
         self.update_high_watermark(cx);
-        let end = self.log.end_offset().min(self.served_end());
-        if self.high_watermark != before || self.parked.iter().any(|fetch| fetch.offset.unsigned_abs() < end) {
+        let end = self.log.end_offset().min(self.fetchable_end());
+        if self.high_watermark != old_high_watermark
+            || self.parked.iter().any(|fetch| fetch.offset.unsigned_abs() < end)
+        {
             self.complete_parked(cx);
         }
     }

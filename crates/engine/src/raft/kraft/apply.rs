@@ -13,18 +13,19 @@ impl KRaftReplica {
     #[inline]
     pub(super) fn update_listener(&mut self, cx: &mut Cx<'_>) {
         if let Some(high_watermark) = self.high_watermark {
-            let applied = self.listener.next_offset();
-            if applied < high_watermark {
-                applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied]);
+            let applied_end = self.listener.next_offset();
+            if applied_end < high_watermark {
+                applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied_end]);
             }
-            // After a restart, the state machine starts from the latest snapshot.
+            // Reset the state machine to the latest snapshot, and apply the records after it. This is needed after a
+            // restart, when the state machine is empty. At other times it reapplies some records, with the same result.
             if let Some(snapshot) = self.snapshots.last().filter(|latest| latest.id.end_offset <= high_watermark) {
                 self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
             }
             self.listener.apply_committed(&self.log, high_watermark);
-            let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
-            let every = u64::from(cx.settings.snapshot_every);
-            if every > 0 && self.listener.next_offset() >= newest + every {
+            let snapshot_end = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
+            let snapshot_interval = u64::from(cx.settings.snapshot_every);
+            if snapshot_interval > 0 && self.listener.next_offset() >= snapshot_end + snapshot_interval {
                 // A snapshot must end at a batch boundary. If it would not, this fails and is retried at the next
                 // commit.
                 let _ = self.take_snapshot(true, cx);
@@ -34,6 +35,7 @@ impl KRaftReplica {
             // A leader's state machine learns of the leadership only once it has applied the epoch's first record, and
             // so all earlier ones.
             Role::Leader { epoch_start, .. } => self.listener.next_offset() > *epoch_start,
+            // A resigned replica is still the epoch's known leader, so a notification would wrongly say that it leads.
             Role::Resigned { .. } => false,
             Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => true,
         };

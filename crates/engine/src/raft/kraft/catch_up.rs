@@ -7,7 +7,8 @@
 //! An automatic snapshot keeps the previous one, at whose end the log then starts, so a follower that is slightly
 //! behind can still fetch records. A snapshot that the user requests replaces all earlier ones.
 //!
-//! The *bootstrap checkpoint* is a snapshot at offset 0 that holds only the initial voters. The [parent module](super)
+//! In Kafka, an initial voter of a dynamic quorum also starts with a *bootstrap checkpoint*, a snapshot at offset 0
+//! that holds only the voter set. It is not stored in `snapshots`, and is never transferred. The [parent module](super)
 //! defines Kafka's other terms.
 
 use super::message::{Body, ErrorCode, ResponseHeader};
@@ -25,22 +26,24 @@ use crate::raft::request::{Fault, RequestError};
 use std::sync::Arc;
 
 impl KRaftReplica {
-    /// Takes a snapshot of the state machine, and deletes the log before the oldest retained snapshot. Returns the new
-    /// snapshot's end offset.
+    /// Takes a snapshot of the state machine, and returns its end offset. With `keeps_previous`, the previous snapshot
+    /// is retained and the log before it is deleted. Otherwise the log before the new snapshot is deleted.
     pub(super) fn take_snapshot(&mut self, keeps_previous: bool, cx: &mut Cx<'_>) -> Result<u64, RequestError> {
         let end_offset = self.listener.next_offset();
-        let newest = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
-        let ends_batch = end_offset <= newest || self.log.batch_start(end_offset) == end_offset;
+        let previous_end = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
+        // A snapshot must cover new records, and must end at a batch boundary. If there are no new records, the
+        // boundary is not tested, so that the displayed check fails for one reason only.
+        let ends_batch = end_offset <= previous_end || self.log.batch_start(end_offset) == end_offset;
         if !check!(
             rulebook::SNAPSHOT_PROGRESS,
-            end_offset > newest && ends_batch,
-            ["appliedOffset" = end_offset, "snapshotEndOffset" = newest],
+            end_offset > previous_end && ends_batch,
+            ["appliedOffset" = end_offset, "snapshotEndOffset" = previous_end],
             ["endsBatch" = ends_batch]
         ) {
             return Err(RequestError::NothingNew);
         }
         let Some(last) = self.log.get(end_offset - 1) else { return Err(RequestError::NothingNew) };
-        let voters = self.membership.as_ref().and_then(|membership| membership.before(end_offset));
+        let voters = self.membership.as_ref().and_then(|membership| membership.voters_before(end_offset));
         let id = EpochEnd { epoch: last.epoch, end_offset };
         self.snapshots.push(Arc::new(Snapshot { id, map: self.listener.map().to_vec(), voters }));
         let kept = if keeps_previous { 2 } else { 1 };
@@ -48,9 +51,10 @@ impl KRaftReplica {
         self.snapshots.drain(..deleted);
         // The first automatic snapshot deletes no records, because there is no previous snapshot to start the log at.
         if self.snapshots.len() == kept {
+            // Give the simulator's safety checks a copy of the log before its prefix is deleted.
             cx.forget(&self.log);
-            // If the user has disabled a safety rule, the log may have been rewritten, so the snapshot may no longer
-            // end at a batch boundary.
+            // The snapshot's end is normally a batch boundary. It is rounded down to one because the log may have been
+            // rewritten since, if the user has disabled a safety rule.
             self.log.drop_before(self.log.batch_start(self.snapshots[0].id.end_offset));
         }
         applied!(rulebook::TAKE_SNAPSHOT, ["endOffset" = end_offset], ["logStartOffset" = self.log.start().end_offset]);
@@ -58,23 +62,26 @@ impl KRaftReplica {
         Ok(end_offset)
     }
 
-    /// The snapshot to offer to a follower whose log ends at (`offset`, `epoch`), if it needs one.
+    /// The id of the latest snapshot, if a follower needs it. `offset` is the follower's end offset, and `epoch` is the
+    /// epoch of its last record.
     pub(super) fn needed_snapshot(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
-        let (mut first, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
+        let (mut oldest, latest) = (self.snapshots.first()?.id, self.snapshots.last()?.id);
         let start = self.log.start().end_offset;
-        // The bootstrap checkpoint is the oldest snapshot until the log start advances.
+        // Until the log's prefix is deleted, the oldest snapshot is the bootstrap checkpoint, if there is one.
         if start == 0
             && self.behaviour >= Behaviour::V4
             && self.membership.as_ref().is_some_and(VoterSetHistory::has_bootstrap_checkpoint)
         {
-            first = EpochEnd { epoch: 0, end_offset: 0 };
+            oldest = EpochEnd { epoch: 0, end_offset: 0 };
         }
-        let is_before = offset < start || (offset == start && epoch != first.epoch) || epoch < first.epoch;
+        // The follower needs a snapshot if its log ends before the leader's starts, or does not continue the oldest
+        // snapshot. As in Kafka, a follower with an empty log always gets one.
+        let is_behind_log = offset < start || (offset == start && epoch != oldest.epoch) || epoch < oldest.epoch;
         let is_in_log = check!(
             rulebook::IN_LOG,
-            offset > 0 && !is_before,
+            offset > 0 && !is_behind_log,
             ["fetchOffset" = offset, "logStartOffset" = start],
-            ["lastFetchedEpoch" = epoch, "snapshotEpoch" = first.epoch]
+            ["lastFetchedEpoch" = epoch, "snapshotEpoch" = oldest.epoch]
         );
         (!is_in_log).then_some(latest)
     }
@@ -113,8 +120,8 @@ impl KRaftReplica {
             // The request counts as contact for the leader's check-quorum timer, but acknowledges no records.
             self.record_contact(from, directory, cx);
         }
-        let answer = self.answer(found.as_ref().err().copied().unwrap_or(ErrorCode::None));
-        Body::FetchSnapshotResponse { answer, position, snapshot: found.ok() }
+        let header = self.response_header(found.as_ref().err().copied().unwrap_or(ErrorCode::None));
+        Body::FetchSnapshotResponse { answer: header, position, snapshot: found.ok() }
     }
 
     pub(super) fn send_snapshot_fetch(&mut self, leader: ReplicaId, download: Download, cx: &mut Cx<'_>) {
@@ -131,7 +138,7 @@ impl KRaftReplica {
             return;
         }
         if let Role::Follower { download, .. } = &mut self.role
-            && download.is_none_or(|known| known.id != id)
+            && download.is_none_or(|current| current.id != id)
         {
             *download = Some(Download { id, position: 0 });
             cx.note(Note::SnapshotNeeded { end_offset: id.end_offset });
@@ -145,7 +152,7 @@ impl KRaftReplica {
     pub(super) fn on_snapshot_response(
         &mut self,
         from: ReplicaId,
-        answer: ResponseHeader,
+        header: ResponseHeader,
         position: i32,
         snapshot: Option<Arc<Snapshot>>,
         cx: &mut Cx<'_>,
@@ -157,25 +164,26 @@ impl KRaftReplica {
             cx.note(Note::LateAnswer { from });
             return true;
         };
-        let Some(known) = download else {
+        let Some(current) = download else {
             cx.fail(Fault::SnapshotMismatch);
             return true;
         };
-        if answer.error == ErrorCode::SnapshotNotFound {
+        if header.error == ErrorCode::SnapshotNotFound {
             // The leader has replaced the snapshot. The next Fetch response will name the new one.
             *download = None;
             cx.note(Note::SnapshotGone);
             return true;
         }
-        let chunk = snapshot.filter(|sent| sent.id == known.id && u32::try_from(position) == Ok(known.position));
+        // The response must continue the current transfer. It points to the whole snapshot, but counts as one chunk.
+        let chunk = snapshot.filter(|sent| sent.id == current.id && u32::try_from(position) == Ok(current.position));
         let Some(snapshot) = chunk else {
             cx.fail(Fault::SnapshotMismatch);
             return true;
         };
-        known.position = known.position.saturating_add(CHUNK_RECORDS).min(snapshot.size());
-        let (have, size) = (known.position, snapshot.size());
-        if have < size {
-            cx.note(Note::SnapshotPiece { have, size });
+        current.position = current.position.saturating_add(CHUNK_RECORDS).min(snapshot.size());
+        let (received, size) = (current.position, snapshot.size());
+        if received < size {
+            cx.note(Note::SnapshotPiece { have: received, size });
             return true;
         }
         *download = None;
@@ -183,6 +191,8 @@ impl KRaftReplica {
         true
     }
 
+    /// Replaces the log, the state machine and the voter set with a downloaded snapshot. It is a fatal error if the
+    /// snapshot is not ahead of the log, because records would be lost.
     fn load_snapshot(&mut self, snapshot: Arc<Snapshot>, cx: &mut Cx<'_>) {
         let id = snapshot.id;
         if (id.epoch, id.end_offset) <= self.log_position() {

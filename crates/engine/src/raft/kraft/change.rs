@@ -4,11 +4,16 @@
 //! network address. An *upgrade* turns a static quorum, whose voters are configured (`kraft.version` 0), into a dynamic
 //! one, whose voters are in the log (`kraft.version` 1).
 //!
-//! A leader handles one change at a time. The record takes effect when it is appended, and the leader responds once a
-//! majority of the *new* voters has it. If the request times out first, the record stays in the log.
+//! A leader handles one change at a time. It writes the new voter set into a *voters record*, which takes effect as
+//! soon as it is appended to the log. The leader normally responds once a majority of the *new* voters has that record.
+//! If the request times out first, the record stays in the log.
 //!
-//! A voter's *key* is its node id and its *directory id*, which identifies its disk. The [parent module](super) defines
-//! Kafka's other terms. Tests of [`Behaviour`] keep the older rules for replaying older runs.
+//! A voter's *key* is its node id and its *directory id*, which identifies its disk. Its *endpoints* are its network
+//! addresses, which Kafka's messages and some fields here call `listeners`. The [parent module](super) defines Kafka's
+//! other terms.
+//!
+//! Branches for a [`Behaviour`] (a revision of the simulated rules) below `V4` serve only to replay runs that older
+//! releases saved.
 
 use super::message::{Address, Body, Change, ChangeKind, ErrorCode, KRaftMessage};
 use super::note::Note;
@@ -25,8 +30,8 @@ use crate::raft::log::{BATCH_ENTRIES, Payload};
 use crate::raft::request::{ChangeError, RequestError};
 use crate::raft::voters::Voters;
 
-/// A new voter counts as caught up only if it has fetched within this time.
-const CAUGHT_UP_US: u64 = 3_600_000 * MICROS_PER_MILLI;
+/// A new voter counts as caught up only if it has fetched within this time, which is one hour, as in Kafka.
+const CAUGHT_UP_WINDOW_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
 /// The error code of the response to a failed voter change.
 const fn error_code(why: ChangeError) -> ErrorCode {
@@ -47,7 +52,8 @@ const fn error_code(why: ChangeError) -> ErrorCode {
 }
 
 impl KRaftReplica {
-    /// Whether the replica with this node id and directory id is a voter.
+    /// Whether the replica with this node id and directory id is a voter. If the voter set lists no directory id for
+    /// the node, as in a static quorum, any disk matches.
     #[inline]
     pub(super) fn is_voter_key(&self, id: ReplicaId, directory: u16) -> bool {
         let info = self.membership.as_ref().and_then(|membership| membership.latest().get(id));
@@ -66,6 +72,7 @@ impl KRaftReplica {
     ) -> bool {
         let is_voter = self.is_voter_key(id, directory);
         let voters = self.voters.all();
+        // Show the directory ids only if they are the reason why the check fails.
         if is_voter || !voters.contains(id) {
             return check!(*rule, is_voter, [name = id], ["voters" = voters]);
         }
@@ -103,7 +110,7 @@ impl KRaftReplica {
         }
     }
 
-    /// Reverts the voters records that were truncated.
+    /// Reverts to the earlier voter set if truncating the log at offset `end` has removed a voters record.
     pub(super) fn truncate_voters(&mut self, end: u64, cx: &mut Cx<'_>) {
         if let Some(membership) = &mut self.membership
             && membership.truncate(end)
@@ -112,6 +119,8 @@ impl KRaftReplica {
         }
     }
 
+    /// Puts the latest voter set of the history into effect. A leader also adjusts its check-quorum timer and its
+    /// progress records.
     pub(super) fn use_latest_voters(&mut self, cx: &mut Cx<'_>) {
         let Some(membership) = &self.membership else { return };
         let voters = membership.latest().ids();
@@ -122,24 +131,28 @@ impl KRaftReplica {
             cx.note(Note::VotersChanged { added, removed });
             self.update_check_quorum(cx);
         }
-        self.select_disks();
+        self.select_primary_disks();
     }
 
-    /// The control records that start a leader's epoch: LeaderChange, and the voter set if the log lacks it or has
-    /// outdated endpoints for the leader.
+    /// The control records that start a leader's epoch. The first is always LeaderChange.
+    ///
+    /// In a dynamic quorum, `kraft.version` (`Payload::Upgraded`) and the voter set follow in two cases: the log has no
+    /// voters record yet, or the voter set lists outdated endpoints for this leader. A follower would have its
+    /// endpoints corrected with UpdateRaftVoter, but a leader writes the record itself.
     pub(super) fn first_records(&self, granting: ReplicaSet) -> Vec<Payload> {
         let mut records = vec![Payload::LeaderChange { leader: self.id, granting }];
         let Some(membership) = &self.membership else { return records };
-        let own = membership.latest().get(self.id).filter(|info| info.listeners != self.listeners);
-        if membership.lacks_voters_record() || (membership.is_dynamic_quorum() && own.is_some()) {
+        let own_info = membership.latest().get(self.id);
+        let has_outdated_endpoints = own_info.is_some_and(|info| info.listeners != self.endpoints_version);
+        if membership.lacks_voters_record() || (membership.is_dynamic_quorum() && has_outdated_endpoints) {
             let members = membership.latest().ids();
-            let (changed, directory, listeners) = (self.id, self.directory, self.listeners);
+            let (changed, directory, listeners) = (self.id, self.directory, self.endpoints_version);
             records.extend([Payload::Upgraded, Payload::Voters { members, changed, directory, listeners }]);
         }
         records
     }
 
-    /// Adds control records to the accumulator, and returns the offset of the first.
+    /// Adds control records to the accumulator, the leader's write buffer, and returns the offset of the first.
     fn prepare_control(&mut self, records: &[Payload]) -> u64 {
         let offset = self.next_prepared_offset();
         for batch in records.chunks(BATCH_ENTRIES) {
@@ -148,7 +161,9 @@ impl KRaftReplica {
         offset
     }
 
-    fn prepare_voter(&mut self, members: ReplicaSet, changed: ReplicaId, info: VoterInfo) -> u64 {
+    /// Adds a voters record to the accumulator, and returns its offset. `members` is the new voter set, and `info`
+    /// describes the voter that was added, removed or updated.
+    fn prepare_voters_record(&mut self, members: ReplicaSet, changed: ReplicaId, info: VoterInfo) -> u64 {
         let VoterInfo { directory, listeners } = info;
         self.prepare_control(&[Payload::Voters { members, changed, directory, listeners }])
     }
@@ -181,10 +196,11 @@ impl KRaftReplica {
         change: Change,
         cx: &mut Cx<'_>,
     ) -> Option<Body> {
+        // Only UpdateRaftVoter carries an epoch. The other two requests are for the current one.
         let epoch = if let Change::Update { epoch, .. } = change { epoch } else { self.signed_epoch() };
         let kind = change.kind();
         if let Err(error) = self.check_leader_request(from, epoch, cx) {
-            return Some(Body::ChangeResponse { kind, answer: self.answer(error) });
+            return Some(Body::ChangeResponse { kind, answer: self.response_header(error) });
         }
         let error = match self.begin_change(Some((from, correlation)), change, cx) {
             Ok(false) => return None,
@@ -194,7 +210,7 @@ impl KRaftReplica {
                 error_code(why)
             }
         };
-        Some(Body::ChangeResponse { kind, answer: self.answer(error) })
+        Some(Body::ChangeResponse { kind, answer: self.response_header(error) })
     }
 
     /// Handles a user's request to add or remove a voter. The leader looks up the directory id.
@@ -218,40 +234,48 @@ impl KRaftReplica {
             return Err(ChangeError::DoesNotFlush.into());
         }
         let change = if is_added {
-            // A node that has not fetched has no known directory id, and is rejected because it has not caught up.
+            // The directory id of a node that has never fetched is unknown (0), which would make the request invalid.
+            // With 1 instead, the request fails for the real reason: the node has not caught up.
             let directory = self.newest_directory(voter).max(1);
             Change::Add { voter, directory, has_listener: true, acks_when_committed: true }
         } else {
             let info = self.membership.as_ref().and_then(|membership| membership.latest().get(voter));
+            // Here too, 1 replaces an unknown directory id, so that a later check reports the real reason.
             Change::Remove { voter, directory: info.map_or(1, |info| info.directory.max(1)) }
         };
         self.begin_change(None, change, cx)?;
         Ok(())
     }
 
-    /// Validates a change in Kafka's order and starts it. Returns true if the leader can respond immediately.
+    /// Validates a change, with the checks in Kafka's order, and starts it. Returns true if the change is finished and
+    /// the leader can respond immediately, or false if it is now pending.
     fn begin_change(
         &mut self,
         requester: Option<(ReplicaId, u32)>,
         change: Change,
         cx: &mut Cx<'_>,
     ) -> Result<bool, ChangeError> {
-        let (voter, directory, is_valid) = match change {
+        let (voter, directory, has_needed_endpoints) = match change {
             Change::Add { voter, directory, has_listener, .. } => (voter, directory, has_listener),
             Change::Remove { voter, directory } => (voter, directory, true),
             Change::Update { voter, directory, listeners, .. } => (voter, directory, listeners.is_some()),
         };
-        if !is_valid || directory == 0 || voter.0 >= self.connections.len() {
+        if !has_needed_endpoints || directory == 0 || voter.0 >= self.connections.replica_count() {
             return Err(ChangeError::Invalid);
         }
+        // The user can disable this rule, which allows changes to overlap.
         let one_change = cx.settings.rules.one_change;
-        let pending = self.change.map(|pending| pending.voter);
+        let pending = self.pending_change.map(|pending| pending.voter);
         if !check!(rulebook::NO_PENDING_CHANGE, pending.is_none(), ["pendingVoter" = pending]) && one_change {
             return Err(ChangeError::Busy);
         }
+        // The leader has a high watermark once it has committed a record of its own epoch. Before that, its change
+        // could conflict with an uncommitted change of an earlier leader.
         check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), ["highWatermark" = self.high_watermark]);
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
         let is_dynamic = self.membership.as_ref().is_some_and(VoterSetHistory::is_dynamic_quorum);
+        // In a static quorum, UpdateRaftVoter writes no record. The leader only remembers the reported key and
+        // endpoints for a later upgrade.
         if let (Change::Update { listeners: Some(listeners), .. }, Some(membership)) = (change, &mut self.membership)
             && !is_dynamic
         {
@@ -267,40 +291,44 @@ impl KRaftReplica {
         }
         check!(rulebook::DYNAMIC_QUORUM, is_dynamic, ["kraft.version" = u8::from(is_dynamic)]);
         let membership = self.membership.as_ref().filter(|_| is_dynamic).ok_or(ChangeError::Configured)?;
+        // The previous voters record must be committed, even if its request is no longer pending.
         let is_committed = |offset: u64| {
             check!(rulebook::ONE_CHANGE, offset < high_watermark, ["offset" = offset, "highWatermark" = high_watermark])
         };
-        if !membership.last_change().is_none_or(is_committed) && one_change {
+        if !membership.last_record_offset().is_none_or(is_committed) && one_change {
             return Err(ChangeError::LastNotCommitted);
         }
-        let (members, known) = (membership.latest().ids(), membership.latest().get(voter));
+        let (members, listed) = (membership.latest().ids(), membership.latest().get(voter));
         let mut remaining = members;
         remaining.remove(voter);
         match change {
             Change::Add { acks_when_committed, .. } => {
-                if !check!(rulebook::NEW_VOTER, known.is_none(), ["voterId" = voter], ["voters" = members]) {
+                if !check!(rulebook::NEW_VOTER, listed.is_none(), ["voterId" = voter], ["voters" = members]) {
                     return Err(ChangeError::IsVoter);
                 }
+                // The leader must first send ApiVersions to the node, so it needs a ready connection. It abandons a
+                // timed-out request to get one. The node can be the leader itself, if that is no longer a voter.
                 if self.behaviour >= Behaviour::V4 {
-                    self.release_connection(voter, cx);
+                    self.abandon_if_overdue(voter, cx);
                 }
-                let is_free = self.connections.is_ready(voter) && (voter != self.id || self.behaviour >= Behaviour::V4);
-                if !check!(rulebook::CONNECTION, is_free, ["voterId" = voter], ["free" = is_free]) {
+                let is_ready =
+                    self.connections.is_ready(voter) && (voter != self.id || self.behaviour >= Behaviour::V4);
+                if !check!(rulebook::CONNECTION, is_ready, ["voterId" = voter], ["free" = is_ready]) {
                     return Err(ChangeError::Unreachable);
                 }
                 applied!(rulebook::ASK_VERSIONS, ["voterId" = voter]);
                 self.send_request(voter, Body::ApiVersionsRequest, cx);
                 let stage = Stage::AwaitingApiVersions { directory, acks_when_committed };
-                self.change = Some(PendingChange { requester, kind: ChangeKind::Add, voter, stage });
+                self.pending_change = Some(PendingChange { requester, kind: ChangeKind::Add, voter, stage });
             }
             Change::Remove { .. } => {
                 let is_removable = self.check_voter(&rulebook::KNOWN_VOTER, "voterId", voter, directory)
                     && check!(rulebook::VOTER_REMAINS, !remaining.is_empty(), ["voters" = members]);
-                let info = known.filter(|_| is_removable).ok_or(ChangeError::NoSuchVoter)?;
+                let info = listed.filter(|_| is_removable).ok_or(ChangeError::NoSuchVoter)?;
                 applied!(rulebook::REMOVE_VOTER, ["voterId" = voter]);
-                let offset = self.prepare_voter(remaining, voter, info);
+                let offset = self.prepare_voters_record(remaining, voter, info);
                 let stage = Stage::AwaitingCommit { offset };
-                self.change = Some(PendingChange { requester, kind: ChangeKind::Remove, voter, stage });
+                self.pending_change = Some(PendingChange { requester, kind: ChangeKind::Remove, voter, stage });
             }
             Change::Update { supports, .. } if supports < SUPPORTED_VERSION => return Err(ChangeError::NotSupported),
             Change::Update { listeners, .. } => {
@@ -309,14 +337,14 @@ impl KRaftReplica {
                 }
                 applied!(rulebook::UPDATE_VOTER, ["voterId" = voter]);
                 let listeners = listeners.unwrap_or(0);
-                self.prepare_voter(members, voter, VoterInfo { directory, listeners });
-                // The leader responds without waiting for the commit.
+                self.prepare_voters_record(members, voter, VoterInfo { directory, listeners });
                 self.record_contact(voter, directory, cx);
+                // The leader responds without waiting for the commit.
                 return Ok(true);
             }
         }
-        let lifetime_us = u64::from(cx.settings.request_timeout_ms) * MICROS_PER_MILLI;
-        cx.arm(&mut self.timers, VOTER_CHANGE, lifetime_us);
+        let timeout_us = u64::from(cx.settings.request_timeout_ms) * MICROS_PER_MILLI;
+        cx.arm(&mut self.timers, VOTER_CHANGE, timeout_us);
         Ok(false)
     }
 
@@ -331,8 +359,10 @@ impl KRaftReplica {
         supports: u8,
         cx: &mut Cx<'_>,
     ) -> bool {
-        let Some(pending) = self.change.filter(|pending| pending.voter == from) else { return true };
+        let Some(pending) = self.pending_change.filter(|pending| pending.voter == from) else { return true };
         let Stage::AwaitingApiVersions { directory, acks_when_committed } = pending.stage else { return true };
+        // The new voter's disk must have caught up with the leader's log at some time, and must have fetched recently.
+        // The rules before `V2` require that it has caught up recently.
         let is_caught_up = self.progress_of_disks(from).any(|replica| {
             let seen_us = if self.behaviour < Behaviour::V2 {
                 replica.caught_up_us
@@ -340,7 +370,7 @@ impl KRaftReplica {
                 replica.caught_up_us.and(replica.last_fetch_us)
             };
             replica.directory == directory
-                && seen_us.is_some_and(|at_us| cx.now_us.saturating_sub(at_us) <= CAUGHT_UP_US)
+                && seen_us.is_some_and(|at_us| cx.now_us.saturating_sub(at_us) <= CAUGHT_UP_WINDOW_US)
         });
         if error != ErrorCode::None {
             self.end_change(Err(ChangeError::Unreachable), cx);
@@ -354,26 +384,27 @@ impl KRaftReplica {
             let mut members = self.voters.all();
             members.insert(from);
             applied!(rulebook::ADD_VOTER, ["voters" = members]);
-            let offset = self.prepare_voter(members, from, VoterInfo { directory, listeners: 0 });
+            // The record lists the node's initial endpoints. If they have changed, it sends UpdateRaftVoter later.
+            let offset = self.prepare_voters_record(members, from, VoterInfo { directory, listeners: 0 });
             if !acks_when_committed {
                 self.respond_to_change(&pending, ErrorCode::None, cx);
             }
             let requester = pending.requester.filter(|_| acks_when_committed);
-            self.change = Some(PendingChange { requester, stage: Stage::AwaitingCommit { offset }, ..pending });
+            self.pending_change = Some(PendingChange { requester, stage: Stage::AwaitingCommit { offset }, ..pending });
         }
         true
     }
 
     fn respond_to_change(&self, pending: &PendingChange, error: ErrorCode, cx: &mut Cx<'_>) {
         if let Some((to, correlation)) = pending.requester {
-            let body = Body::ChangeResponse { kind: pending.kind, answer: self.answer(error) };
+            let body = Body::ChangeResponse { kind: pending.kind, answer: self.response_header(error) };
             cx.send(to, KRaftMessage { address: Address::default(), correlation, body });
         }
     }
 
     /// Ends the pending change, if there is one, and responds to its requester.
     pub(super) fn end_change(&mut self, result: Result<(), ChangeError>, cx: &mut Cx<'_>) {
-        let Some(pending) = self.change.take() else { return };
+        let Some(pending) = self.pending_change.take() else { return };
         cx.disarm(&mut self.timers, VOTER_CHANGE);
         self.respond_to_change(&pending, result.map_or_else(error_code, |()| ErrorCode::None), cx);
         let is_in_log = matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < self.log.end_offset());
@@ -386,10 +417,15 @@ impl KRaftReplica {
 
     /// Completes the pending change if its record is committed. A leader that has removed itself then resigns.
     pub(super) fn commit_change(&mut self, high_watermark: u64, cx: &mut Cx<'_>) {
-        let is_committed = |pending: &PendingChange| matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < high_watermark);
-        if let Some(PendingChange { kind, .. }) = self.change.filter(is_committed) {
+        let is_committed = |pending: &PendingChange| match pending.stage {
+            Stage::AwaitingCommit { offset } => offset < high_watermark,
+            Stage::AwaitingApiVersions { .. } => false,
+        };
+        if let Some(PendingChange { kind, .. }) = self.pending_change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
+            // A leader whose own removal timed out keeps leading, as in Kafka, and a later addition does not make it
+            // resign. Under older rules, any committed change does.
             let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);
             if let Role::Leader { must_resign, .. } = &mut self.role {
                 *must_resign |= is_removed;
@@ -397,8 +433,9 @@ impl KRaftReplica {
         }
     }
 
-    /// Upgrades a static quorum by adding the records for `kraft.version` 1 and for the voters with their keys. Returns
-    /// the offset of the first record, or `None` if the quorum is already dynamic.
+    /// Upgrades a static quorum by adding the records for `kraft.version` 1 and for the voters with their keys. Every
+    /// follower must have reported its key with UpdateRaftVoter. Returns the offset of the first record, or `None` if
+    /// the quorum is already dynamic or the upgrade has already been accepted.
     pub(super) fn upgrade(&mut self, epoch: u32) -> Result<Option<u64>, RequestError> {
         if epoch > self.epoch {
             return Err(ChangeError::Invalid.into());
@@ -406,12 +443,13 @@ impl KRaftReplica {
         if !self.check_is_leader(i32::try_from(epoch).unwrap_or(i32::MAX)) {
             return Err(ChangeError::NotLeader.into());
         }
-        let (own_id, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.listeners });
+        let (own_id, info) = (self.id, VoterInfo { directory: self.directory, listeners: self.endpoints_version });
         check!(rulebook::UPGRADABLE, self.membership.is_some(), ["upgradable" = self.membership.is_some()]);
         let Some(membership) = &mut self.membership else { return Err(ChangeError::Configured.into()) };
         if membership.is_dynamic_quorum() || self.has_upgraded {
             return Ok(None);
         }
+        // The leader sends no UpdateRaftVoter, so it enters its own key here.
         if let Some(own) = membership.reported_info(own_id, self.behaviour) {
             *own = info;
         }

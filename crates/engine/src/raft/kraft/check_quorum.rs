@@ -3,9 +3,12 @@
 //! KRaft has no heartbeats, so contact means a request from a follower, usually Fetch. The timer restarts whenever a
 //! majority has been in contact, and lasts 1.5 fetch timeouts.
 //!
-//! The timer never expires for a sole voter (KAFKA-16144). Its deadline is still maintained in
-//! `sole_voter_deadline_us`, and applies when a second voter is added. Tests of [`Behaviour`] keep the older rules for
-//! replaying older runs, which lack that deadline.
+//! A leader that is the only voter needs no contact, so its timer is not armed (KAFKA-16144). As in Kafka, it still
+//! maintains the deadline, in `sole_voter_deadline_us`, and the timer is armed with that deadline when a second voter
+//! is added.
+//!
+//! Branches for a [`Behaviour`] (a revision of the simulated rules) below `V4` serve only to replay runs that older
+//! releases saved.
 
 use super::replica::{CHECK_QUORUM, Cx, KRaftReplica};
 use super::rulebook;
@@ -24,8 +27,9 @@ impl KRaftReplica {
             fetched.insert(from);
         }
         let has_majority = if self.behaviour >= Behaviour::V4 {
-            // As in Kafka, a voter that was removed after its Fetch still counts. A non-voter's Fetch does not count,
-            // but also runs this test, which is how a sole voter's deadline is extended.
+            // The leader counts itself if it is a voter. As in Kafka, a node that was removed from the voters after its
+            // Fetch still counts. A non-voter's Fetch adds nothing to the count, but the count is still tested. A sole
+            // voter is a majority by itself, so each such Fetch extends its deadline.
             fetched.len() + u32::from(voters.contains(own_id)) >= voters.majority()
         } else {
             is_voter && voters.is_majority(fetched.union(ReplicaSet::only(own_id)))
@@ -34,6 +38,7 @@ impl KRaftReplica {
             return;
         }
         *fetched = ReplicaSet::default();
+        // The rules before `V2` arm the timer here even if the leader has become the only voter.
         if self.behaviour < Behaviour::V2 {
             self.arm_check_quorum(cx.settings.check_quorum_us(), cx);
         } else {
@@ -61,9 +66,10 @@ impl KRaftReplica {
             self.store_sole_voter_deadline(deadline_us);
             cx.disarm(&mut self.timers, CHECK_QUORUM);
         } else if deadline_us == NEVER {
+            // The leader was the only voter until now. Use its stored deadline, or a full timeout if it has none.
             let remaining_us = match std::mem::replace(&mut self.sole_voter_deadline_us, NEVER) {
                 NEVER => cx.settings.check_quorum_us(),
-                kept_us => kept_us.saturating_sub(cx.now_us),
+                stored_us => stored_us.saturating_sub(cx.now_us),
             };
             self.arm_check_quorum(remaining_us, cx);
         }
@@ -71,7 +77,7 @@ impl KRaftReplica {
 
     /// Stores a sole voter's deadline, in case a second voter is added.
     fn store_sole_voter_deadline(&mut self, deadline_us: u64) {
-        // A quorum that cannot be upgraded never gets a second voter.
+        // Without a voter set history (`membership`), the voters are fixed, and a second one is never added.
         if self.behaviour >= Behaviour::V4 && self.membership.is_some() {
             self.sole_voter_deadline_us = deadline_us;
         }

@@ -1,7 +1,10 @@
 //! The state of a KRaft replica's connection to each peer, as in Kafka's `RequestManager`.
 //!
-//! A connection is ready, awaiting a response, or backing off before a retry. A response or a request timeout makes it
-//! ready, except that some error responses make it back off. `outbound.rs` makes these transitions.
+//! A connection is *ready* for a request, has a request *in flight*, or is *backing off* before a retry. A response
+//! makes it ready again, except that some error responses make it back off first.
+//!
+//! A request that times out becomes *overdue*. It remains in flight, and its response is still accepted, until the
+//! replica abandons it, which makes the connection ready. `outbound.rs` makes these transitions.
 //!
 //! # Invariants
 //!
@@ -14,13 +17,13 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 /// The connections of one replica.
 #[derive(Clone, Debug)]
 pub(super) struct Connections {
-    /// The correlation id of the request to each peer; valid only for the peers in `waiting`.
+    /// The correlation id of the request to each peer; valid only for the peers in `in_flight`.
     correlation_ids: Vec<u32>,
     /// The peers with a request in flight.
-    pub(super) waiting: ReplicaSet,
-    /// The peers in `waiting` whose request has timed out but has not been abandoned yet. A late response from them is
-    /// still accepted.
+    pub(super) in_flight: ReplicaSet,
+    /// The peers in `in_flight` whose request has timed out but has not been abandoned yet.
     pub(super) overdue: ReplicaSet,
+    /// The peers that get no request until their retry backoff ends.
     pub(super) backing_off: ReplicaSet,
     next_correlation: u32,
 }
@@ -32,7 +35,7 @@ impl Connections {
     pub(super) fn new(replicas: u8, next_correlation: u32) -> Self {
         Self {
             correlation_ids: vec![0; usize::from(replicas)],
-            waiting: ReplicaSet::default(),
+            in_flight: ReplicaSet::default(),
             overdue: ReplicaSet::default(),
             backing_off: ReplicaSet::default(),
             next_correlation,
@@ -41,13 +44,13 @@ impl Connections {
 
     /// The number of replicas in the cluster, including this one.
     #[inline]
-    pub(super) fn len(&self) -> u8 {
+    pub(super) fn replica_count(&self) -> u8 {
         u8::try_from(self.correlation_ids.len()).unwrap_or(u8::MAX)
     }
 
     #[inline]
     pub(super) const fn is_ready(&self, peer: ReplicaId) -> bool {
-        !self.waiting.contains(peer) && !self.backing_off.contains(peer)
+        !self.in_flight.contains(peer) && !self.backing_off.contains(peer)
     }
 
     /// Marks a request to `peer` as in flight, and returns its correlation id.
@@ -56,7 +59,7 @@ impl Connections {
         let correlation = self.next_correlation;
         self.next_correlation = self.next_correlation.wrapping_add(1);
         self.correlation_ids[peer.index()] = correlation;
-        self.waiting.insert(peer);
+        self.in_flight.insert(peer);
         correlation
     }
 
@@ -65,25 +68,26 @@ impl Connections {
         self.next_correlation
     }
 
+    /// Whether a response with this correlation id matches the request in flight to `peer`.
     #[inline]
     pub(super) fn expects(&self, peer: ReplicaId, correlation: u32) -> bool {
-        self.waiting.contains(peer) && self.correlation_ids[peer.index()] == correlation
+        self.in_flight.contains(peer) && self.correlation_ids[peer.index()] == correlation
     }
 
     /// The correlation id of the request in flight to `peer`.
-    pub(super) fn expected(&self, peer: ReplicaId) -> Option<u32> {
-        self.waiting.contains(peer).then(|| self.correlation_ids[peer.index()])
+    pub(super) fn expected_correlation(&self, peer: ReplicaId) -> Option<u32> {
+        self.in_flight.contains(peer).then(|| self.correlation_ids[peer.index()])
     }
 
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
         // This state is hashed to verify a replay. The preview (the release before 1.0) abandoned a request as soon as
         // it timed out, so the hash omits overdue requests when it verifies a run from that release.
-        let waiting = if out.is_preview { self.waiting.without(self.overdue) } else { self.waiting };
-        out.u32(waiting.0);
+        let in_flight = if out.is_preview { self.in_flight.without(self.overdue) } else { self.in_flight };
+        out.u32(in_flight.0);
         out.u32(self.backing_off.0);
         out.u32(self.next_correlation);
-        for peer in waiting.iter() {
+        for peer in in_flight.iter() {
             out.u32(self.correlation_ids[peer.index()]);
         }
         if !self.overdue.is_empty() && !out.is_preview {

@@ -10,6 +10,7 @@ use super::replica::{Cx, ELECTION, FETCH, KRaftReplica, SHUTDOWN, Shutdown};
 use super::rulebook;
 use super::settings::KRaftSettings;
 use super::state::{Disk, Role};
+use super::voter_set::SUPPORTED_VERSION;
 use crate::executor::{MICROS_PER_MILLI, NEVER};
 use crate::raft::checks::applied;
 use crate::raft::digest::Encoder;
@@ -37,13 +38,16 @@ impl Replica for KRaftReplica {
     /// Follows `KafkaRaftClient.handleInboundMessage`.
     fn handle(&mut self, from: ReplicaId, message: KRaftMessage, cx: &mut Cx<'_>) {
         let KRaftMessage { address, correlation, body } = message;
+        // Any message lets a follower notice that the periodic check of its voter entry is due; see `update_voter.rs`.
         self.notice_update_period();
+        // Reject a request that is meant for a different cluster.
         if address.cluster == ClusterId::Other
             && let Some(body) = self.reject_other_cluster(&body)
         {
             cx.send(from, KRaftMessage { address: Address::default(), correlation, body });
             return;
         }
+        // A handler returns `None` if it will respond later, as for a Fetch that the leader holds.
         let response = match body {
             Body::VoteRequest { epoch, last_epoch, last_offset, pre_vote } => {
                 self.on_vote_request(from, address, epoch, (last_epoch, last_offset), pre_vote, cx)
@@ -69,7 +73,7 @@ impl Replica for KRaftReplica {
             },
             Body::ApiVersionsRequest => {
                 applied!(rulebook::REPORT_VERSIONS);
-                Body::ApiVersionsResponse { error: ErrorCode::None, supports: 1 }
+                Body::ApiVersionsResponse { error: ErrorCode::None, supports: SUPPORTED_VERSION }
             }
             Body::VoteResponse { .. }
             | Body::BeginQuorumEpochResponse { .. }
@@ -93,6 +97,7 @@ impl Replica for KRaftReplica {
     }
 
     fn fire(&mut self, timer: Timer, cx: &mut Cx<'_>) -> bool {
+        // The user can fire a timer early. Moving its deadline to the present makes the poll treat it as expired.
         self.timers.hurry(timer, cx.now_us);
         self.poll_state(cx)
     }
@@ -103,19 +108,21 @@ impl Replica for KRaftReplica {
             UserRequest::Append { epoch, key, value, count } => {
                 Ok(Some(self.prepare_append(epoch, key, value, count, cx)?))
             }
-            UserRequest::ChangeMembers { how, who } => {
-                let is_added = match how {
+            UserRequest::ChangeMembers { how: kind, who: nodes } => {
+                let is_added = match kind {
                     MemberChange::Add => true,
                     MemberChange::Remove => false,
+                    // KRaft has no requests for learners or for joint consensus.
                     MemberChange::Learn | MemberChange::Replace => return Err(RequestError::NoSuchThing),
                 };
                 // KRaft changes one voter at a time.
-                let mut voters = who.iter();
+                let mut voters = nodes.iter();
                 let (Some(voter), None) = (voters.next(), voters.next()) else {
                     return Err(ChangeError::Invalid.into());
                 };
                 self.change_voter(voter, is_added, cx).map(|()| None)
             }
+            // Only the paper's Raft has leadership transfer, reads and client sessions.
             UserRequest::Transfer { .. } | UserRequest::Ask { .. } => Err(RequestError::NoSuchThing),
             UserRequest::TakeSnapshot => self.take_snapshot(false, cx).map(Some),
             UserRequest::Upgrade { epoch } => self.upgrade(epoch),
@@ -149,6 +156,7 @@ impl Replica for KRaftReplica {
         &mut self.timers
     }
 
+    /// The timer that leads to an election: a follower's fetch timer, or the election timer of another role.
     fn campaigns_on(&self) -> Option<Timer> {
         let is_armed = |timer: &Timer| self.timers.deadline_us(*timer) != NEVER;
         [ELECTION, FETCH].into_iter().find(is_armed).filter(|_| self.is_voter())
@@ -208,6 +216,7 @@ impl Replica for KRaftReplica {
         self.is_voter_key(id, directory)
     }
 
+    /// The offset of the first record of a leader's epoch.
     fn commits_from(&self) -> Option<u64> {
         match self.role {
             Role::Leader { epoch_start, .. } => Some(epoch_start),
@@ -215,18 +224,20 @@ impl Replica for KRaftReplica {
         }
     }
 
+    /// The leader that this replica considers alive, so that it rejects PreVotes.
     fn loyal_to(&self, settings: &KRaftSettings, _: u64, _: ReplicaId) -> Option<ReplicaId> {
-        let has_rule = settings.rules.pre_vote && settings.rules.fetched_refuses_pre_vote;
+        let protects_leader = settings.rules.pre_vote && settings.rules.fetched_refuses_pre_vote;
         match self.role {
-            Role::Follower { leader, has_fetched: true, .. } if has_rule => Some(leader),
-            Role::Leader { .. } if has_rule => Some(self.id),
+            Role::Follower { leader, has_fetched: true, .. } if protects_leader => Some(leader),
+            Role::Leader { .. } if protects_leader => Some(self.id),
             _ => None,
         }
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Stored runs contain this digest, a hash that verifies their replay. A new field must therefore be encoded
-        // only if it differs from its default.
+        // These bytes are hashed into a digest, which saved runs contain in order to verify their replay. To keep those
+        // digests valid, a new field must be encoded only if it differs from its default. `is_preview` selects the
+        // layout of the release before 1.0.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);
@@ -257,16 +268,17 @@ impl Replica for KRaftReplica {
         // The remaining fields are encoded only when in use, which keeps the digests of older runs valid.
         if let Some(membership) = &self.membership {
             membership.encode(out);
-            out.u8(self.listeners);
+            out.u8(self.endpoints_version);
             out.bool(self.has_upgraded);
             out.u32(self.voted_directory.into());
         }
         for snapshot in &self.snapshots {
             snapshot.encode(out);
         }
-        if let Some(change) = &self.change {
+        if let Some(change) = &self.pending_change {
             change.encode(out);
         }
+        // `later` takes a tag, a value and its default, and encodes nothing if the two are equal.
         out.later(1, self.lacks_leader_endpoints().into(), 0);
         out.later(2, self.sole_voter_deadline_us, NEVER);
         out.later(3, self.other_disks.len() as u64, 0);

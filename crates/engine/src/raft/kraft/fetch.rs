@@ -6,8 +6,8 @@
 //! defines Kafka's other terms.
 //!
 //! If the leader has nothing new, it *parks* the request until records are appended, the high watermark advances, it
-//! stops leading, or the maximum wait expires. In the last case, it sends the response that it computed when the
-//! request arrived (KAFKA-15100).
+//! resigns or becomes a follower, or the maximum wait expires. In the last case, it sends the empty response that it
+//! computed when the request arrived (KAFKA-15100).
 
 use super::message::{Address, Body, ErrorCode, FetchOutcome, KRaftMessage};
 use super::note::Note;
@@ -47,7 +47,7 @@ impl KRaftReplica {
         if max_wait_ms < 0 || fetch.offset < 0 || fetch.last_epoch < 0 || fetch.last_epoch > fetch.epoch {
             return Some(self.fetch_error(ErrorCode::InvalidRequest));
         }
-        let before = self.high_watermark;
+        let old_high_watermark = self.high_watermark;
         let body = self.serve_fetch(&fetch, cx);
         let is_empty = matches!(
             body,
@@ -58,6 +58,7 @@ impl KRaftReplica {
             }
         );
         let own_high_watermark = self.high_watermark.map_or(-1, signed);
+        // Park the request if the response would carry neither records nor a higher high watermark.
         let parks = is_empty && max_wait_ms > 0 && own_high_watermark <= fetch.high_watermark;
         if parks {
             let wait_us = u64::from(max_wait_ms.unsigned_abs()) * MICROS_PER_MILLI;
@@ -70,7 +71,8 @@ impl KRaftReplica {
             );
             cx.note(Note::Parked { from: fetch.from, offset: fetch.offset.unsigned_abs() });
         }
-        if self.high_watermark != before {
+        // If this Fetch has advanced the high watermark, the followers that are already waiting must learn of it.
+        if self.high_watermark != old_high_watermark {
             self.complete_parked(cx);
         }
         if parks {
@@ -83,7 +85,11 @@ impl KRaftReplica {
     }
 
     pub(super) fn fetch_error(&self, error: ErrorCode) -> Body {
-        Body::FetchResponse { answer: self.answer(error), high_watermark: -1, outcome: FetchOutcome::Records(None) }
+        Body::FetchResponse {
+            answer: self.response_header(error),
+            high_watermark: -1,
+            outcome: FetchOutcome::Records(None),
+        }
     }
 
     /// Builds the response to a Fetch. If the follower's log matches the leader's, this also records the follower's
@@ -97,11 +103,12 @@ impl KRaftReplica {
         if let Some(id) = self.needed_snapshot(offset, last_epoch) {
             cx.note(Note::ToldSnapshot { to: fetch.from, end_offset: id.end_offset });
             return Body::FetchResponse {
-                answer: self.answer(ErrorCode::None),
+                answer: self.response_header(ErrorCode::None),
                 high_watermark: self.high_watermark.map_or(-1, signed),
                 outcome: FetchOutcome::Snapshot(id),
             };
         }
+        // The paper's consistency check: the leader's log must have the follower's last record, with the same epoch.
         let diverging = self.log.diverges(offset, last_epoch);
         check!(
             rulebook::CONSISTENCY,
@@ -110,16 +117,17 @@ impl KRaftReplica {
             ["lastFetchedEpoch" = last_epoch, "own" = self.log.end_offset_for_epoch(last_epoch).epoch],
             ["fetchOffset" = offset, "epochEndOffset" = self.log.end_offset_for_epoch(last_epoch).end_offset]
         );
-        if let Some(known) = diverging {
-            cx.note(Note::ToldDiverging { to: fetch.from, epoch: known.epoch, end_offset: known.end_offset });
+        if let Some(diverging) = diverging {
+            cx.note(Note::ToldDiverging { to: fetch.from, epoch: diverging.epoch, end_offset: diverging.end_offset });
             return Body::FetchResponse {
-                answer: self.answer(ErrorCode::None),
+                answer: self.response_header(ErrorCode::None),
                 high_watermark: self.high_watermark.map_or(-1, signed),
-                outcome: FetchOutcome::Diverging(known),
+                outcome: FetchOutcome::Diverging(diverging),
             };
         }
-        let records = self.read_served(offset);
-        // A read starts at a batch boundary, so the leader records the start of the batch as the follower's progress.
+        let records = self.read_fetchable(offset);
+        // Records are sent in whole batches. If `offset` is inside a batch, the response starts at the beginning of
+        // that batch, and the leader counts only the records before it as acknowledged.
         self.record_fetch(fetch.from, fetch.directory, self.log.batch_start(offset), cx);
         let count = records.as_ref().map_or(0, |records| records.entries().len());
         if count > 0 {
@@ -127,19 +135,21 @@ impl KRaftReplica {
             cx.note(Note::Served { to: fetch.from, offset, records });
         }
         Body::FetchResponse {
-            answer: self.answer(ErrorCode::None),
+            answer: self.response_header(ErrorCode::None),
             high_watermark: self.high_watermark.map_or(-1, signed),
             outcome: FetchOutcome::Records(records),
         }
     }
 
+    /// Reads records from the start of the batch that contains `offset`, but none that followers may not fetch yet
+    /// because they are still being synced.
     #[inline]
-    fn read_served(&self, offset: u64) -> Option<Records> {
-        if self.served_end() >= self.log.end_offset() {
+    fn read_fetchable(&self, offset: u64) -> Option<Records> {
+        if self.fetchable_end() >= self.log.end_offset() {
             return self.log.read(offset);
         }
         let start = self.log.get(offset).map(|_| self.log.batch_start(offset))?;
-        self.log.read_at_most(start, u8::try_from(self.served_end().saturating_sub(start)).unwrap_or(u8::MAX))
+        self.log.read_at_most(start, u8::try_from(self.fetchable_end().saturating_sub(start)).unwrap_or(u8::MAX))
     }
 
     /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first
@@ -155,53 +165,61 @@ impl KRaftReplica {
         let Role::Leader { epoch_start, followers, .. } = &self.role else {
             return;
         };
-        // An unknown end offset counts as 0, which never exceeds the epoch start offset.
-        let reached = |id: ReplicaId| {
+        // A Fetch counts only if it came from the disk that the voter set lists, and the leader's own records count
+        // only once they are synced. An unknown end offset counts as 0, which never exceeds the epoch start offset.
+        let acknowledged_end = |id: ReplicaId| {
             let follower = followers.get(id).filter(|follower| self.is_voter_key(id, follower.directory));
             let end = follower.and_then(|follower| follower.end_offset).unwrap_or(0);
             if id == self.id { end.min(self.sync_limit.end) } else { end }
         };
-        let majority = if cx.settings.rules.only_voters {
-            self.voters.agreed(reached)
+        let majority_end = if cx.settings.rules.only_voters {
+            self.voters.agreed(acknowledged_end)
         } else {
             // The user has disabled the rule `only_voters`. Observers (non-voters) then count as voters, but the size
             // of a majority is unchanged.
             let mut ends: Vec<u64> = followers.iter().map(|(_, follower)| follower.end_offset.unwrap_or(0)).collect();
             quorum_value(self.voters.majority(), &mut ends).min(self.sync_limit.end)
         };
+        // Records of earlier epochs are committed only together with one of the leader's own epoch (§5.4.2).
         if !check!(
             rulebook::OWN_EPOCH,
-            majority > *epoch_start,
-            ["majorityOffset" = majority, "epochStartOffset" = *epoch_start]
+            majority_end > *epoch_start,
+            ["majorityOffset" = majority_end, "epochStartOffset" = *epoch_start]
         ) && cx.settings.rules.own_epoch
         {
-            if majority > 0 && self.high_watermark.is_none() {
-                cx.note(Note::HighWatermarkWaits { majority, epoch_start: *epoch_start });
+            if majority_end > 0 && self.high_watermark.is_none() {
+                cx.note(Note::HighWatermarkWaits { majority: majority_end, epoch_start: *epoch_start });
             }
             return;
         }
-        if let Some(known) = self.high_watermark.filter(|&known| known < self.log.end_offset()) {
-            check!(rulebook::MAJORITY_OFFSET, majority > known, ["majorityOffset" = majority, "highWatermark" = known]);
+        // This check is only recorded for display. The `match` below acts on the same condition.
+        if let Some(current) = self.high_watermark.filter(|&current| current < self.log.end_offset()) {
+            check!(
+                rulebook::MAJORITY_OFFSET,
+                majority_end > current,
+                ["majorityOffset" = majority_end, "highWatermark" = current]
+            );
         }
         match self.high_watermark {
-            Some(known) if majority <= known => {
-                if known < self.log.end_offset() {
-                    let have = self.voters.all().iter().filter(|&id| reached(id) > known).map(|_| 1).sum();
+            Some(current) if majority_end <= current => {
+                if current < self.log.end_offset() {
+                    let have = self.voters.all().iter().filter(|&id| acknowledged_end(id) > current).map(|_| 1).sum();
                     let need = u8::try_from(self.voters.majority()).unwrap_or(u8::MAX);
-                    cx.note(Note::HighWatermarkStays { at: known, have, need });
+                    cx.note(Note::HighWatermarkStays { at: current, have, need });
                 }
             }
             _ => {
-                applied!(rulebook::HIGH_WATERMARK, ["highWatermark" = majority]);
-                self.high_watermark = Some(majority);
-                self.max_high_watermark = self.max_high_watermark.max(majority);
+                applied!(rulebook::HIGH_WATERMARK, ["highWatermark" = majority_end]);
+                self.high_watermark = Some(majority_end);
+                self.max_high_watermark = self.max_high_watermark.max(majority_end);
                 cx.notify();
-                cx.note(Note::HighWatermark { to: majority });
-                self.commit_change(majority, cx);
+                cx.note(Note::HighWatermark { to: majority_end });
+                self.commit_change(majority_end, cx);
             }
         }
     }
 
+    /// Arms the long-poll timer for the earliest deadline of the parked requests, or disarms it if there are none.
     fn arm_long_poll(&mut self, cx: &mut Cx<'_>) {
         match self.parked.iter().map(|fetch| fetch.until_us).min() {
             None => cx.disarm(&mut self.timers, LONG_POLL),
@@ -214,7 +232,8 @@ impl KRaftReplica {
         cx.send(fetch.from, KRaftMessage { address: Address::default(), correlation: fetch.correlation, body });
     }
 
-    /// Sends each parked Fetch whose maximum wait has expired the response that was computed on its arrival.
+    /// Responds to each parked Fetch whose maximum wait has expired. The response has no records, and has the epoch and
+    /// high watermark from the time at which the request was parked.
     #[inline]
     pub(super) fn expire_parked(&mut self, cx: &mut Cx<'_>) {
         if self.timers.is_expired(LONG_POLL, cx.now_us) {
@@ -284,43 +303,49 @@ impl KRaftReplica {
             return true;
         }
         match outcome {
-            FetchOutcome::Diverging(known) => {
-                let to = self.log.truncation_point(known);
-                // The records before the log start offset are in a snapshot, and so are committed too.
+            FetchOutcome::Diverging(diverging) => {
+                let new_end = self.log.truncation_point(diverging);
+                // Committed records must never be truncated. They include those before the log start offset, which are
+                // in a snapshot.
                 let committed = self.max_high_watermark.max(self.log.start().end_offset);
-                if known.end_offset < committed || to < committed {
+                if diverging.end_offset < committed || new_end < committed {
                     check!(
                         rulebook::KEEP_COMMITTED,
                         false,
-                        ["offset" = to.min(known.end_offset), "committedOffset" = committed]
+                        ["offset" = new_end.min(diverging.end_offset), "committedOffset" = committed]
                     );
-                    cx.fail(Fault::TruncationBelowHighWatermark { offset: to, high_watermark: committed });
+                    cx.fail(Fault::TruncationBelowHighWatermark { offset: new_end, high_watermark: committed });
                     return true;
                 }
-                applied!(rulebook::TRUNCATE, ["offset" = to, "logEndOffset" = self.log.end_offset()]);
-                self.log.truncate(to);
-                self.flushed = self.flushed.min(to);
+                applied!(rulebook::TRUNCATE, ["offset" = new_end, "logEndOffset" = self.log.end_offset()]);
+                self.log.truncate(new_end);
+                self.flushed = self.flushed.min(new_end);
                 self.truncate_voters(self.log.end_offset(), cx);
-                cx.note(Note::Truncated { end_offset: to });
+                cx.note(Note::Truncated { end_offset: new_end });
             }
-            // During a slow sync, a Fetch reports only the synced part of the log. The leader can then offer a snapshot
-            // that the whole log already covers, which the follower ignores.
+            // While a sync is in progress, the simulator lowers a Fetch's offset to the synced part of the log. The
+            // leader can then offer a snapshot that the follower's full log already covers, which the follower ignores.
+            // `is_background` is `Some` only in runs in which syncs take time.
             FetchOutcome::Snapshot(id)
                 if self.sync_limit.is_background.is_some() && (id.epoch, id.end_offset) <= self.log_position() => {}
             FetchOutcome::Snapshot(id) => self.begin_download(id, cx),
             FetchOutcome::Records(records) => {
-                let (mut count, before) = (0_u8, self.log.end_offset());
+                let (mut count, old_end) = (0_u8, self.log.end_offset());
+                // Append the records only if they continue the log exactly at its end.
                 if let Some(records) = records
                     && records.base() == self.log.end_offset()
                 {
                     // Stop before the first batch whose epoch is higher than this replica's (KAFKA-18723). Also stop
-                    // before an epoch lower than the last record's, which can arrive only if a rule is disabled.
-                    let lowest = before.checked_sub(1).and_then(|last| self.log.get(last)).map_or(0, |last| last.epoch);
-                    let fits = |entry: &&Entry| (lowest..=self.epoch).contains(&entry.epoch);
-                    let usable = records.entries().iter().take_while(fits).count();
+                    // before an epoch lower than the last record's, which can arrive only if the user has disabled a
+                    // safety rule.
+                    let last_epoch =
+                        old_end.checked_sub(1).and_then(|last| self.log.get(last)).map_or(0, |last| last.epoch);
+                    let has_valid_epoch = |entry: &&Entry| (last_epoch..=self.epoch).contains(&entry.epoch);
+                    let usable = records.entries().iter().take_while(has_valid_epoch).count();
                     self.log.append_entries(&records.entries()[..usable]);
                     count = u8::try_from(usable).unwrap_or(u8::MAX);
                 }
+                // A voter must flush now, because its next Fetch acknowledges these records.
                 if self.is_voter() || cx.settings.observers_flush {
                     self.flushed = self.log.end_offset();
                 }
@@ -328,15 +353,16 @@ impl KRaftReplica {
                 if count > 0 {
                     applied!(rulebook::APPEND, ["records" = count], ["logEndOffset" = end_offset]);
                 }
-                self.read_voters(before, cx);
+                self.read_voters(old_end, cx);
                 cx.note(if count == 0 { Note::UpToDate { end_offset } } else { Note::Appended { count, end_offset } });
+                // Adopt the leader's high watermark, up to the end of this log. It is -1 if the leader has none yet.
                 if let Ok(leader_high_watermark) = u64::try_from(high_watermark) {
                     let to = leader_high_watermark.min(end_offset);
-                    if let Some(from) = self.high_watermark.filter(|&known| to < known) {
+                    if let Some(from) = self.high_watermark.filter(|&current| to < current) {
                         cx.fail(Fault::HighWatermarkBack { from, to });
                         return true;
                     }
-                    if self.high_watermark.is_none_or(|known| to > known) {
+                    if self.high_watermark.is_none_or(|current| to > current) {
                         applied!(
                             rulebook::FOLLOWER_WATERMARK,
                             ["highWatermark" = leader_high_watermark, "logEndOffset" = end_offset]

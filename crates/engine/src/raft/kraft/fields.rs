@@ -10,6 +10,7 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::projection::{Fields, PeerView, Value};
 
 impl KRaftReplica {
+    /// Passes the name and value of each displayed field of the replica to `put`.
     pub(super) fn put_fields(&self, put: &mut Fields<'_>) {
         let is_voter = self.is_voter();
         put("membership", Value::Word(if is_voter { "voter" } else { "observer" }));
@@ -24,11 +25,13 @@ impl KRaftReplica {
         put("flushed to", Value::Number(self.flushed.min(self.sync_limit.end)));
         put("applied to", Value::Number(self.listener.next_offset()));
         put("state machine", Value::Map(self.listener.map().to_vec()));
+        // The state machine's latest notification of the epoch and its leader.
         put("was told", Value::Told(self.listener.heard()));
         match &self.role {
             Role::Leader { epoch_start, granting, .. } => {
                 put("epoch start offset", Value::Number(*epoch_start));
                 put("elected by", Value::Nodes(*granting));
+                // The records in the leader's write buffer, which are not in the log yet.
                 put("lingering records", Value::Number(self.waiting_records() as u64));
             }
             Role::Follower { has_fetched, .. } => put("has fetched from leader", Value::Yes(*has_fetched)),
@@ -44,6 +47,7 @@ impl KRaftReplica {
         }
     }
 
+    /// The leader's view of each node's progress; `None` if this replica is not the leader.
     pub(super) fn peer_views(&self) -> Option<Vec<PeerView>> {
         let Role::Leader { followers, fetched, .. } = &self.role else { return None };
         let views = followers.iter().map(|(id, follower)| PeerView {
@@ -84,15 +88,16 @@ const fn error_name(error: ErrorCode) -> &'static str {
     }
 }
 
-fn put_common_fields(common: &ResponseHeader, put: &mut Fields<'_>) {
-    put("errorCode", Value::Word(error_name(common.error)));
-    put("leaderId", Value::Node(common.leader));
-    put("leaderEpoch", Value::Signed(common.epoch.into()));
+fn put_header(header: &ResponseHeader, put: &mut Fields<'_>) {
+    put("errorCode", Value::Word(error_name(header.error)));
+    put("leaderId", Value::Node(header.leader));
+    put("leaderEpoch", Value::Signed(header.epoch.into()));
 }
 
 impl KRaftMessage {
+    /// Passes the name and value of each field of the message to `put`. `from` is the sender.
     pub fn fields(&self, from: ReplicaId, put: &mut Fields<'_>) {
-        let leadership = |leader: ReplicaId, epoch: i32, put: &mut Fields<'_>| {
+        let put_leadership = |leader: ReplicaId, epoch: i32, put: &mut Fields<'_>| {
             put("leaderId", Value::Node(Some(leader)));
             put("leaderEpoch", Value::Signed(epoch.into()));
         };
@@ -104,17 +109,17 @@ impl KRaftMessage {
                 put("lastOffset", Value::Signed(*last_offset));
                 put("preVote", Value::Yes(*pre_vote));
             }
-            Body::VoteResponse { answer: common, granted } => {
-                put_common_fields(common, put);
+            Body::VoteResponse { answer: header, granted } => {
+                put_header(header, put);
                 put("voteGranted", Value::Yes(*granted));
             }
-            Body::BeginQuorumEpochRequest { leader, epoch } => leadership(*leader, *epoch, put),
+            Body::BeginQuorumEpochRequest { leader, epoch } => put_leadership(*leader, *epoch, put),
             Body::EndQuorumEpochRequest { leader, epoch, successors } => {
-                leadership(*leader, *epoch, put);
+                put_leadership(*leader, *epoch, put);
                 put("preferredCandidates", Value::Ranked(successors.iter().collect()));
             }
-            Body::BeginQuorumEpochResponse { answer: common } | Body::EndQuorumEpochResponse { answer: common } => {
-                put_common_fields(common, put);
+            Body::BeginQuorumEpochResponse { answer: header } | Body::EndQuorumEpochResponse { answer: header } => {
+                put_header(header, put);
             }
             Body::FetchRequest { epoch, offset, last_epoch, high_watermark, max_wait_ms } => {
                 put("replicaId", Value::Node(Some(from)));
@@ -124,11 +129,11 @@ impl KRaftMessage {
                 put("highWatermark", Value::Signed(*high_watermark));
                 put("maxWaitMs", Value::Signed((*max_wait_ms).into()));
             }
-            Body::FetchResponse { answer: common, high_watermark, outcome } => {
-                put_common_fields(common, put);
+            Body::FetchResponse { answer: header, high_watermark, outcome } => {
+                put_header(header, put);
                 put("highWatermark", Value::Signed(*high_watermark));
                 match outcome {
-                    FetchOutcome::Diverging(known) => put("divergingEpoch", Value::EpochEnd(*known)),
+                    FetchOutcome::Diverging(diverging) => put("divergingEpoch", Value::EpochEnd(*diverging)),
                     FetchOutcome::Records(records) => put("records", Value::Records(records.clone())),
                     FetchOutcome::Snapshot(id) => put("snapshotId", Value::EpochEnd(*id)),
                 }
@@ -139,8 +144,8 @@ impl KRaftMessage {
                 put("snapshotId", Value::EpochEnd(*id));
                 put("position", Value::Signed((*position).into()));
             }
-            Body::FetchSnapshotResponse { answer: common, position, snapshot } => {
-                put_common_fields(common, put);
+            Body::FetchSnapshotResponse { answer: header, position, snapshot } => {
+                put_header(header, put);
                 put("position", Value::Signed((*position).into()));
                 if let Some(snapshot) = snapshot {
                     put("snapshotId", Value::EpochEnd(snapshot.id));
@@ -159,7 +164,8 @@ impl KRaftMessage {
                     Change::Update { epoch, .. } => put("currentLeaderEpoch", Value::Signed(epoch.into())),
                 }
             }
-            Body::ChangeResponse { kind: ChangeKind::Update, answer: common } => put_common_fields(common, put),
+            // Of the three responses to a voter change, only this one has a leader and an epoch in Kafka.
+            Body::ChangeResponse { kind: ChangeKind::Update, answer: header } => put_header(header, put),
             Body::ChangeResponse { answer: ResponseHeader { error, .. }, .. }
             | Body::ApiVersionsResponse { error, .. } => {
                 put("errorCode", Value::Word(error_name(*error)));

@@ -34,8 +34,8 @@ impl KRaftReplica {
             membership: match cx.settings.voters_from {
                 VoterSource::Configured => None,
                 VoterSource::Upgradable => Some(VoterSetHistory::configured(configured.all())),
-                // A replacement disk (directory id above 1) has no initial voters, so the node learns them from the
-                // log.
+                // In a dynamic quorum, only the first disk (directory id 1) of an initial voter is formatted with the
+                // voter set. A replacement disk or an observer starts with none, and learns the voters from the log.
                 VoterSource::Log if directory > 1 => Some(VoterSetHistory::formatted(ReplicaSet::default())),
                 VoterSource::Log if !configured.contains(id) => Some(VoterSetHistory::formatted(ReplicaSet::default())),
                 VoterSource::Log => Some(VoterSetHistory::formatted(configured.all())),
@@ -53,9 +53,9 @@ impl KRaftReplica {
             listener: Listener::default(),
             accumulator: Accumulator::default(),
             directory,
-            listeners: u8::from(cx.settings.moved.contains(id)),
+            endpoints_version: u8::from(cx.settings.moved.contains(id)),
             snapshots,
-            change: None,
+            pending_change: None,
             has_upgraded: false,
             connections: Connections::new(replicas, correlation),
             timers: TimerTable::new(replicas),
@@ -67,6 +67,7 @@ impl KRaftReplica {
             sole_voter_deadline_us: NEVER,
         };
         if let Some(membership) = &mut replica.membership {
+            // Rebuild the voter set from the log. If the log's prefix is deleted, start from the snapshot's voter set.
             if let Some(snapshot) = replica.snapshots.last().filter(|_| replica.log.start().end_offset > 0) {
                 membership.load(snapshot.voters.as_ref());
             }
@@ -77,6 +78,7 @@ impl KRaftReplica {
         applied!(rulebook::RESTART, ["epoch" = quorum.epoch], ["votedId" = quorum.voted], ["leaderId" = quorum.leader]);
         // Derive the role from the persisted election state, like Kafka's `QuorumState.initialize`.
         if quorum.epoch < replica.log.last_epoch() {
+            // The election state is older than the log. The replica remains Unattached, in the log's last epoch.
             replica.epoch = replica.log.last_epoch();
             replica.voted = None;
             replica.arm_election(cx);
@@ -85,8 +87,8 @@ impl KRaftReplica {
             replica.role = Role::Resigned { unacked: voters.others(id), successors: Successors::new([]) };
             replica.arm_election(cx);
         } else if quorum.voted == Some(id) && quorum.leader.is_none() && replica.is_voter() {
-            // Unlike in Kafka, the election resumes only if no leader is known. Otherwise a node that has since become
-            // the only voter could lead an epoch that another node won.
+            // The replica was a candidate, and resumes its election. Unlike Kafka, it does so only if it knows no
+            // leader. Otherwise a node that has since become the only voter could lead an epoch that another node won.
             let tally = Tally { granted: ReplicaSet::only(id), refused: ReplicaSet::default() };
             replica.role = Role::Candidate { tally, is_lost: false };
             replica.arm_election(cx);
@@ -94,10 +96,13 @@ impl KRaftReplica {
             replica.role = Role::Follower { leader, has_fetched: false, leader_resigned: false, download: None };
             replica.arm_follower_timers(cx);
         } else {
+            // No leader is known, or the voter set does not list it, so the replica has no address for it.
             replica.role = Role::Unattached { leader: quorum.leader };
             replica.arm_election(cx);
         }
         replica.persist(cx);
+        // Queue an update of the state machine. The preview (the release before 1.0) queued no such task, and a replay
+        // of its runs must not either.
         if replica.behaviour != Behaviour::Preview {
             cx.notify();
         }
@@ -108,6 +113,7 @@ impl KRaftReplica {
             cause: Cause::Restart,
             leader: replica.leader(),
         });
+        // The only voter elects itself without waiting for a timeout.
         if voters.all() == ReplicaSet::only(id) && replica.is_voter() {
             match replica.role {
                 Role::Candidate { .. } => replica.become_leader(Cause::OnlyVoter, cx),
@@ -131,6 +137,7 @@ impl KRaftReplica {
                 Role::Leader { must_resign, .. } => *must_resign = true,
                 Role::Resigned { .. } => {}
                 Role::Unattached { .. } | Role::Prospective { .. } | Role::Candidate { .. } | Role::Follower { .. } => {
+                    // Record the failed check for display.
                     self.check_is_leader(self.signed_epoch());
                     return Err(RequestError::NotLeader { epoch });
                 }
@@ -148,10 +155,10 @@ impl KRaftReplica {
         if matches!(self.shutdown, Some(Shutdown::Ended(_))) {
             return true;
         }
-        let others_lead = self.leader().is_some_and(|leader| leader != self.id);
-        let ended = if self.timers.is_expired(SHUTDOWN, cx.now_us) {
+        let has_other_leader = self.leader().is_some_and(|leader| leader != self.id);
+        let outcome = if self.timers.is_expired(SHUTDOWN, cx.now_us) {
             ShutdownOutcome::TimedOut
-        } else if others_lead || !self.is_voter() || self.voters.all().len() == 1 {
+        } else if has_other_leader || !self.is_voter() || self.voters.all().len() == 1 {
             ShutdownOutcome::Completed
         } else {
             return false;
@@ -159,24 +166,25 @@ impl KRaftReplica {
         applied!(
             rulebook::SHUTDOWN_END,
             ["leaderId" = self.leader()],
-            ["timedOut" = ended == ShutdownOutcome::TimedOut]
+            ["timedOut" = outcome == ShutdownOutcome::TimedOut]
         );
-        self.shutdown = Some(Shutdown::Ended(ended));
-        for index in 0..Timer::table_len(self.connections.len()) {
+        self.shutdown = Some(Shutdown::Ended(outcome));
+        for index in 0..Timer::table_len(self.connections.replica_count()) {
             cx.disarm(&mut self.timers, Timer::at_index(index));
         }
-        cx.note(Note::ShutdownEnded { ended, leader: self.leader() });
+        cx.note(Note::ShutdownEnded { ended: outcome, leader: self.leader() });
         true
     }
 
-    /// The state that survives a stop or a crash.
+    /// The state that survives a stop or a crash. Unflushed records are lost unless `keep_unflushed` is set.
     pub(super) fn into_disk(mut self, keep_unflushed: bool) -> Disk {
-        let durable = if keep_unflushed { self.log.end_offset() } else { self.flushed };
-        let may_reset = self.behaviour >= Behaviour::V2 || durable < self.log.start().end_offset;
-        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end.
-        match self.snapshots.pop_if(|newest| may_reset && durable < newest.id.end_offset) {
+        let durable_end = if keep_unflushed { self.log.end_offset() } else { self.flushed };
+        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end. A replay of an
+        // older run, under the rules before `V2`, does this only if the flushed part ends before the log start offset.
+        let may_reset = self.behaviour >= Behaviour::V2 || durable_end < self.log.start().end_offset;
+        match self.snapshots.pop_if(|newest| may_reset && durable_end < newest.id.end_offset) {
             Some(newest) => (self.log, self.snapshots) = (Log::after(newest.id), vec![newest]),
-            None => self.log.truncate(durable),
+            None => self.log.truncate(durable_end),
         }
         Disk {
             quorum: self.stored,

@@ -100,7 +100,8 @@ impl Successors {
 pub enum FetchOutcome {
     /// The records from the fetch offset on; `None` if there are no new records.
     Records(Option<Records>),
-    /// The diverging epoch: the leader's largest epoch that is not above the last fetched epoch, and its end offset.
+    /// The follower's log conflicts with the leader's, and must be truncated. The value is the *diverging epoch*: the
+    /// largest epoch in the leader's log that is not above the request's `last_epoch`, and the offset at which it ends.
     Diverging(EpochEnd),
     /// The id of the snapshot to fetch, because the leader no longer has the records that the follower needs.
     Snapshot(EpochEnd),
@@ -114,7 +115,8 @@ pub enum Change {
         voter: ReplicaId,
         /// The new voter's directory id; 0 is invalid.
         directory: u16,
-        /// Whether the request includes an endpoint for the new voter.
+        /// Whether the request includes an endpoint (a network address, Kafka's `listeners`) for the new voter. A
+        /// request without one is invalid.
         has_listener: bool,
         /// Whether the leader responds only after the change is committed.
         acks_when_committed: bool,
@@ -126,7 +128,8 @@ pub enum Change {
         epoch: i32,
         voter: ReplicaId,
         directory: u16,
-        /// The version number of the voter's endpoints; `None` if the request includes no endpoint.
+        /// A version number that represents the voter's endpoints (network addresses), which Kafka's messages call
+        /// `listeners`; `None` if the request includes no endpoint, which is invalid.
         listeners: Option<u8>,
         /// The highest kraft.version that the voter supports.
         supports: u8,
@@ -154,7 +157,8 @@ impl Change {
     }
 }
 
-/// A request or a response.
+/// A request or a response. In a response, the field `answer` is the header: the error code, and the leader and epoch
+/// that the responder knows.
 #[derive(Clone, Debug)]
 pub enum Body {
     /// Requests a vote or a PreVote.
@@ -222,13 +226,14 @@ pub enum Body {
         answer: ResponseHeader,
         /// The start of the chunk, in records from the start of the snapshot.
         position: i32,
-        /// The whole snapshot, of which this response transfers at most [`CHUNK_RECORDS`](super::CHUNK_RECORDS)
-        /// records; `None` after an error.
+        /// The snapshot; `None` after an error. To avoid copying, every response points to the whole snapshot, but the
+        /// receiver counts only the [`CHUNK_RECORDS`](super::CHUNK_RECORDS) records from `position` as transferred.
         snapshot: Option<Arc<Snapshot>>,
     },
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeRequest(Change),
-    /// The response to a voter change. The receiver uses the leader and epoch only for UpdateRaftVoter.
+    /// The response to a voter change. In Kafka, only the response to UpdateRaftVoter has a leader and an epoch, so the
+    /// receiver ignores them for the other two.
     ChangeResponse {
         kind: ChangeKind,
         answer: ResponseHeader,
@@ -255,7 +260,8 @@ pub enum ClusterId {
     Other = 2,
 }
 
-/// The identifiers in a request: the cluster id, the receiver's voter key and the sender's directory id (KIP-853).
+/// The identifiers in a request: the cluster id, the intended receiver's node id and directory id, and the sender's
+/// directory id (KIP-853). Despite its name, it holds no network address.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Address {
     pub cluster: ClusterId,
@@ -268,7 +274,7 @@ pub struct Address {
 }
 
 impl Address {
-    /// The address of a voter in this cluster, without directory ids, as in a static quorum.
+    /// The identifiers for a request to `voter` in this cluster, without directory ids, as in a static quorum.
     #[must_use]
     pub const fn of(voter: ReplicaId) -> Self {
         Self { cluster: ClusterId::Ours, voter: Some(voter), directory: 0, sender: 0 }
@@ -284,7 +290,7 @@ impl Address {
     }
 }
 
-/// A message with its correlation id.
+/// A request or a response, with the identifiers that accompany it.
 #[derive(Clone, Debug)]
 pub struct KRaftMessage {
     /// The identifiers in a request. A response carries the default value.
@@ -325,6 +331,7 @@ pub enum MessageKind {
     Client,
 }
 
+/// A negative epoch, which only an invalid message has, is displayed as 0.
 fn displayed_epoch(epoch: i32) -> u32 {
     u32::try_from(epoch).unwrap_or(0)
 }
@@ -362,8 +369,8 @@ impl MessageSummary<MessageKind> {
 }
 
 impl KRaftMessage {
-    /// Builds the hypothetical request that `probe` describes. Returns `None` for an append, because KRaft leaders do
-    /// not push records.
+    /// Builds the request that `probe` describes, with which a user tests how the replica `to` would respond. Returns
+    /// `None` for an append, because KRaft leaders do not push records.
     pub fn probe(to: ReplicaId, probe: &Probe) -> Option<Self> {
         let signed = |epoch: u32| i32::try_from(epoch).unwrap_or(i32::MAX);
         let offset = |offset: u64| i64::try_from(offset).unwrap_or(i64::MAX);
@@ -447,10 +454,10 @@ impl KRaftMessage {
                             encode_entry(record, out);
                         }
                     }
-                    FetchOutcome::Diverging(known) => {
+                    FetchOutcome::Diverging(diverging) => {
                         out.u8(2);
-                        out.u32(known.epoch);
-                        out.u64(known.end_offset);
+                        out.u32(diverging.epoch);
+                        out.u64(diverging.end_offset);
                     }
                     FetchOutcome::Snapshot(id) => {
                         out.u8(3);

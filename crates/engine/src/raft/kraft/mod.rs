@@ -18,16 +18,20 @@
 //! | End offset | The offset after the last record |
 //! | High watermark | The end offset of the committed records; the paper's commitIndex |
 //! | Control record | A record that the protocol writes, such as LeaderChange, the no-op that starts an epoch |
+//! | Voter set | The replicas that vote; the paper's configuration |
+//! | Voters record | A control record that holds a new voter set |
 //! | Observer | A replica that fetches the log but does not vote |
 //! | Static quorum | A cluster whose voters are fixed in the configuration (`kraft.version` 0) |
 //! | Dynamic quorum | A cluster whose voters are stored in the log and can change (`kraft.version` 1) |
+//! | Upgrade | The conversion of a static quorum into a dynamic one, if [`VoterSource`] allows it |
 //! | Directory id | The id of a node's disk. A replacement disk has a new one. |
 //! | Voter key | A node id and a directory id, which together identify a voter in a dynamic quorum |
-//! | Endpoints | A node's network addresses |
+//! | Endpoints | A node's network addresses. Kafka's messages call them `listeners`, as do some fields here. |
 //! | Bootstrap server | A configured node from which a replica fetches in order to find the leader |
 //! | Correlation id | The id of a request, which its response repeats |
 //! | Parked Fetch | A Fetch that the leader holds until it has something new (a long poll) |
-//! | Listener | The state machine |
+//! | Accumulator | The leader's buffer of records that are not in the log yet |
+//! | Listener | The state machine, which is unrelated to the `listeners` above |
 //! | Poll | A call that lets a replica do the work that is due, such as handling a timeout |
 //! | Behaviour | A revision of this simulation's rules, not a Kafka term; see [`Behaviour`] |
 //!

@@ -6,8 +6,7 @@
 
 use super::message::ChangeKind;
 use crate::raft::ids::{ReplicaId, ReplicaSet};
-use crate::raft::projection::RoleKind;
-use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
+use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange, RoleKind};
 use crate::raft::request::{ChangeError, ShutdownOutcome};
 use serde::Serialize;
 
@@ -134,8 +133,9 @@ pub enum Note {
     OldAnswer { from: ReplicaId, epoch: u32 },
     /// A request with a lower epoch was rejected with FENCED_LEADER_EPOCH.
     Fenced { from: ReplicaId, epoch: u32 },
-    /// The replica sent or received NOT_LEADER_OR_FOLLOWER.
+    /// The replica sent the error NOT_LEADER_OR_FOLLOWER, because it is not the leader, or received that error.
     NotLeader {
+        /// The peer: the sender of the rejected request, or of the error response.
         from: ReplicaId,
         /// The leader that the responder knows.
         leader: Option<ReplicaId>,
@@ -149,7 +149,7 @@ pub enum Note {
     },
     /// The leader put a Fetch on hold (parked it), because it has nothing new.
     Parked { from: ReplicaId, offset: u64 },
-    /// The leader responded to a Fetch that the follower's log diverges from its own, and where.
+    /// The leader responded to a Fetch with the point at which the follower's log diverges from its own.
     ToldDiverging {
         to: ReplicaId,
         /// The leader's largest epoch that is not above the follower's last fetched epoch.
@@ -204,7 +204,7 @@ pub enum Note {
     RequestTimedOut { peer: ReplicaId },
     /// The retry backoff of the connection to a peer ended.
     BackoffOver { peer: ReplicaId },
-    /// The leader's BeginQuorumEpoch timer expired.
+    /// The leader's periodic timer expired, and it sent BeginQuorumEpoch to the voters that are not fetching.
     BeginQuorumRound {
         /// The number of voters that were sent a request.
         told: u8,
@@ -213,7 +213,8 @@ pub enum Note {
     HeardLeader { leader: ReplicaId, epoch: u32 },
     /// A voter acknowledged BeginQuorumEpoch or EndQuorumEpoch.
     Acknowledged { by: ReplicaId },
-    /// A follower received EndQuorumEpoch and started its election backoff.
+    /// A follower received EndQuorumEpoch, and waits before it seeks election. The wait depends on its rank among the
+    /// leader's preferred successors.
     SuccessorWait {
         leader: ReplicaId,
         /// The backoff, in milliseconds.
@@ -223,6 +224,7 @@ pub enum Note {
     ResignAsked {
         /// The epoch to resign from. The request is ignored if this is lower than `current`.
         epoch: u32,
+        /// The replica's epoch.
         current: u32,
     },
     /// The leader accepted a client's records into the accumulator, its write buffer.
@@ -242,14 +244,19 @@ pub enum Note {
     VotersChanged { added: ReplicaSet, removed: ReplicaSet },
     /// The leader rejected or abandoned a voter change before appending its record.
     ChangeRefused { why: ChangeError },
-    /// A voter change failed after its record was appended, so it is in effect but not committed. The requester
-    /// receives the same error as for a rejection, and the note is serialised with the same code.
+    /// A voter change timed out or lost its leader after its record was appended, so it is in effect but not committed.
+    /// The requester receives the same error as for a rejection, so this note is serialised under the same name as
+    /// `ChangeRefused`.
     #[serde(rename = "change_refused")]
     ChangeUncommitted { why: ChangeError },
     /// A voter change was committed.
     ChangeCommitted { voter: ReplicaId },
     /// The replica received the response to its AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
-    ChangeAnswered { kind: ChangeKind, is_done: bool },
+    ChangeAnswered {
+        kind: ChangeKind,
+        /// Whether the leader accepted the request.
+        is_done: bool,
+    },
     /// The replica took a snapshot.
     SnapshotTaken {
         end_offset: u64,
@@ -266,6 +273,7 @@ pub enum Note {
     SnapshotPiece {
         /// The number of records received so far.
         have: u32,
+        /// The number of records in the whole snapshot.
         size: u32,
     },
     /// The follower received SNAPSHOT_NOT_FOUND and abandoned the transfer.
@@ -303,10 +311,10 @@ impl Note {
         }
     }
 
-    /// The note's category and importance.
+    /// The note's category and its importance, from 1 (lowest) to 9.
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
-        let (theme, weight) = match self {
+        let (category, importance) = match self {
             Self::Became { .. } => (NoteCategory::Role, 9),
             Self::ShutdownEnded { .. } => (NoteCategory::Other, 9),
             Self::Lost { .. } => (NoteCategory::Other, 8),
@@ -348,6 +356,6 @@ impl Note {
             | Self::RequestTimedOut { .. }
             | Self::BackoffOver { .. } => (NoteCategory::Other, 1),
         };
-        NoteSummary { theme, weight }
+        NoteSummary { theme: category, weight: importance }
     }
 }

@@ -22,31 +22,34 @@ impl KRaftReplica {
     }
 
     /// Abandons the request to `peer` if it has timed out, which makes the connection ready.
-    pub(super) fn release_connection(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
+    pub(super) fn abandon_if_overdue(&mut self, peer: ReplicaId, cx: &mut Cx<'_>) {
         if self.connections.overdue.contains(peer) {
             self.connections.overdue.remove(peer);
-            self.connections.waiting.remove(peer);
+            self.connections.in_flight.remove(peer);
             applied!(rulebook::REQUEST_TIMEOUT, ["replicaId" = peer]);
             cx.note(Note::RequestTimedOut { peer });
         }
     }
 
-    /// Whether the role abandons timed-out requests at every poll. A leader abandons one only when it has another
-    /// request for that peer, and a candidate that has lost abandons none. Both therefore still accept a late response.
-    const fn abandons_overdue_requests(&self) -> bool {
+    /// Whether the role abandons a request as soon as a poll finds that it has timed out.
+    ///
+    /// Kafka abandons a request only when it has another one for the same peer. Most roles try to send requests at
+    /// every poll. A leader sends them rarely, and a candidate that has lost sends none, so both can still accept a
+    /// late response.
+    const fn abandons_at_every_poll(&self) -> bool {
         !matches!(self.role, Role::Leader { .. } | Role::Candidate { is_lost: true, .. })
     }
 
     /// Handles expired request timeouts and retry backoffs.
     pub(super) fn expire_connection_timers(&mut self, cx: &mut Cx<'_>) {
-        for peer in self.connections.waiting.iter() {
+        for peer in self.connections.in_flight.iter() {
             let timer = Timer::of(TimerKind::Request, peer);
             if self.timers.is_expired(timer, cx.now_us) {
                 cx.disarm(&mut self.timers, timer);
                 self.connections.overdue.insert(peer);
             }
-            if self.abandons_overdue_requests() {
-                self.release_connection(peer, cx);
+            if self.abandons_at_every_poll() {
+                self.abandon_if_overdue(peer, cx);
             }
         }
         for peer in self.connections.backing_off.iter() {
@@ -59,13 +62,13 @@ impl KRaftReplica {
         }
     }
 
-    /// Ends the request to `peer` after its response. The connection becomes ready if `is_handled`, and otherwise backs
-    /// off.
-    pub(super) fn complete_request(&mut self, peer: ReplicaId, is_handled: bool, cx: &mut Cx<'_>) {
+    /// Ends the request to `peer` after its response. The connection becomes ready if `skips_backoff` is set, and
+    /// otherwise backs off first.
+    pub(super) fn complete_request(&mut self, peer: ReplicaId, skips_backoff: bool, cx: &mut Cx<'_>) {
         cx.disarm(&mut self.timers, Timer::of(TimerKind::Request, peer));
-        self.connections.waiting.remove(peer);
+        self.connections.in_flight.remove(peer);
         self.connections.overdue.remove(peer);
-        if !is_handled {
+        if !skips_backoff {
             applied!(rulebook::BACKOFF, ["replicaId" = peer], ["backoffMs" = cx.settings.retry_backoff_ms]);
             self.connections.backing_off.insert(peer);
             let backoff_us = u64::from(cx.settings.retry_backoff_ms) * MICROS_PER_MILLI;
@@ -75,13 +78,13 @@ impl KRaftReplica {
 
     /// Makes all connections ready. Responses to the requests in flight will be ignored.
     pub(super) fn reset_connections(&mut self, cx: &mut Cx<'_>) {
-        for peer in self.connections.waiting.iter() {
+        for peer in self.connections.in_flight.iter() {
             cx.disarm(&mut self.timers, Timer::of(TimerKind::Request, peer));
         }
         for peer in self.connections.backing_off.iter() {
             cx.disarm(&mut self.timers, Timer::of(TimerKind::RetryBackoff, peer));
         }
-        self.connections.waiting = ReplicaSet::default();
+        self.connections.in_flight = ReplicaSet::default();
         self.connections.overdue = ReplicaSet::default();
         self.connections.backing_off = ReplicaSet::default();
     }

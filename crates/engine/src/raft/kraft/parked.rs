@@ -1,12 +1,11 @@
 //! A *parked* Fetch: a request that the leader holds until it has new data or the maximum wait expires (a long poll).
 //!
-//! In KRaft, followers pull log entries from the leader with Fetch. The fields are those of
-//! [`Body::FetchRequest`](super::Body::FetchRequest), and `fetch.rs` has the logic.
+//! In KRaft, followers pull log entries from the leader with Fetch. `fetch.rs` has the logic.
 
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 
-/// A Fetch request and, once it is parked, its deadline.
+/// A Fetch request that a replica has received. The last two fields are set only when the leader parks it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParkedFetch {
     pub(super) from: ReplicaId,
@@ -14,14 +13,18 @@ pub(super) struct ParkedFetch {
     pub(super) directory: u16,
     /// The request's id, which the response repeats.
     pub(super) correlation: u32,
+    /// The sender's epoch (term).
     pub(super) epoch: i32,
+    /// The offset after the sender's last record, from which it asks for records.
     pub(super) offset: i64,
+    /// The epoch of the sender's last record.
     pub(super) last_epoch: i32,
     /// The follower's high watermark (commit index); -1 if unknown.
     pub(super) high_watermark: i64,
     /// The end of the maximum wait, in local microseconds.
     pub(super) until_us: u64,
-    /// The leader's high watermark when it parked the request; -1 if unknown.
+    /// The leader's high watermark when it parked the request; -1 if unknown. If the wait expires, the response carries
+    /// this value.
     pub(super) arrival_high_watermark: i64,
 }
 

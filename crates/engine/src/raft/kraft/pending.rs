@@ -10,14 +10,16 @@ use crate::raft::ids::ReplicaId;
 /// An AddRaftVoter or RemoveRaftVoter in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PendingChange {
-    /// The requesting node, and the request's id (correlation id) for the response; `None` for a user's request, or
-    /// once the response has been sent.
+    /// The requesting node and its request's correlation id, which the response repeats. It is `None` if no response is
+    /// owed, because the request came from the user and not from a node, or the leader has already responded.
     pub(super) requester: Option<(ReplicaId, u32)>,
     pub(super) kind: ChangeKind,
+    /// The node to add or remove.
     pub(super) voter: ReplicaId,
     pub(super) stage: Stage,
 }
 
+/// The event that the leader is waiting for.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stage {
     /// The leader has sent ApiVersions to the new voter.

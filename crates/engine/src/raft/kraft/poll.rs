@@ -34,12 +34,15 @@ impl KRaftReplica {
                         self.become_prospective(Cause::ElectionTimeout, cx);
                         return true;
                     }
+                    // An observer (non-voter) starts no election.
                     cx.disarm(&mut self.timers, ELECTION);
                 }
                 self.expire_connection_timers(cx);
                 if !self.is_shutting_down() {
                     self.fetch_from_bootstrap(cx);
                 }
+                // A leader that is deposed without learning of its successor still holds the Fetch requests that it had
+                // parked. It responds as their waits expire, in this role and in the next two.
                 self.expire_parked(cx);
                 false
             }
@@ -88,9 +91,9 @@ impl KRaftReplica {
         let (Role::Prospective { tally, .. } | Role::Candidate { tally, .. }) = &self.role else {
             return;
         };
-        let unrecorded = self.voters.all().without(tally.granted).without(tally.refused);
+        let undecided = self.voters.all().without(tally.granted).without(tally.refused);
         let (last_epoch, end) = self.log_position();
-        for peer in unrecorded.iter() {
+        for peer in undecided.iter() {
             if self.connections.is_ready(peer) {
                 let body = Body::VoteRequest {
                     epoch: self.signed_epoch(),
@@ -104,6 +107,8 @@ impl KRaftReplica {
         }
     }
 
+    /// Resigns if necessary. Otherwise appends the buffered records, and handles the leader's expired timers.
+    ///
     /// Follows `KafkaRaftClient.pollLeader`.
     fn poll_leader(&mut self, cx: &mut Cx<'_>) -> bool {
         if self.is_shutting_down() {
@@ -127,6 +132,7 @@ impl KRaftReplica {
             self.end_change(Err(ChangeError::TimedOut), cx);
         }
         if self.sync_limit.has_advanced {
+            // More of the leader's own log has reached the disk, which may commit records.
             self.on_synced(cx);
         }
         self.drain(cx);
@@ -137,6 +143,9 @@ impl KRaftReplica {
         false
     }
 
+    /// Announces the resignation until the election timeout expires. The replica then moves to the next epoch, because
+    /// the current one cannot have another leader.
+    ///
     /// Follows `KafkaRaftClient.pollResigned`.
     fn poll_resigned(&mut self, cx: &mut Cx<'_>) -> bool {
         self.send_end_quorum_epoch(cx);
@@ -148,6 +157,8 @@ impl KRaftReplica {
         is_expired
     }
 
+    /// Starts a PreVote if the fetch timeout has expired. Otherwise sends the next request, normally a Fetch.
+    ///
     /// Follows `KafkaRaftClient.pollFollower`, for both voters and observers.
     fn poll_follower(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.timers.is_expired(FETCH, cx.now_us) && !self.is_voter() {
@@ -155,22 +166,26 @@ impl KRaftReplica {
             cx.disarm(&mut self.timers, FETCH);
         }
         if self.timers.is_expired(FETCH, cx.now_us) {
-            let is_successor = matches!(self.role, Role::Follower { leader_resigned: true, .. });
-            self.become_prospective(if is_successor { Cause::NamedSuccessor } else { Cause::FetchTimeout }, cx);
+            let has_leader_resigned = matches!(self.role, Role::Follower { leader_resigned: true, .. });
+            let cause = if has_leader_resigned { Cause::NamedSuccessor } else { Cause::FetchTimeout };
+            self.become_prospective(cause, cx);
             return true;
         }
+        // A request to correct this replica's entry in the voter set takes priority over a Fetch.
         self.expire_update_period(cx);
         if self.poll_voter_update(leader, cx) {
             return false;
         }
-        let leader_timed_out = self.connections.waiting.contains(leader)
+        // If the last request to the leader timed out or failed, the leader may have changed, so the follower asks a
+        // bootstrap server. The timeout must be read before `expire_connection_timers` clears it.
+        let leader_timed_out = self.connections.in_flight.contains(leader)
             && self.timers.is_expired(Timer::of(TimerKind::Request, leader), cx.now_us);
-        let leader_backs_off = self.connections.backing_off.contains(leader)
+        let is_backing_off = self.connections.backing_off.contains(leader)
             && !self.timers.is_expired(Timer::of(TimerKind::RetryBackoff, leader), cx.now_us);
         self.expire_connection_timers(cx);
-        if (leader_timed_out || leader_backs_off) && cx.settings.bootstrap != Bootstrap::Nobody {
+        if (leader_timed_out || is_backing_off) && cx.settings.bootstrap != Bootstrap::Nobody {
             self.fetch_from_bootstrap(cx);
-        } else if self.connections.waiting.is_empty() && self.connections.is_ready(leader) {
+        } else if self.connections.in_flight.is_empty() && self.connections.is_ready(leader) {
             if self.update_voter_before_fetch(leader, cx) {
                 return false;
             }
@@ -188,14 +203,15 @@ impl KRaftReplica {
     /// Fetches from a random ready bootstrap server, unless a request is in flight. Draws a random number only if a
     /// server is ready, so that an idle poll does not change the later draws.
     fn fetch_from_bootstrap(&mut self, cx: &mut Cx<'_>) {
-        if cx.settings.bootstrap == Bootstrap::Nobody || !self.connections.waiting.is_empty() {
+        if cx.settings.bootstrap == Bootstrap::Nobody || !self.connections.in_flight.is_empty() {
             return;
         }
         // The bootstrap servers are configured, so they do not change with the voter set.
-        let servers = cx.settings.voters(self.connections.len()).all();
+        let servers = cx.settings.voters(self.connections.replica_count()).all();
         if !servers.iter().any(|peer| self.connections.is_ready(peer)) {
             return;
         }
+        // Search the servers in circular order from a random position.
         let start = cx.random.below(Purpose::Bootstrap, servers.len());
         let from_start = servers.iter().skip(start as usize).chain(servers.iter().take(start as usize));
         if let Some(peer) = from_start.into_iter().find(|&peer| self.connections.is_ready(peer)) {

@@ -3,9 +3,12 @@
 //! Kafka identifies a replica by its node id and its *directory id*, the id of its disk. A node that has lost its disk
 //! is therefore two replicas, and the new disk's Fetch must not change what the old one has acknowledged.
 //!
-//! The `followers` of [`Role::Leader`] has one replica per node: the voter if the node is in the voter set, and
-//! otherwise its newest disk. The rest are in `other_disks`. When an older run is replayed, under a revision of the
-//! rules before [`Behaviour::V4`], only the disk that fetched last is tracked.
+//! The field `followers` of [`Role::Leader`] holds the progress of one disk per node, its *primary* disk. For a node in
+//! the voter set, that is the disk which the set lists. For another node, it is the newest disk, which has the highest
+//! directory id. The replica's `other_disks` holds the progress of all other disks.
+//!
+//! When a run from an older release is replayed, under rules before [`Behaviour::V4`], the leader tracks only the disk
+//! of each node that fetched last.
 
 use super::note::Note;
 use super::replica::{Cx, KRaftReplica};
@@ -18,6 +21,7 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 impl KRaftReplica {
     /// Records a valid Fetch, which can restart the check-quorum timer and advance the high watermark.
     pub(super) fn record_fetch(&mut self, from: ReplicaId, directory: u16, offset: u64, cx: &mut Cx<'_>) {
+        // The leader's own progress is updated when it appends, and never by a Fetch.
         if from == self.id {
             return;
         }
@@ -30,6 +34,8 @@ impl KRaftReplica {
             applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], ["fetchOffset" = offset]);
         }
         replica.end_offset = Some(offset);
+        // The replica is caught up if it has the leader's whole log. Under continuous writes it may never be, so it
+        // also counts as caught up at the time of its previous Fetch if it now has everything that the leader had then.
         if offset >= leader_end {
             replica.caught_up_us = Some(cx.now_us);
         } else if replica.leader_end > 0 && offset >= replica.leader_end {
@@ -46,11 +52,11 @@ impl KRaftReplica {
 
     /// The leader's records of all disks of a node.
     pub(super) fn progress_of_disks(&self, id: ReplicaId) -> impl Iterator<Item = &Follower> {
-        let main = match &self.role {
+        let primary = match &self.role {
             Role::Leader { followers, .. } => followers.get(id),
             _ => None,
         };
-        main.into_iter().chain(self.other_disks.iter().filter(move |(node, _)| *node == id).map(|(_, disk)| disk))
+        primary.into_iter().chain(self.other_disks.iter().filter(move |(node, _)| *node == id).map(|(_, disk)| disk))
     }
 
     /// The highest directory id that a node has fetched with, or 0.
@@ -58,27 +64,29 @@ impl KRaftReplica {
         self.progress_of_disks(id).map(|disk| disk.directory).max().unwrap_or(0)
     }
 
-    /// Selects each node's entry in `followers` after the voter set has changed.
-    pub(super) fn select_disks(&mut self) {
+    /// Selects each node's primary disk again after the voter set has changed.
+    pub(super) fn select_primary_disks(&mut self) {
         if self.behaviour < Behaviour::V4 || !matches!(self.role, Role::Leader { .. }) {
             return;
         }
-        for id in ReplicaSet::first(self.connections.len()).iter() {
+        for id in ReplicaSet::first(self.connections.replica_count()).iter() {
+            // The voter set lists no disk (0) for a non-voter, or if the voters are fixed in the configuration.
             let listed = self.address_of(id).directory;
             let directory = if listed > 0 { listed } else { self.newest_directory(id) };
-            let Some(&mut before) = self.primary_progress(id) else { continue };
-            // A node that has not fetched has directory id 0.
-            if before.directory != directory
+            let Some(&mut previous) = self.primary_progress(id) else { continue };
+            // Switch to the selected disk, unless the node has never fetched (its newest directory id is 0). The rule
+            // is recorded for display only if the switch changes the node's end offset.
+            if previous.directory != directory
                 && self.newest_directory(id) > 0
-                && let Some(selected) = self.select_disk(id, directory)
-                && selected.end_offset != before.end_offset
+                && let Some(selected) = self.make_primary(id, directory)
+                && selected.end_offset != previous.end_offset
             {
                 applied!(rulebook::FETCH_OFFSET, ["replicaId" = id], ["fetchOffset" = selected.end_offset]);
             }
         }
     }
 
-    /// A node's entry in `followers`.
+    /// The progress of a node's primary disk; `None` if this replica is not the leader.
     #[inline]
     fn primary_progress(&mut self, id: ReplicaId) -> Option<&mut Follower> {
         match &mut self.role {
@@ -97,19 +105,23 @@ impl KRaftReplica {
         }
     }
 
+    /// Returns the progress for a Fetch from a disk that is not the node's primary one. The disk may become primary.
     #[cold]
     fn progress_of_other_disk(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
-        let unknown = Follower { directory, ..Follower::default() };
+        let empty = Follower { directory, ..Follower::default() };
         if self.behaviour < Behaviour::V4 {
-            *self.primary_progress(id)? = unknown;
+            // Only the disk that fetched last is tracked.
+            *self.primary_progress(id)? = empty;
         } else if self.is_voter_key(id, directory) {
-            // This is the voter's first Fetch, or the quorum is static and any disk matches.
+            // This is the voter's first Fetch, or the voter set lists no disks, so that any disk counts as the voter.
             self.primary_progress(id)?.directory = directory;
         } else if !self.voters.contains(id) && directory > self.primary_progress(id)?.directory {
-            return self.select_disk(id, directory);
+            // A non-voter has fetched with a newer disk.
+            return self.make_primary(id, directory);
         } else {
+            // This is a voter's unlisted disk, or a non-voter's older one.
             let index = self.other_disk_index(id, directory).unwrap_or_else(|| {
-                self.other_disks.push((id, unknown));
+                self.other_disks.push((id, empty));
                 self.other_disks.len() - 1
             });
             return Some(&mut self.other_disks[index].1);
@@ -117,10 +129,10 @@ impl KRaftReplica {
         self.primary_progress(id)
     }
 
-    /// Moves a disk's record into `followers`, and the one that it replaces into `other_disks`.
-    fn select_disk(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
-        let known = self.other_disk_index(id, directory).map(|index| self.other_disks.remove(index).1);
-        let selected = known.unwrap_or(Follower { directory, ..Follower::default() });
+    /// Makes a disk primary: moves its progress into `followers`, and the progress that it replaces into `other_disks`.
+    fn make_primary(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
+        let tracked = self.other_disk_index(id, directory).map(|index| self.other_disks.remove(index).1);
+        let selected = tracked.unwrap_or(Follower { directory, ..Follower::default() });
         let replaced = std::mem::replace(self.primary_progress(id)?, selected);
         if replaced.end_offset.is_some() {
             self.other_disks.push((id, replaced));

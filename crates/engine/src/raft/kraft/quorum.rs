@@ -19,7 +19,8 @@ use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::request::Fault;
 
 impl KRaftReplica {
-    /// Validates the epoch of a BeginQuorumEpoch or EndQuorumEpoch request. An error is the response's error code.
+    /// Returns the epoch of a BeginQuorumEpoch or EndQuorumEpoch request, or the error code for the response if that
+    /// epoch is outdated.
     fn check_leadership_request(&self, from: ReplicaId, epoch: i32, cx: &mut Cx<'_>) -> Result<u32, ErrorCode> {
         if !check!(rulebook::CURRENT_EPOCH, epoch >= self.signed_epoch(), ["epoch" = epoch, "own" = self.epoch]) {
             let epoch = u32::try_from(epoch).unwrap_or(0);
@@ -32,16 +33,16 @@ impl KRaftReplica {
     /// Builds the response to a request with a different cluster id. Returns `None` for ApiVersions and for responses,
     /// whose cluster id is not checked.
     pub(super) fn reject_other_cluster(&self, body: &Body) -> Option<Body> {
-        let answer = self.answer(ErrorCode::InconsistentClusterId);
+        let header = self.response_header(ErrorCode::InconsistentClusterId);
         match body {
-            Body::VoteRequest { .. } => Some(Body::VoteResponse { answer, granted: false }),
-            Body::BeginQuorumEpochRequest { .. } => Some(Body::BeginQuorumEpochResponse { answer }),
-            Body::EndQuorumEpochRequest { .. } => Some(Body::EndQuorumEpochResponse { answer }),
+            Body::VoteRequest { .. } => Some(Body::VoteResponse { answer: header, granted: false }),
+            Body::BeginQuorumEpochRequest { .. } => Some(Body::BeginQuorumEpochResponse { answer: header }),
+            Body::EndQuorumEpochRequest { .. } => Some(Body::EndQuorumEpochResponse { answer: header }),
             Body::FetchRequest { .. } => Some(self.fetch_error(ErrorCode::InconsistentClusterId)),
             Body::FetchSnapshotRequest { position, .. } => {
-                Some(Body::FetchSnapshotResponse { answer, position: *position, snapshot: None })
+                Some(Body::FetchSnapshotResponse { answer: header, position: *position, snapshot: None })
             }
-            Body::ChangeRequest(change) => Some(Body::ChangeResponse { kind: change.kind(), answer }),
+            Body::ChangeRequest(change) => Some(Body::ChangeResponse { kind: change.kind(), answer: header }),
             Body::ApiVersionsRequest
             | Body::VoteResponse { .. }
             | Body::BeginQuorumEpochResponse { .. }
@@ -53,8 +54,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Checks that the request is addressed to this replica's node id and disk (its voter key). A part that the request
-    /// omits is not compared (KIP-853).
+    /// Checks that the request is addressed to this replica's node id and to its disk's directory id, which together
+    /// form its *voter key*. A part that the request omits is not compared (KIP-853).
     pub(super) fn check_voter_key(&self, address: Address) -> bool {
         let Address { voter, directory, .. } = address;
         let has_id = voter.is_none_or(|voter| voter == self.id);
@@ -69,6 +70,8 @@ impl KRaftReplica {
         )
     }
 
+    /// Handles a leader's announcement: the replica becomes its follower, unless the epoch is outdated.
+    ///
     /// Follows `KafkaRaftClient.handleBeginQuorumEpochRequest`.
     pub(super) fn on_begin_quorum_request(
         &mut self,
@@ -119,11 +122,12 @@ impl KRaftReplica {
         Body::EndQuorumEpochResponse { answer: self.acknowledge(error) }
     }
 
+    /// Builds the header of a BeginQuorumEpoch or EndQuorumEpoch response, and records a success for display.
     fn acknowledge(&self, error: ErrorCode) -> ResponseHeader {
         if error == ErrorCode::None {
             applied!(rulebook::ACKNOWLEDGE, ["epoch" = self.epoch], ["leaderId" = self.leader()]);
         }
-        self.answer(error)
+        self.response_header(error)
     }
 
     /// Sends BeginQuorumEpoch to the voters that have not fetched for half the fetch timeout.
@@ -134,19 +138,21 @@ impl KRaftReplica {
         let period_us = cx.settings.begin_quorum_us();
         let mut silent = ReplicaSet::default();
         for peer in self.voters.others(self.id).iter() {
-            // A Fetch from a node's replacement disk does not count as a Fetch from the voter, which is the old disk.
-            let counts =
+            // The voter set names a particular disk of each voter. A Fetch from the node's replacement disk therefore
+            // does not count, except when an older run is replayed under the rules before `V2`.
+            let is_from_voter =
                 |follower: &&Follower| self.behaviour < Behaviour::V2 || self.is_voter_key(peer, follower.directory);
-            let last_fetch_us = followers.get(peer).filter(counts).and_then(|follower| follower.last_fetch_us);
+            let last_fetch_us = followers.get(peer).filter(is_from_voter).and_then(|follower| follower.last_fetch_us);
             let is_silent = last_fetch_us.is_none_or(|at| cx.now_us.saturating_sub(at) >= period_us);
             if is_silent {
                 silent.insert(peer);
             }
         }
+        // Abandon timed-out requests to free their connections. Voters whose connections stay busy are skipped.
         for peer in silent.iter() {
-            self.release_connection(peer, cx);
+            self.abandon_if_overdue(peer, cx);
         }
-        silent = silent.without(self.connections.waiting).without(self.connections.backing_off);
+        silent = silent.without(self.connections.in_flight).without(self.connections.backing_off);
         for peer in silent.iter() {
             self.send_request(peer, Body::BeginQuorumEpochRequest { leader: self.id, epoch: self.signed_epoch() }, cx);
         }
@@ -179,19 +185,20 @@ impl KRaftReplica {
         if !check!(
             rulebook::EXPECTED_RESPONSE,
             self.connections.expects(from, correlation),
-            ["correlationId" = correlation, "expected" = self.connections.expected(from)]
+            ["correlationId" = correlation, "expected" = self.connections.expected_correlation(from)]
         ) {
             cx.note(Note::LateAnswer { from });
             return;
         }
-        let answer = match &body {
+        let header = match &body {
             Body::VoteResponse { answer, .. }
             | Body::BeginQuorumEpochResponse { answer }
             | Body::EndQuorumEpochResponse { answer }
             | Body::FetchResponse { answer, .. }
             | Body::FetchSnapshotResponse { answer, .. }
             | Body::ChangeResponse { answer, .. } => *answer,
-            Body::ApiVersionsResponse { error, .. } => self.answer(*error),
+            // This response has no header. Only the error code of the substitute is used.
+            Body::ApiVersionsResponse { error, .. } => self.response_header(*error),
             Body::VoteRequest { .. }
             | Body::BeginQuorumEpochRequest { .. }
             | Body::EndQuorumEpochRequest { .. }
@@ -200,7 +207,7 @@ impl KRaftReplica {
             | Body::ChangeRequest(_)
             | Body::ApiVersionsRequest => return,
         };
-        if answer.error == ErrorCode::UnsupportedVersion
+        if header.error == ErrorCode::UnsupportedVersion
             && matches!(body, Body::VoteResponse { .. })
             && matches!(self.role, Role::Prospective { .. })
         {
@@ -208,19 +215,20 @@ impl KRaftReplica {
             self.become_candidate(Cause::NoPreVote, cx);
             return;
         }
-        // The responses to ApiVersions, AddRaftVoter and RemoveRaftVoter carry no epoch, so they skip the common
-        // handling. So does UNSUPPORTED_VERSION for UpdateRaftVoter, because it must reach that request's handler,
-        // which then stops sending updates to this leader.
+        // In Kafka, the responses to ApiVersions, AddRaftVoter and RemoveRaftVoter carry no epoch, so they skip
+        // `on_common_response`. So does UNSUPPORTED_VERSION for UpdateRaftVoter, because it must reach that request's
+        // handler, which then stops sending updates to this leader.
         let skips_common_handling = match body {
             Body::ApiVersionsResponse { .. } => true,
             Body::ChangeResponse { kind, .. } => {
-                kind != ChangeKind::Update || answer.error == ErrorCode::UnsupportedVersion
+                kind != ChangeKind::Update || header.error == ErrorCode::UnsupportedVersion
             }
             _ => false,
         };
-        let common = if skips_common_handling { None } else { self.on_common_response(from, answer, cx) };
-        let is_handled = match common {
-            Some(is_handled) => is_handled,
+        let common = if skips_common_handling { None } else { self.on_common_response(from, header, cx) };
+        // Each handler returns true if the next request to this peer need not wait for a retry backoff.
+        let skips_backoff = match common {
+            Some(skips_backoff) => skips_backoff,
             None => match body {
                 Body::VoteResponse { granted, .. } => self.on_vote_response(from, granted, cx),
                 Body::FetchResponse { high_watermark, outcome, .. } => {
@@ -237,10 +245,10 @@ impl KRaftReplica {
                     cx.note(Note::Acknowledged { by: from });
                     true
                 }
-                Body::FetchSnapshotResponse { answer, position, snapshot } => {
-                    self.on_snapshot_response(from, answer, position, snapshot, cx)
+                Body::FetchSnapshotResponse { position, snapshot, .. } => {
+                    self.on_snapshot_response(from, header, position, snapshot, cx)
                 }
-                Body::ChangeResponse { kind, answer } => self.on_change_response(kind, answer, cx),
+                Body::ChangeResponse { kind, .. } => self.on_change_response(kind, header, cx),
                 Body::ApiVersionsResponse { error, supports } => self.on_versions_response(from, error, supports, cx),
                 Body::VoteRequest { .. }
                 | Body::BeginQuorumEpochRequest { .. }
@@ -253,49 +261,59 @@ impl KRaftReplica {
         };
         // If the handler changed the role, the connections have already been reset.
         if self.connections.expects(from, correlation) {
-            self.complete_request(from, is_handled, cx);
+            self.complete_request(from, skips_backoff, cx);
         }
     }
 
     /// Handles the epoch, the leader and the errors that all responses share. The first matching rule applies.
     ///
-    /// Returns `None` if the response's own handler must run, and `Some(false)` if the connection must back off.
+    /// Returns `None` if the response's own handler must run. Otherwise the response is finished, and the value is true
+    /// if the connection is ready again, or false if it must back off.
     ///
     /// Follows `KafkaRaftClient.maybeHandleCommonResponse`.
-    fn on_common_response(&mut self, from: ReplicaId, answer: ResponseHeader, cx: &mut Cx<'_>) -> Option<bool> {
-        let Ok(epoch) = u32::try_from(answer.epoch) else {
+    fn on_common_response(&mut self, from: ReplicaId, header: ResponseHeader, cx: &mut Cx<'_>) -> Option<bool> {
+        // Ignore a response with an invalid, negative epoch.
+        let Ok(epoch) = u32::try_from(header.epoch) else {
             return Some(true);
         };
-        if matches!(answer.error, ErrorCode::InconsistentClusterId | ErrorCode::UnsupportedVersion) {
+        // The peer cannot serve this request at all, so an immediate retry would fail too.
+        if matches!(header.error, ErrorCode::InconsistentClusterId | ErrorCode::UnsupportedVersion) {
             return Some(false);
         }
+        // Ignore a response from a peer whose epoch is behind.
         if !check!(rulebook::CURRENT_EPOCH, epoch >= self.epoch, ["epoch" = epoch, "own" = self.epoch])
-            || answer.error == ErrorCode::UnknownLeaderEpoch
+            || header.error == ErrorCode::UnknownLeaderEpoch
         {
             cx.note(Note::OldAnswer { from, epoch });
             return Some(true);
         }
-        if epoch > self.epoch || matches!(answer.error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower) {
-            if answer.error == ErrorCode::NotLeaderOrFollower {
-                cx.note(Note::NotLeader { from, leader: answer.leader });
+        // The request went to the wrong node or had an old epoch. Adopt the responder's epoch and leader.
+        if epoch > self.epoch || matches!(header.error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower) {
+            if header.error == ErrorCode::NotLeaderOrFollower {
+                cx.note(Note::NotLeader { from, leader: header.leader });
             }
-            self.maybe_transition(epoch, answer.leader, cx);
+            self.maybe_transition(epoch, header.leader, cx);
             return Some(true);
         }
-        let seeks_leader = self.lacks_leader_endpoints() && matches!(self.role, Role::Unattached { .. });
-        if answer.leader.is_some() && (self.leader().is_none() || seeks_leader) {
-            self.maybe_transition(epoch, answer.leader, cx);
-            if answer.error != ErrorCode::None {
+        // The response names the current epoch's leader, whose id or address this replica lacked. Follow that leader,
+        // and continue only if the response is a success.
+        let needs_endpoints = self.lacks_leader_endpoints() && matches!(self.role, Role::Unattached { .. });
+        if header.leader.is_some() && (self.leader().is_none() || needs_endpoints) {
+            self.maybe_transition(epoch, header.leader, cx);
+            if header.error != ErrorCode::None {
                 return Some(true);
             }
         }
-        if answer.error == ErrorCode::BrokerNotAvailable {
+        // The peer is shutting down.
+        if header.error == ErrorCode::BrokerNotAvailable {
             return Some(false);
         }
-        if answer.error == ErrorCode::InvalidVoterKey {
+        // The peer is not the voter that the request was meant for, for example because it has a new disk.
+        if header.error == ErrorCode::InvalidVoterKey {
             return Some(true);
         }
-        if answer.error == ErrorCode::InvalidRequest {
+        // A correct replica sends no invalid request, so this error is fatal, as in Kafka.
+        if header.error == ErrorCode::InvalidRequest {
             cx.fail(Fault::RequestCalledInvalid);
             return Some(true);
         }
@@ -352,15 +370,16 @@ impl KRaftReplica {
                 *follower = Follower::default();
                 continue;
             }
-            let own = (peer == id).then_some(now_us);
+            let leader_now_us = (peer == id).then_some(now_us);
             let replica = ReplicaDescription {
                 id: peer,
                 log_end_offset: follower.end_offset,
-                last_fetch_us: own.or(follower.last_fetch_us),
-                last_caught_up_us: own.or(follower.caught_up_us),
+                last_fetch_us: leader_now_us.or(follower.last_fetch_us),
+                last_caught_up_us: leader_now_us.or(follower.caught_up_us),
             };
             if is_voter { description.voters.push(replica) } else { description.observers.push(replica) }
         }
+        // A node's other disks, such as the replacement for a voter's lost disk, are reported as observers.
         self.other_disks.retain(|(_, disk)| {
             disk.last_fetch_us.is_some_and(|at_us| now_us.saturating_sub(at_us) < OBSERVER_SESSION_US)
         });
@@ -376,8 +395,8 @@ impl KRaftReplica {
 
 /// How long a follower waits before it seeks election after its leader has resigned, in milliseconds.
 ///
-/// The backoff is 0 for the first successor, or if the list is empty. It grows exponentially with the rank, and is
-/// `max_ms` for a replica that is not listed.
+/// The backoff is 0 for the first successor, or if the list is empty. From the second successor on, it doubles with
+/// each rank, up to about half of `max_ms` for the last. A replica that is not listed waits `max_ms`.
 fn successor_wait_ms(max_ms: u32, own_id: ReplicaId, successors: &Successors) -> u32 {
     if successors.is_empty() {
         return 0;
@@ -388,8 +407,8 @@ fn successor_wait_ms(max_ms: u32, own_id: ReplicaId, successors: &Successors) ->
         Some(0) => 0,
         Some(rank) => {
             let rank = u32::try_from(rank).unwrap_or(u32::MAX);
-            let first = max_ms.checked_shr(len - 1).unwrap_or(0);
-            u32::try_from(u64::from(first) << (rank - 1).min(31)).map_or(max_ms, |wait| wait.min(max_ms))
+            let base_ms = max_ms.checked_shr(len - 1).unwrap_or(0);
+            u32::try_from(u64::from(base_ms) << (rank - 1).min(31)).map_or(max_ms, |wait| wait.min(max_ms))
         }
     }
 }

@@ -40,18 +40,21 @@ pub struct KRaftReplica {
     pub(super) id: ReplicaId,
     /// The latest known voter set, committed or not.
     pub(super) voters: Voters,
-    /// The history of the voter set; `None` for a static quorum that cannot be upgraded.
+    /// The history of the voter set. It is `None` for a static quorum that cannot be upgraded, which uses neither
+    /// directory ids nor voter changes.
     pub(super) membership: Option<VoterSetHistory>,
     pub(super) role: Role,
     pub(super) epoch: u32,
+    /// The candidate that received this replica's vote in the current epoch (votedFor).
     pub(super) voted: Option<ReplicaId>,
     /// The directory id (disk) of the candidate in `voted`; 0 if its request named none.
     pub(super) voted_directory: u16,
     /// The election state as it was last persisted.
     pub(super) stored: QuorumRecord,
     pub(super) log: Log,
-    /// The end offset of the flushed part of the log.
+    /// The end offset of the records that the replica has flushed to disk.
     pub(super) flushed: u64,
+    /// If the simulation gives a flush a duration, how much of the flushed log has reached the disk so far.
     pub(in crate::raft) sync_limit: SyncLimit,
     /// The offset after the last committed record; `None` while unknown, as for a new leader.
     pub(super) high_watermark: Option<u64>,
@@ -63,12 +66,13 @@ pub struct KRaftReplica {
     pub(super) accumulator: Accumulator,
     /// The directory id, which identifies this replica's disk.
     pub(super) directory: u16,
-    /// A version number that represents this replica's network addresses (endpoints); see `VoterInfo::listeners`.
-    pub(super) listeners: u8,
+    /// A number that represents this replica's network addresses (endpoints): 0 for the initial ones, and 1 if they
+    /// have changed. Voter sets and messages store it in a field named `listeners`, Kafka's word for endpoints.
+    pub(super) endpoints_version: u8,
     /// The retained snapshots, oldest first.
     pub(super) snapshots: Vec<Arc<Snapshot>>,
     /// The voter change that a leader has in progress.
-    pub(super) change: Option<PendingChange>,
+    pub(super) pending_change: Option<PendingChange>,
     /// Whether this leader has accepted the upgrade to kraft.version 1. The records may still be in the accumulator.
     pub(super) has_upgraded: bool,
     pub(super) connections: Connections,
@@ -77,13 +81,12 @@ pub struct KRaftReplica {
     pub(super) parked: Vec<ParkedFetch>,
     pub(super) shutdown: Option<Shutdown>,
     pub(super) behaviour: Behaviour,
-    /// Whether the replica was Unattached before it became Prospective. It may then know the leader's id, but has no
-    /// address for it.
+    /// Whether the replica was Unattached before it became Prospective; see `lacks_leader_endpoints`.
     pub(super) was_unattached: bool,
-    /// A leader's progress records for the further disks of nodes that have fetched with more than one; see
-    /// `progress.rs`.
+    /// A leader tracks each disk of a node as a separate replica. `Role::Leader` holds the progress of one disk per
+    /// node, and this list holds the rest; see `progress.rs`.
     pub(super) other_disks: Vec<(ReplicaId, Follower)>,
-    /// A leader's check-quorum deadline while it is the only voter, and otherwise `NEVER`; see `check_quorum`.
+    /// A leader's check-quorum deadline while it is the only voter, and otherwise `NEVER`; see `check_quorum.rs`.
     pub(super) sole_voter_deadline_us: u64,
 }
 
@@ -146,6 +149,9 @@ impl KRaftReplica {
 
     /// Whether the replica knows the leader's id but not its network addresses (endpoints). It cannot follow that
     /// leader until a message names the leader again.
+    ///
+    /// This happens when the replica restarts with a persisted leader that its voter set does not list. It then starts
+    /// as Unattached, and becoming Prospective does not supply the addresses. Behaviours before `V2` do not model this.
     pub(super) fn lacks_leader_endpoints(&self) -> bool {
         self.behaviour >= Behaviour::V2
             && match self.role {
@@ -155,11 +161,12 @@ impl KRaftReplica {
             }
     }
 
-    /// Builds the common fields of a response.
-    pub(super) fn answer(&self, error: ErrorCode) -> ResponseHeader {
+    /// Builds the common fields of a response: `error`, and this replica's known leader and epoch.
+    pub(super) fn response_header(&self, error: ErrorCode) -> ResponseHeader {
         ResponseHeader { error, leader: self.leader(), epoch: self.signed_epoch() }
     }
 
+    /// The epoch in the signed type that Kafka's messages use.
     pub(super) fn signed_epoch(&self) -> i32 {
         i32::try_from(self.epoch).unwrap_or(i32::MAX)
     }

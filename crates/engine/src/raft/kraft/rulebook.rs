@@ -1,7 +1,8 @@
 //! The table of KRaft's rules, which the user interface shows to explain a replica's decisions.
 //!
 //! The protocol code names a rule in `check!` when it evaluates a condition, and in `applied!` when it takes an action.
-//! The rules are grouped by topic, and each line has the form `CONSTANT = id, source, switch;`:
+//! The rules are grouped by topic. The topic "terms" is about epochs, Kafka's word for the paper's terms. Each line has
+//! the form `CONSTANT = id, source, switch;`:
 //!
 //! | Column | Meaning |
 //! | --- | --- |

@@ -7,7 +7,8 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::raft::ids::ReplicaSet;
 use crate::raft::voters::Voters;
 
-/// The bootstrap servers, from which a replica fetches to discover the leader.
+/// The bootstrap servers: the nodes to which a replica sends Fetch when it knows no leader, because their responses can
+/// name the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bootstrap {
     /// The configured voters, including this replica. This is Kafka's rule when no bootstrap servers are configured.
@@ -22,8 +23,8 @@ pub enum VoterSource {
     /// A static quorum (kraft.version 0): the voters are fixed in the configuration. It cannot be upgraded.
     #[default]
     Configured,
-    /// A static quorum that can be upgraded to a dynamic one. As in Kafka, followers report their directory ids to the
-    /// leader with UpdateRaftVoter, because the upgrade needs them.
+    /// A static quorum that can be upgraded to a dynamic one. The upgrade needs the id of each voter's disk (its
+    /// directory id), so followers report theirs to the leader with UpdateRaftVoter, as in Kafka.
     Upgradable,
     /// A dynamic quorum (kraft.version 1): the voter set is in the log, and voters can be added and removed.
     Log,
@@ -31,27 +32,31 @@ pub enum VoterSource {
 
 /// A revision of this simulation's rules. Scenario files and shared links store it as the number `behaviour`.
 ///
-/// Opening a stored run replays it, so a correction to the rules would change its result. Each correction therefore
-/// gets a new number, and a stored run keeps the one that it was recorded with. New runs use [`V4`](Self::V4), so code
-/// for a lower revision serves only to replay older runs. `docs/reference/kraft.md` lists the differences under "Older
+/// Opening a saved run replays it, so a correction to the rules would change its result. Each correction therefore gets
+/// a new number, and a saved run keeps the number that it was created with. New runs use [`V4`](Self::V4), so code for
+/// a lower revision serves only to replay older runs. `docs/reference/kraft.md` lists the differences under "Older
 /// behaviours".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Behaviour {
-    /// The rules of `V1`, with tasks numbered as in the preview, the release before 1.0. It is used only to convert a
-    /// run from that release, and is never stored.
+    /// The rules of the preview, the release before 1.0. They equal those of `V1`, except that a starting replica
+    /// queues no update of its state machine, which changes the numbers of all later tasks. This value is used only to
+    /// convert a run from that release, and is never saved.
     #[doc(hidden)]
     Preview = 0,
     /// The rules of Raftwerk 1.0.
     V1 = 1,
     /// The rules of Raftwerk 1.1 and 1.2.
     V2 = 2,
-    /// The current rules, which agree with recordings of Kafka 4.2.1. There is no `V3`, because revision 3 changed only
-    /// the paper's Raft.
+    /// The current rules, which are tested against Kafka 4.2.1. There is no `V3`, because the numbers are shared with
+    /// the simulation of the paper's Raft, and revision 3 changed only that.
     #[default]
     V4 = 4,
-    /// A placeholder for a recorded run whose file has no `behaviour`. Opening the run replaces it with a revision that
-    /// reproduces the recording. A replica treats it as `V4`, and it is stored as `V2`.
+    /// A placeholder for a saved run whose file has no `behaviour`. Opening the run tries `V2`, `V4` and `V1` in that
+    /// order, and replaces the placeholder with the first that reproduces the saved result.
+    ///
+    /// A replica therefore does not normally see this value. If it does, it follows the current rules. If the run is
+    /// saved again without being opened, it gets `V2`, the revision that would have been tried first.
     Unspecified = 255,
 }
 
@@ -116,7 +121,8 @@ impl Default for Rules {
     }
 }
 
-/// The configuration of a KRaft cluster. Timeouts are in milliseconds, as in Kafka's `controller.quorum.*`.
+/// The configuration of a KRaft cluster. Timeouts are in milliseconds. A property such as `fetch.timeout.ms`
+/// is Kafka's, without its prefix `controller.quorum.`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KRaftSettings {
     /// `election.timeout.ms`: with this value as T, each election timeout is drawn from [T, 2T - 1].
@@ -127,9 +133,10 @@ pub struct KRaftSettings {
     /// `election.backoff.max.ms`: the longest time that a follower waits to seek election after its leader has
     /// resigned.
     pub election_backoff_max_ms: u32,
-    /// `request.timeout.ms`, per connection.
+    /// `request.timeout.ms`: how long a replica waits for a response. It also limits the duration of a voter change.
     pub request_timeout_ms: u32,
-    /// `retry.backoff.ms`, per connection after an error response.
+    /// `retry.backoff.ms`: how long a replica waits, after certain error responses, before its next request to that
+    /// peer.
     pub retry_backoff_ms: u32,
     /// The longest time for which the leader may hold a Fetch while it has nothing new.
     pub fetch_max_wait_ms: u32,
@@ -141,10 +148,12 @@ pub struct KRaftSettings {
     pub observers_flush: bool,
     pub bootstrap: Bootstrap,
     pub rules: Rules,
+    /// The quorum type: static, static but upgradable, or dynamic.
     pub voters_from: VoterSource,
-    /// `controller.quorum.auto.join.enable`: an observer asks to become a voter. Requires `observers_flush`.
+    /// `auto.join.enable`: an observer asks to become a voter. Requires `observers_flush`.
     pub auto_join: bool,
-    /// The nodes whose network addresses (endpoints) differ from those in the initial voter set.
+    /// The nodes whose network addresses (endpoints) differ from those in the initial voter set. Such a voter has the
+    /// leader correct its entry, with UpdateRaftVoter.
     pub moved: ReplicaSet,
     /// The number of applied records between automatic snapshots; 0 disables them.
     pub snapshot_every: u32,
@@ -189,13 +198,15 @@ impl KRaftSettings {
         Voters::new(ReplicaSet::first(replicas).without(self.observers))
     }
 
-    /// The check-quorum timeout: 1.5 times the fetch timeout, in microseconds.
+    /// The check-quorum timeout, after which a leader that has not heard from a majority resigns: 1.5 times the fetch
+    /// timeout, in microseconds.
     #[must_use]
     pub fn check_quorum_us(&self) -> u64 {
         u64::from(self.fetch_timeout_ms) * 3 / 2 * MICROS_PER_MILLI
     }
 
-    /// The period of BeginQuorumEpoch: half the fetch timeout, in microseconds.
+    /// The interval at which a leader announces itself with BeginQuorumEpoch to voters that are not fetching: half the
+    /// fetch timeout, in microseconds.
     #[must_use]
     pub fn begin_quorum_us(&self) -> u64 {
         u64::from(self.fetch_timeout_ms) / 2 * MICROS_PER_MILLI

@@ -7,7 +7,7 @@ use super::voter_set::VoterSet;
 use crate::raft::digest::Encoder;
 use crate::raft::log::{EpochEnd, SnapshotContents};
 
-/// The chunk size: the maximum number of records in one FetchSnapshot response.
+/// The chunk size: the maximum number of [snapshot records](Snapshot::size) in one FetchSnapshot response.
 pub const CHUNK_RECORDS: u32 = 16;
 
 /// An immutable snapshot, shared between replicas and messages.
@@ -26,7 +26,8 @@ impl Snapshot {
         (self.id, &self.map)
     }
 
-    /// The size in records: one header, and one record per key.
+    /// The size in snapshot records, the unit of a transfer: one header, and one record per key. These are not log
+    /// records.
     #[must_use]
     pub fn size(&self) -> u32 {
         u32::try_from(self.map.len()).unwrap_or(u32::MAX).saturating_add(1)
@@ -50,6 +51,6 @@ impl Snapshot {
 pub struct Download {
     /// The snapshot id.
     pub id: EpochEnd,
-    /// The number of records received so far.
+    /// The number of [snapshot records](Snapshot::size) received so far.
     pub position: u32,
 }

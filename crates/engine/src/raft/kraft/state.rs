@@ -7,17 +7,19 @@
 //! | from | to | when | epoch |
 //! | --- | --- | --- | --- |
 //! | any | Unattached | a higher epoch without a leader | the message's |
-//! | Prospective | Unattached | PreVote lost or timed out, no leader known | same |
+//! | Prospective | Unattached | PreVote lost or timed out, no leader's address known | same |
 //! | Resigned | Unattached | election timeout | + 1 |
 //! | Unattached, Candidate, Follower | Prospective | election or fetch timeout | same |
 //! | Prospective | Candidate | a majority of PreVotes | + 1 |
 //! | Candidate | Leader | a majority of votes | same |
-//! | Leader | Resigned | check-quorum expired, asked to resign, or shutting down | same |
+//! | Leader | Resigned | no majority fetches, asked to resign, removed as a voter, or shutting down | same |
 //! | any | Follower | a higher epoch that names a leader | the message's |
-//! | Unattached, Prospective, Candidate | Follower | the same epoch, a leader named, none known | same |
-//! | Prospective | Follower | PreVote lost or timed out, leader known | same |
+//! | Unattached, Prospective, Candidate | Follower | a message names the epoch's leader | same |
+//! | Prospective | Follower | PreVote lost or timed out, the leader's address known | same |
 //!
-//! A sole voter also goes from Unattached, Follower or Resigned to Prospective at startup, without a timeout.
+//! A sole voter also goes from Unattached, Follower or Resigned to Prospective at startup, without a timeout. A
+//! Prospective replica that was a Follower still knows its leader, and a message that names that leader changes
+//! nothing.
 //!
 //! # Invariants
 //!
@@ -31,10 +33,11 @@ use crate::raft::projection::RoleKind;
 use crate::raft::replica::DiskContents;
 use std::sync::Arc;
 
-/// The leader's record of one replica's progress.
+/// The leader's record of one replica's progress. It has one for each voter, for each observer and for itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Follower {
-    /// The offset of the replica's last Fetch, which acknowledges all earlier records.
+    /// The offset of the replica's last Fetch, which acknowledges all earlier records (the paper's matchIndex); `None`
+    /// before its first Fetch.
     pub end_offset: Option<u64>,
     /// The time of the last Fetch, in local microseconds.
     pub last_fetch_us: Option<u64>,
@@ -42,8 +45,8 @@ pub struct Follower {
     pub caught_up_us: Option<u64>,
     /// The leader's end offset at the time of the last Fetch.
     pub leader_end: u64,
-    /// The directory id in the replica's last Fetch; 0 before the first, and in a static quorum that cannot be
-    /// upgraded.
+    /// The directory id (the id of the replica's disk) in its last Fetch. It is 0 before the first Fetch. It stays 0 in
+    /// a static quorum that cannot be upgraded, whose requests carry no directory ids.
     pub directory: u16,
 }
 
@@ -98,7 +101,8 @@ pub enum Role {
         granting: ReplicaSet,
         /// The progress of each replica. The leader's own entry holds its end offset.
         followers: ById<Follower>,
-        /// The voters that have contacted the leader since the check-quorum timer last restarted.
+        /// The voters that have contacted the leader since the check-quorum timer last restarted. If that timer expires
+        /// before they form a majority, the leader resigns.
         fetched: ReplicaSet,
         /// Whether the leader resigns at its next poll, on request or because it was removed from the voter set.
         must_resign: bool,
@@ -106,7 +110,8 @@ pub enum Role {
     /// Fetches from a leader.
     Follower {
         leader: ReplicaId,
-        /// Whether the leader has responded successfully since this replica became its follower.
+        /// Whether the leader has responded successfully since this replica became its follower. If so, the replica
+        /// considers the leader alive and rejects PreVotes.
         has_fetched: bool,
         /// Whether the leader has resigned with EndQuorumEpoch. The fetch timer then measures this replica's delay
         /// before it seeks election.
@@ -138,15 +143,15 @@ impl Role {
 
     /// Encodes the role for a [state digest](Encoder), a hash that verifies a replay.
     pub(super) fn encode(&self, out: &mut Encoder) {
-        let option = |out: &mut Encoder, id: Option<ReplicaId>| out.u8(id.map_or(u8::MAX, |id| id.0));
+        let encode_id = |out: &mut Encoder, id: Option<ReplicaId>| out.u8(id.map_or(u8::MAX, |id| id.0));
         match self {
             Self::Unattached { leader } => {
                 out.u8(0);
-                option(out, *leader);
+                encode_id(out, *leader);
             }
             Self::Prospective { leader, tally } => {
                 out.u8(1);
-                option(out, *leader);
+                encode_id(out, *leader);
                 out.u32(tally.granted.0);
                 out.u32(tally.refused.0);
             }
@@ -164,6 +169,7 @@ impl Role {
                 out.u32(granting.0);
                 out.u32(fetched.0);
                 for (id, follower) in followers.iter() {
+                    // The digests of the preview, the release before 1.0, omit the ids.
                     if !out.is_preview {
                         out.u8(id.0);
                     }
@@ -193,16 +199,21 @@ impl Role {
     }
 }
 
-/// The election state, as in Kafka's quorum-state file. It is persisted with every durable transition.
+/// The persistent election state, as in Kafka's quorum-state file: the paper's currentTerm and votedFor, and the
+/// epoch's leader.
+///
+/// A replica writes it at startup, when it grants a vote, and when it becomes Unattached, Candidate, Leader or
+/// Follower. Becoming Prospective or Resigned changes none of these values, and so writes nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QuorumRecord {
-    /// `leaderEpoch`.
+    /// `leaderEpoch`: the replica's current epoch.
     pub epoch: u32,
-    /// `leaderId`.
+    /// `leaderId`: the leader of that epoch, if it is known.
     pub leader: Option<ReplicaId>,
-    /// `votedId`.
+    /// `votedId`: the candidate that received this replica's vote in that epoch.
     pub voted: Option<ReplicaId>,
-    /// `votedDirectoryId`; 0 in a static quorum that cannot be upgraded, where a vote names only a node id.
+    /// `votedDirectoryId`: the id of that candidate's disk; 0 without a vote, or if the vote names only a node id, as
+    /// in a static quorum that cannot be upgraded.
     pub voted_directory: u16,
 }
 
@@ -231,8 +242,9 @@ pub struct Disk {
     pub high_watermark: Option<u64>,
     /// The directory id, which identifies this disk. A replacement disk has a new one.
     pub directory: u16,
-    /// The next correlation id. Kafka does not persist it, but a restart closes its connections. Here the ids continue
-    /// instead, so that a response to an old request cannot match a new one.
+    /// The id for the replica's next request (the correlation id, which the response repeats). Kafka does not persist
+    /// it, because a restart closes all connections. The simulation has no connections to close, so the ids continue
+    /// after a restart, and a response to an old request cannot match a new one.
     pub correlation: u32,
 }
 

@@ -21,7 +21,7 @@ impl Random for Zero {
 type Cx<'a> = Context<'a, KRaftSettings>;
 
 /// Starts replica `id` from `disk` and passes it to `run`. Replicas 0 to 2 are voters, and replica 3 is an observer.
-fn with<R>(id: u8, disk: Disk, run: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>) -> R) -> R {
+fn with_replica<R>(id: u8, disk: Disk, run: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>) -> R) -> R {
     let mut settings = KRaftSettings::default();
     settings.observers.insert(ReplicaId(3));
     let (mut random, mut effects) = (Zero, Effects::default());
@@ -30,25 +30,27 @@ fn with<R>(id: u8, disk: Disk, run: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>) 
     run(&mut replica, &mut cx)
 }
 
+/// A disk with an empty log and this election state, from which a starting replica derives its role.
 fn disk(epoch: u32, leader: Option<u8>, voted: Option<u8>) -> Disk {
     let quorum = QuorumRecord { epoch, leader: leader.map(ReplicaId), voted: voted.map(ReplicaId), voted_directory: 0 };
     Disk { quorum, ..Disk::default() }
 }
 
-/// Whether the transition panics.
+/// Whether `transition` panics on replica `id` after it has started from `disk`.
 fn is_illegal(id: u8, disk: &Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) -> bool {
     let disk = disk.clone();
-    catch_unwind(AssertUnwindSafe(|| with(id, disk, transition))).is_err()
+    catch_unwind(AssertUnwindSafe(|| with_replica(id, disk, transition))).is_err()
 }
 
+/// An arbitrary cause. No assertion depends on it.
 const CAUSE: Cause = Cause::HigherEpoch;
 
 /// Makes replica 0 the leader, and then runs `transition`.
-fn leader(disk: Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) {
-    with(0, disk, |replica, cx| {
+fn with_leader(disk: Disk, transition: impl FnOnce(&mut KRaftReplica, &mut Cx<'_>)) {
+    with_replica(0, disk, |replica, cx| {
         replica.become_prospective(CAUSE, cx);
         replica.become_candidate(CAUSE, cx);
-        let super::Role::Candidate { tally, .. } = &mut replica.role else { panic!("it is a candidate") };
+        let super::Role::Candidate { tally, .. } = &mut replica.role else { panic!("expected a candidate") };
         tally.granted = ReplicaSet::first(2);
         replica.become_leader(CAUSE, cx);
         transition(replica, cx);
@@ -83,7 +85,7 @@ fn illegal_transitions_panic_from_candidate() {
 #[test]
 fn illegal_transitions_panic_from_leader() {
     let illegal = |transition: fn(&mut KRaftReplica, &mut Cx<'_>)| {
-        catch_unwind(AssertUnwindSafe(|| leader(disk(0, None, None), transition))).is_err()
+        catch_unwind(AssertUnwindSafe(|| with_leader(disk(0, None, None), transition))).is_err()
     };
     assert!(illegal(|replica, cx| replica.become_unattached(1, CAUSE, cx)));
     assert!(illegal(|replica, cx| replica.become_follower(1, ReplicaId(1), CAUSE, cx)));
@@ -118,10 +120,11 @@ fn illegal_transitions_panic_from_observer() {
 #[test]
 fn illegal_transitions_panic_from_resigned() {
     let resigned = disk(5, Some(0), None);
-    with(0, resigned.clone(), |replica, _| assert_eq!(replica.role().kind(), RoleKind::Resigned));
+    with_replica(0, resigned.clone(), |replica, _| assert_eq!(replica.role().kind(), RoleKind::Resigned));
     assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_unattached(6, CAUSE, cx)));
     assert!(is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(0), CAUSE, cx)));
-    // As in Kafka, a Resigned replica may follow another leader of its own epoch, although that should be illegal
-    // (KAFKA-18379). No message can trigger it.
+    // As in Kafka, no assertion stops a Resigned replica from following another leader of its own epoch, although an
+    // epoch has only one leader (KAFKA-18379). No message can cause this transition, because `maybe_transition` reports
+    // a second leader as a fault.
     assert!(!is_illegal(0, &resigned, |replica, cx| replica.become_follower(5, ReplicaId(1), CAUSE, cx)));
 }

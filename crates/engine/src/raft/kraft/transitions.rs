@@ -23,14 +23,17 @@ impl KRaftReplica {
     pub(super) fn persist(&mut self, cx: &mut Cx<'_>) {
         let leader = self.leader();
         // Like Kafka 4.2, a leader stores its id as the leader and no longer stores its vote for itself. This is safe,
-        // because it restarts as Resigned and grants no vote in that epoch. KAFKA-18389 proposes to keep the vote.
-        let is_kept = leader != Some(self.id) && cx.settings.rules.vote_on_disk;
-        let voted = self.voted.filter(|_| is_kept);
+        // because it restarts as Resigned and grants no vote in that epoch. KAFKA-18389 proposes to keep the vote. If
+        // the user has disabled the rule `vote_on_disk`, no vote is stored at all.
+        let stores_vote = leader != Some(self.id) && cx.settings.rules.vote_on_disk;
+        let voted = self.voted.filter(|_| stores_vote);
         let voted_directory = if voted.is_some() { self.voted_directory } else { 0 };
         self.stored = QuorumRecord { epoch: self.epoch, leader, voted, voted_directory };
         cx.persist();
     }
 
+    /// Records a completed transition for display, and queues an update of the state machine, whose leader may have
+    /// changed.
     fn note_role(&self, from: RoleKind, cause: Cause, cx: &mut Cx<'_>) {
         cx.note(Note::Became {
             from: Some(from),
@@ -70,7 +73,7 @@ impl KRaftReplica {
         cx.disarm(&mut self.timers, BEGIN_QUORUM);
     }
 
-    /// Restarts a follower's fetch timer after a valid response from the leader.
+    /// Restarts a follower's fetch timer after a valid response from the leader, which shows that the leader is alive.
     pub(super) fn reset_fetch_timer(&mut self, cx: &mut Cx<'_>) {
         if let Role::Follower { has_fetched, leader_resigned, .. } = &mut self.role {
             (*has_fetched, *leader_resigned) = (true, false);
@@ -79,7 +82,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Starts a new follower's timers.
+    /// Starts a new follower's fetch timer, and the period after which it checks its entry in the voter set
+    /// (`update_voter.rs`).
     pub(super) fn arm_follower_timers(&mut self, cx: &mut Cx<'_>) {
         cx.arm(&mut self.timers, FETCH, cx.settings.fetch_timeout_us());
         self.start_update_period(cx);
@@ -93,6 +97,9 @@ impl KRaftReplica {
 
     pub(super) fn become_unattached(&mut self, epoch: u32, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
+        // A running election timer keeps its deadline. Otherwise a candidate that cannot win could postpone this
+        // replica's election forever by raising the epoch. If the timer has just expired, the replica therefore becomes
+        // Prospective at once. After a majority has rejected its PreVote, it waits for a new timeout instead.
         let keeps_deadline = match &self.role {
             Role::Unattached { .. } | Role::Candidate { .. } | Role::Resigned { .. } => true,
             Role::Prospective { .. } => cause != Cause::MajorityRefused,
@@ -133,13 +140,16 @@ impl KRaftReplica {
         let role = self.role.kind();
         assert!(matches!(role, RoleKind::Unattached | RoleKind::Prospective), "a vote from {role:?}");
         if let Role::Prospective { tally, .. } = &mut self.role {
+            // As in Kafka, the replica remains Prospective, but counts its PreVotes again from the start.
             *tally = Tally { granted: ReplicaSet::only(self.id), refused: ReplicaSet::default() };
         }
         (self.voted, self.voted_directory) = (Some(candidate), directory);
+        // As in the paper, granting a vote restarts the election timeout, which gives the candidate time to win.
         self.arm_election(cx);
         self.persist(cx);
     }
 
+    /// Starts a PreVote. The replica proceeds to Candidate at once if PreVote is disabled or it is the only voter.
     pub(super) fn become_prospective(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         assert!(self.is_voter(), "an observer never campaigns");
@@ -160,6 +170,7 @@ impl KRaftReplica {
         if !cx.settings.rules.pre_vote {
             self.become_candidate(Cause::NoPreVote, cx);
         } else if self.voters.all().len() == 1 {
+            // The replica's own vote is a majority. The check always passes, and is recorded for display.
             check_votes(&rulebook::MAJORITY_PRE_VOTES, [self.voters.all(), ReplicaSet::default()], self.voters);
             self.become_candidate(Cause::OnlyVoter, cx);
         }
@@ -180,6 +191,7 @@ impl KRaftReplica {
         self.persist(cx);
         self.note_role(from, cause, cx);
         if self.voters.all().len() == 1 {
+            // The replica's own vote is a majority. The check always passes, and is recorded for display.
             check_votes(&rulebook::MAJORITY_VOTES, [self.voters.all(), ReplicaSet::default()], self.voters);
             self.become_leader(Cause::OnlyVoter, cx);
         }
@@ -192,7 +204,7 @@ impl KRaftReplica {
         };
         let granting = tally.granted;
         assert!(self.voters.is_majority(granting), "Leader without a majority");
-        let replicas = self.connections.len();
+        let replicas = self.connections.replica_count();
         applied!(rulebook::BECOME_LEADER, ["epoch" = self.epoch]);
         self.log.start_epoch(self.epoch);
         self.role = Role::Leader {
@@ -203,9 +215,11 @@ impl KRaftReplica {
             fetched: ReplicaSet::default(),
             must_resign: false,
         };
+        // A leader has no high watermark until it has committed a record of its own epoch.
         self.high_watermark = None;
         cx.disarm(&mut self.timers, ELECTION);
         self.restart_check_quorum(cx);
+        // The timer expires at once, so that the next poll announces the new leader with BeginQuorumEpoch.
         cx.arm(&mut self.timers, BEGIN_QUORUM, 0);
         self.reset_connections(cx);
         self.persist(cx);
@@ -214,8 +228,8 @@ impl KRaftReplica {
 
     pub(super) fn become_resigned(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         if self.behaviour >= Behaviour::V4 {
-            // Apply the committed records now. The task that normally does so would run after the high watermark is
-            // cleared below.
+            // Apply the committed records now. The task that normally does so would run only after this function has
+            // cleared the high watermark, and would then apply nothing. Replays of older runs omit this step.
             self.update_listener(cx);
         }
         let from = self.role.kind();
@@ -225,8 +239,8 @@ impl KRaftReplica {
         let mut others: Vec<_> = self.voters.others(self.id).iter().collect();
         // Rank the preferred successors: highest end offset first, unknown offsets last, and ties by ascending id.
         others.sort_by_key(|id: &ReplicaId| {
-            let known = followers.get(*id).and_then(|follower| follower.end_offset);
-            (std::cmp::Reverse(known), *id)
+            let end_offset = followers.get(*id).and_then(|follower| follower.end_offset);
+            (std::cmp::Reverse(end_offset), *id)
         });
         let successors = Successors::new(others);
         applied!(rulebook::RESIGN, ["epoch" = self.epoch]);
@@ -264,9 +278,11 @@ impl KRaftReplica {
         self.fail_parked(cx);
     }
 
-    /// Ends a failed PreVote. The replica becomes Follower if it can reach a known leader, and otherwise Unattached.
+    /// Ends a failed PreVote. The replica becomes Follower if it knows the leader and its address, and otherwise
+    /// Unattached.
     pub(super) fn abandon_pre_vote(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         applied!(rulebook::PRE_VOTE_FAILED);
+        // In a replay under the rules before `V2`, a replica knows only the addresses of the listed voters.
         let is_reachable = |leader| match self.behaviour {
             Behaviour::Preview | Behaviour::V1 => self.voters.contains(leader),
             Behaviour::V2 | Behaviour::V4 | Behaviour::Unspecified => !self.lacks_leader_endpoints(),
@@ -283,6 +299,8 @@ impl KRaftReplica {
     ///
     /// Follows `KafkaRaftClient.maybeTransition`.
     pub(super) fn maybe_transition(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
+        // The message is impossible if it names this replica as the leader of an epoch that it has not led, or names a
+        // second leader for the current epoch. As in Kafka, either is a fatal error.
         let contradicts = match leader {
             Some(leader) if leader == self.id => {
                 epoch > self.epoch || !matches!(self.role, Role::Leader { .. } | Role::Resigned { .. })
@@ -298,7 +316,7 @@ impl KRaftReplica {
             applied!(rulebook::HIGHER_EPOCH, ["epoch" = epoch, "own" = self.epoch]);
         }
         // A leader id outside the cluster has no endpoints, and counts as no leader.
-        match leader.filter(|leader| leader.0 < self.connections.len()) {
+        match leader.filter(|leader| leader.0 < self.connections.replica_count()) {
             Some(leader) if epoch > self.epoch => self.become_follower(epoch, leader, Cause::HigherEpoch, cx),
             None if epoch > self.epoch => self.become_unattached(epoch, Cause::HigherEpoch, cx),
             Some(leader) if epoch == self.epoch && (self.leader().is_none() || self.lacks_leader_endpoints()) => {

@@ -7,8 +7,9 @@
 //! - A non-voter (*observer*) with *auto-join* enabled sends AddRaftVoter for itself. If the voter set lists its
 //!   previous disk, it first sends RemoveRaftVoter for that.
 //!
-//! In Kafka, the end of the period does not wake the follower, which notices it only when a message or another timeout
-//! does. A replica here is polled more often, so it postpones the check until such an event.
+//! Kafka's follower sleeps until a message arrives or a timeout expires, and the end of the period does not wake it. A
+//! simulated replica is also polled when the period ends. To send its request at the same time as Kafka, it only
+//! records the expiry then, and runs the check at the next event that would wake Kafka's follower.
 //!
 //! [`Behaviour`] is the revision of the simulated rules. New runs use `V4`, and the code for lower revisions only
 //! replays older runs.
@@ -52,7 +53,7 @@ impl KRaftReplica {
     #[inline]
     pub(super) fn notice_update_period(&mut self) {
         if self.update_period() == UpdatePeriod::Expired && self.behaviour >= Behaviour::V4 {
-            self.set_update_period(UpdatePeriod::Noticed);
+            self.set_update_period(UpdatePeriod::CheckDue);
         }
     }
 
@@ -63,13 +64,14 @@ impl KRaftReplica {
         match self.update_period() {
             UpdatePeriod::Running => return false,
             UpdatePeriod::Expired if self.behaviour < Behaviour::V4 || !self.is_woken_by_timer(cx) => return false,
-            UpdatePeriod::Expired | UpdatePeriod::Noticed => {}
+            UpdatePeriod::Expired | UpdatePeriod::CheckDue => {}
         }
         let Some(change) = self.needed_change(cx) else {
             if self.is_voter() {
                 self.restart_update_period(cx);
             } else {
-                // An observer's period stays expired until it has a request to send or becomes a voter.
+                // As in Kafka, an observer that needs no change starts no new period. It repeats the check at each
+                // message or timeout, until it has a request to send or becomes a voter.
                 self.set_update_period(UpdatePeriod::Expired);
             }
             return false;
@@ -79,13 +81,14 @@ impl KRaftReplica {
             self.restart_update_period(cx);
             self.request_change(leader, change, cx);
         } else {
-            self.set_update_period(UpdatePeriod::Noticed);
+            // The check stays due, so that the poll at which the connection becomes ready sends the request.
+            self.set_update_period(UpdatePeriod::CheckDue);
         }
         true
     }
 
-    /// Runs the check for a replay under the rules before [`Behaviour::V4`], where it replaces a Fetch to the leader.
-    /// Returns true if a request was sent.
+    /// Runs the check in a replay under the rules before [`Behaviour::V4`]. Those rules check only when the follower is
+    /// about to fetch from the leader, and send the request in place of that Fetch. Returns true if a request was sent.
     pub(super) fn update_voter_before_fetch(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         if self.behaviour >= Behaviour::V4 || self.update_period() == UpdatePeriod::Running {
             return false;
@@ -100,20 +103,24 @@ impl KRaftReplica {
     pub(super) fn on_change_response(&mut self, kind: ChangeKind, response: ResponseHeader, cx: &mut Cx<'_>) -> bool {
         cx.note(Note::ChangeAnswered { kind, is_done: response.error == ErrorCode::None });
         if kind != ChangeKind::Update {
+            // These results of AddRaftVoter and RemoveRaftVoter are normal during auto-join, and need no backoff. The
+            // follower checks again after another period.
             let expected =
                 [ErrorCode::None, ErrorCode::RequestTimedOut, ErrorCode::DuplicateVoter, ErrorCode::VoterNotFound];
-            let is_handled = expected.contains(&response.error);
-            if is_handled && self.behaviour >= Behaviour::V2 && matches!(self.role, Role::Follower { .. }) {
+            let skips_backoff = expected.contains(&response.error);
+            if skips_backoff && self.behaviour >= Behaviour::V2 && matches!(self.role, Role::Follower { .. }) {
                 self.restart_update_period(cx);
             }
-            return is_handled;
+            return skips_backoff;
         }
         if !matches!(response.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
             // After a failed update, Kafka backs off from the leader and fetches from a random bootstrap server (a
-            // configured contact node). If the leader is also such a server, the simulation treats it as the one
-            // selected, and so skips the backoff.
+            // configured contact node). It can select the leader again, over a separate bootstrap connection. The
+            // simulation has only one connection to each peer, so it models that selection by skipping the backoff.
+            // Older rules never back off here.
             return self.behaviour < Behaviour::V4 || self.has_bootstrap_connection_to_leader(cx);
         }
+        // The leader has accepted the update or does not support it. In both cases, repeating it is pointless.
         if let Some(membership) = &mut self.membership {
             membership.updated_epoch = Some(self.epoch);
         }
@@ -123,7 +130,7 @@ impl KRaftReplica {
 
     /// Whether Kafka would have a second connection to the leader, as a bootstrap server of a dynamic quorum.
     fn has_bootstrap_connection_to_leader(&self, cx: &Cx<'_>) -> bool {
-        let servers = cx.settings.voters(self.connections.len());
+        let servers = cx.settings.voters(self.connections.replica_count());
         cx.settings.voters_from == VoterSource::Log
             && cx.settings.bootstrap == Bootstrap::Voters
             && self.leader().is_some_and(|leader| servers.contains(leader))
@@ -133,14 +140,16 @@ impl KRaftReplica {
     fn is_woken_by_timer(&self, cx: &Cx<'_>) -> bool {
         let any_expired =
             |kind, peers: ReplicaSet| peers.iter().any(|peer| self.timers.is_expired(Timer::of(kind, peer), cx.now_us));
-        let in_flight = self.connections.waiting;
-        // An observer whose fetch timeout has expired polls continuously.
+        let in_flight = self.connections.in_flight;
+        // A disarmed fetch timer means that this is an observer whose fetch timeout has expired. Kafka's observer then
+        // no longer sleeps. Otherwise the follower wakes when a request times out or, if none is in flight, when a
+        // retry backoff ends.
         self.timers.deadline_us(FETCH) == NEVER
             || any_expired(TimerKind::Request, in_flight)
             || (in_flight.is_empty() && any_expired(TimerKind::RetryBackoff, self.connections.backing_off))
     }
 
-    /// The request that would correct this replica's entry in the voter set.
+    /// The request that would correct this replica's entry in the voter set; `None` if no request is needed.
     fn needed_change(&self, cx: &Cx<'_>) -> Option<Change> {
         let membership = self.membership.as_ref()?;
         let (voter, directory) = (self.id, self.directory);
@@ -148,7 +157,7 @@ impl KRaftReplica {
             epoch: self.signed_epoch(),
             voter,
             directory,
-            listeners: Some(self.listeners),
+            listeners: Some(self.endpoints_version),
             supports: SUPPORTED_VERSION,
         };
         let listed = membership.latest().get(voter);
@@ -157,10 +166,10 @@ impl KRaftReplica {
             return (self.is_voter() && !has_updated_leader).then_some(update);
         }
         if self.is_voter() {
-            return listed.filter(|info| info.listeners != self.listeners).map(|_| update);
+            return listed.filter(|info| info.listeners != self.endpoints_version).map(|_| update);
         }
-        // Auto-join requires knowing that the quorum is dynamic. A node that started without a voter set learns this
-        // when it fetches its first one.
+        // Kafka's observer asks to join only once it has read that the quorum is dynamic. A node that started with an
+        // empty voter set reads this together with its first voters record, so it waits until the set is not empty.
         let knows_version = self.behaviour < Behaviour::V4 || !self.voters.all().is_empty();
         if !cx.settings.auto_join || !cx.settings.observers_flush || !knows_version {
             return None;

@@ -27,13 +27,14 @@ impl KRaftReplica {
         cx: &mut Cx<'_>,
     ) -> Body {
         let (last_epoch, last_offset) = last;
-        // A candidate has incremented its epoch, so its log has no record of that epoch yet.
+        // A candidate has incremented its epoch, so its log has no record of that epoch yet. The sender of a PreVote
+        // has not, so its log may have one.
         let is_last_epoch_valid = if pre_vote { last_epoch <= epoch } else { last_epoch < epoch };
         let (Ok(request_epoch), Ok(last_epoch), Ok(last_offset)) =
             (u32::try_from(epoch), u32::try_from(last_epoch), u64::try_from(last_offset))
         else {
-            let none = LogEnd { epoch: 0, end: 0 };
-            return self.reject_vote(from, pre_vote, Refusal::Invalid, none, ErrorCode::InvalidRequest, cx);
+            let unknown = LogEnd { epoch: 0, end: 0 };
+            return self.reject_vote(from, pre_vote, Refusal::Invalid, unknown, ErrorCode::InvalidRequest, cx);
         };
         let theirs = LogEnd { epoch: last_epoch, end: last_offset };
         // A replica never requests its own vote.
@@ -54,6 +55,8 @@ impl KRaftReplica {
         if let Some(why) = self.rejection_reason(from, address.sender, theirs, pre_vote, cx) {
             return self.reject_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
         }
+        // The request is granted. A PreVote changes no state, and neither does a repeated request from the same
+        // candidate.
         let may_vote = matches!(self.role, Role::Unattached { .. } | Role::Prospective { .. });
         if pre_vote {
             applied!(rulebook::GRANT_PRE_VOTE, ["replicaId" = from]);
@@ -64,15 +67,22 @@ impl KRaftReplica {
             applied!(rulebook::REPEAT_VOTE, ["votedId" = self.voted]);
         }
         let (epoch, end) = self.log_position();
+        // A vote for a second candidate is possible only if the user has disabled the rule `one_vote`.
         cx.note(match self.voted.filter(|&before| before != from && !pre_vote) {
             Some(before) => Note::VotedAgain { to: from, before, epoch: self.epoch },
             None => Note::Granted { to: from, epoch: self.epoch, pre_vote, theirs, ours: LogEnd { epoch, end } },
         });
-        Body::VoteResponse { answer: self.answer(ErrorCode::None), granted: true }
+        Body::VoteResponse { answer: self.response_header(ErrorCode::None), granted: true }
     }
 
-    /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it. Corresponds to
-    /// `canGrantVote` in Kafka's role classes.
+    /// The reason to reject a Vote or PreVote request of the current epoch, or `None` to grant it. `directory` is the
+    /// id of the sender's disk, and `theirs` is the end of its log.
+    ///
+    /// - A PreVote is granted if this replica has no live leader and the sender's log is at least as up-to-date.
+    /// - A Vote is granted if this replica has not voted for another candidate, knows no leader of the epoch, and the
+    ///   sender's log is at least as up-to-date.
+    ///
+    /// Corresponds to `canGrantVote` in Kafka's role classes.
     fn rejection_reason(
         &self,
         from: ReplicaId,
@@ -81,6 +91,7 @@ impl KRaftReplica {
         pre_vote: bool,
         cx: &Cx<'_>,
     ) -> Option<Refusal> {
+        // A node with a new disk is a different candidate. A vote that named no disk (0) matches any.
         let is_same_disk = self.voted_directory == 0 || self.voted_directory == directory;
         let rules = &cx.settings.rules;
         let compare_logs = || {
@@ -93,22 +104,24 @@ impl KRaftReplica {
             );
             (!is_up_to_date && rules.compare_logs).then_some(Refusal::LogBehind)
         };
-        let one_vote = |is_free: bool| {
+        // Records the one-vote check for display and returns its result. The directory ids are shown only if they are
+        // all that distinguishes the sender from the candidate that has the vote.
+        let check_one_vote = |is_vote_available: bool| {
             if self.voted == Some(from) && !is_same_disk {
                 let (voted_id, voted_directory) = (self.voted, self.voted_directory);
                 check!(
                     rulebook::ONE_VOTE,
-                    is_free,
+                    is_vote_available,
                     ["votedId" = voted_id],
                     ["replicaId" = from],
                     ["directoryId" = directory, "votedDirectoryId" = voted_directory]
                 )
             } else {
-                check!(rulebook::ONE_VOTE, is_free, ["votedId" = self.voted], ["replicaId" = from])
+                check!(rulebook::ONE_VOTE, is_vote_available, ["votedId" = self.voted], ["replicaId" = from])
             }
         };
         if pre_vote {
-            let contact = match self.role {
+            let live_leader_refusal = match self.role {
                 Role::Leader { .. } => Some(Refusal::Leads),
                 Role::Follower { .. } if !rules.fetched_refuses_pre_vote => return compare_logs(),
                 Role::Follower { leader, has_fetched: true, .. } => Some(Refusal::Fetched(leader)),
@@ -117,31 +130,31 @@ impl KRaftReplica {
             let has_fetched = matches!(self.role, Role::Follower { has_fetched: true, .. });
             check!(
                 rulebook::LEADER_CONTACT,
-                contact.is_none(),
+                live_leader_refusal.is_none(),
                 ["state" = self.role.kind()],
                 ["hasFetched" = has_fetched]
             );
-            return contact.or_else(compare_logs);
+            return live_leader_refusal.or_else(compare_logs);
         }
-        let known_leader = match self.role {
+        let known_leader_refusal = match self.role {
             Role::Unattached { leader } | Role::Prospective { leader, .. } => {
-                let is_free = one_vote(self.voted.is_none_or(|voted| voted == from && is_same_disk));
+                let is_vote_available = check_one_vote(self.voted.is_none_or(|voted| voted == from && is_same_disk));
                 // A repeated request from the same candidate is granted without comparing the logs again.
                 if let Some(voted) = self.voted.filter(|_| rules.one_vote) {
-                    return (!is_free).then_some(Refusal::VotedFor(voted));
+                    return (!is_vote_available).then_some(Refusal::VotedFor(voted));
                 }
                 leader.map(Refusal::KnowsLeader)
             }
             Role::Candidate { .. } => {
-                one_vote(false);
+                check_one_vote(false);
                 return Some(Refusal::OwnCandidate);
             }
             Role::Leader { .. } => Some(Refusal::Leads),
             Role::Follower { leader, .. } => Some(Refusal::KnowsLeader(leader)),
             Role::Resigned { .. } => Some(Refusal::HasResigned),
         };
-        check!(rulebook::NO_LEADER, known_leader.is_none(), ["leaderId" = self.leader()]);
-        known_leader.or_else(compare_logs)
+        check!(rulebook::NO_LEADER, known_leader_refusal.is_none(), ["leaderId" = self.leader()]);
+        known_leader_refusal.or_else(compare_logs)
     }
 
     fn reject_vote(
@@ -155,7 +168,7 @@ impl KRaftReplica {
     ) -> Body {
         let (epoch, end) = self.log_position();
         cx.note(Note::Refused { to, epoch: self.epoch, pre_vote, why, theirs, ours: LogEnd { epoch, end } });
-        Body::VoteResponse { answer: self.answer(error), granted: false }
+        Body::VoteResponse { answer: self.response_header(error), granted: false }
     }
 
     /// Counts a Vote or PreVote response. Always returns true, which tells the caller that no retry backoff is needed.
@@ -172,8 +185,8 @@ impl KRaftReplica {
                 return true;
             }
         };
-        record(tally, from, granted);
-        let have = tally.granted.len();
+        record_response(tally, from, granted);
+        let granted_count = tally.granted.len();
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
         let is_won = check_votes(rule, [tally.granted, tally.refused], voters);
         let can_still_win = voters.is_majority(voters.all().without(tally.refused));
@@ -181,7 +194,7 @@ impl KRaftReplica {
             from,
             granted,
             pre_vote,
-            have: u8::try_from(have).unwrap_or(u8::MAX),
+            have: u8::try_from(granted_count).unwrap_or(u8::MAX),
             need: u8::try_from(voters.majority()).unwrap_or(u8::MAX),
         });
         match &mut self.role {
@@ -199,7 +212,8 @@ impl KRaftReplica {
     }
 }
 
-fn record(tally: &mut Tally, from: ReplicaId, granted: bool) {
+/// Counts a voter's latest response, which replaces any earlier one.
+fn record_response(tally: &mut Tally, from: ReplicaId, granted: bool) {
     let (to, other): (&mut ReplicaSet, &mut ReplicaSet) =
         if granted { (&mut tally.granted, &mut tally.refused) } else { (&mut tally.refused, &mut tally.granted) };
     to.insert(from);

@@ -8,7 +8,11 @@
 //! Kafka writes the whole voter set into each record. To keep entries small, a record here has the node ids of all
 //! voters but the key of only the one that changed. The other keys come from earlier records.
 //!
-//! A disk is *formatted* before its first use, which can give it the initial voters of a version 1 cluster.
+//! A disk is *formatted* before its first use. In a version 1 cluster, formatting stores the initial voter set on the
+//! disks of the initial voters. All other disks start with an empty set, and learn the voters from the log.
+//!
+//! A version 0 cluster is a *static quorum*, and a version 1 cluster a *dynamic quorum*. An *upgrade* converts the
+//! first into the second.
 
 use super::settings::Behaviour;
 use crate::raft::digest::Encoder;
@@ -23,21 +27,22 @@ pub(super) const SUPPORTED_VERSION: u8 = 1;
 pub struct VoterInfo {
     /// The voter's directory id; 0 if unknown.
     pub directory: u16,
-    /// A version number that represents the voter's network addresses (endpoints). It is incremented when the node's
-    /// address changes.
+    /// A version number that represents the voter's network addresses (endpoints), which Kafka's messages call
+    /// `listeners`. It is 0 for the node's initial addresses, and higher once they have changed.
     pub listeners: u8,
 }
 
 /// The entry of a node that has its original disk and endpoints.
-const FIRST: VoterInfo = VoterInfo { directory: 1, listeners: 0 };
+const ORIGINAL: VoterInfo = VoterInfo { directory: 1, listeners: 0 };
 
 /// The voters at some offset of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VoterSet(ById<VoterInfo>);
 
 impl VoterSet {
-    fn first(ids: ReplicaSet) -> Self {
-        Self(ById::of_each(ids, &FIRST))
+    /// The voters `ids`, each with its original disk and endpoints.
+    fn original(ids: ReplicaSet) -> Self {
+        Self(ById::of_each(ids, &ORIGINAL))
     }
 
     #[must_use]
@@ -51,24 +56,26 @@ impl VoterSet {
         self.0.get(id).copied()
     }
 
-    /// The set after a record that names `members` and the key of `changed`.
-    fn after(&self, members: ReplicaSet, changed: ReplicaId, info: VoterInfo) -> Self {
-        let mut next = ById::of_each(members, &FIRST);
-        for (id, known) in next.iter_mut() {
-            *known = if id == changed { info } else { self.get(id).unwrap_or(FIRST) };
+    /// The set that results from a voters record, which lists the voters `members` and has the entry `info` for the
+    /// voter `changed`. The other voters keep their entries, or get `ORIGINAL` if no record has described them.
+    fn with_record(&self, members: ReplicaSet, changed: ReplicaId, info: VoterInfo) -> Self {
+        let mut next = ById::of_each(members, &ORIGINAL);
+        for (id, entry) in next.iter_mut() {
+            *entry = if id == changed { info } else { self.get(id).unwrap_or(ORIGINAL) };
         }
         Self(next)
     }
 
-    /// The voters records that describe this set: one for each voter whose entry is not `FIRST`, and at least one.
+    /// The voters records that describe this set. Each voter whose entry differs from `ORIGINAL` needs a record of its
+    /// own. If there is no such voter, one record still lists the node ids.
     pub(super) fn records(&self) -> Vec<Payload> {
         let members = self.ids();
         let record = |(changed, info): (ReplicaId, &VoterInfo)| {
             let VoterInfo { directory, listeners } = *info;
             Payload::Voters { members, changed, directory, listeners }
         };
-        let others: Vec<Payload> = self.0.iter().filter(|(_, info)| **info != FIRST).map(record).collect();
-        if others.is_empty() { self.0.iter().take(1).map(record).collect() } else { others }
+        let records: Vec<Payload> = self.0.iter().filter(|(_, info)| **info != ORIGINAL).map(record).collect();
+        if records.is_empty() { self.0.iter().take(1).map(record).collect() } else { records }
     }
 
     pub(super) fn encode(&self, out: &mut Encoder) {
@@ -91,8 +98,10 @@ pub(super) struct VoterSetHistory {
     /// With kraft.version 0: the voters with the keys that they have reported to this leader for an upgrade. `None`
     /// before the first report.
     reported: Option<VoterSet>,
-    /// With kraft.version 0: the epoch in which the leader accepted this replica's UpdateRaftVoter.
+    /// With kraft.version 0: the epoch in which this replica last reported its key to the leader, with UpdateRaftVoter.
+    /// It does not report again while that epoch is current.
     pub(super) updated_epoch: Option<u32>,
+    /// Whether this follower must check its own entry in the voter set.
     pub(super) period: UpdatePeriod,
 }
 
@@ -101,13 +110,14 @@ pub(super) struct VoterSetHistory {
 pub(super) enum UpdatePeriod {
     #[default]
     Running = 0,
+    /// The period has ended, but the check waits for the next message or timeout, as it does in Kafka.
     Expired = 1,
     /// The period has expired, and a message or a timeout has since woken the follower, so the check is due. Revisions
     /// of the rules before [`Behaviour::V4`] do not use this state.
-    Noticed = 2,
+    CheckDue = 2,
 }
 
-/// The source of the first voter set.
+/// The source of the history's base, the voter set before the first voters record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Origin {
     /// The static configuration. The quorum has kraft.version 0 until the log has a voters record.
@@ -115,6 +125,7 @@ enum Origin {
     Configured,
     /// The initial voters that the disk was formatted with.
     Formatted,
+    /// A snapshot, which replaces the voters records before its end.
     Snapshot,
 }
 
@@ -127,7 +138,7 @@ impl VoterSetHistory {
 
     /// With kraft.version 1: the voters that the disk was formatted with.
     pub(super) fn formatted(voters: ReplicaSet) -> Self {
-        Self { base: VoterSet::first(voters), origin: Origin::Formatted, ..Self::default() }
+        Self { base: VoterSet::original(voters), origin: Origin::Formatted, ..Self::default() }
     }
 
     /// Resets the history to a snapshot's voter set. With kraft.version 0 a snapshot has none, and the base is kept.
@@ -156,8 +167,9 @@ impl VoterSetHistory {
     /// The entry in which the leader of a static quorum stores the key that a voter reports. An upgrade to
     /// kraft.version 1 needs all these keys.
     ///
-    /// When an older run is replayed, under rules before [`Behaviour::V4`], the key is stored in the voter set in use.
-    /// The node then stops counting as a voter if it replaces its disk.
+    /// The reported keys are kept apart from the voter set in use, in which any disk of a voter counts. A replay of a
+    /// run from an older release, under rules before [`Behaviour::V4`], stores them in that set instead. A node then
+    /// stops counting as a voter if it replaces its disk.
     pub(super) fn reported_info(&mut self, id: ReplicaId, behaviour: Behaviour) -> Option<&mut VoterInfo> {
         if behaviour < Behaviour::V4 {
             return self.base.0.get_mut(id);
@@ -181,30 +193,33 @@ impl VoterSetHistory {
     }
 
     /// The voter set defined by the records before `offset`; `None` if the quorum is static at that point.
-    pub(super) fn before(&self, offset: u64) -> Option<VoterSet> {
+    pub(super) fn voters_before(&self, offset: u64) -> Option<VoterSet> {
         let last = self.changes.iter().rev().find(|(at, _)| *at < offset).map(|(_, voters)| voters);
         last.or_else(|| (self.origin != Origin::Configured).then_some(&self.base)).cloned()
     }
 
     /// The offset of the last voters record.
-    pub(super) fn last_change(&self) -> Option<u64> {
+    pub(super) fn last_record_offset(&self) -> Option<u64> {
         self.changes.last().map(|&(offset, _)| offset)
     }
 
     /// Reads the voters records from offset `from` on. Returns true if there were any.
     pub(super) fn read(&mut self, log: &Log, from: u64) -> bool {
-        let known = self.changes.len();
+        let old_len = self.changes.len();
         for offset in from.max(log.start().end_offset)..log.end_offset() {
             if let Some(Payload::Voters { members, changed, directory, listeners }) =
                 log.get(offset).map(|entry| entry.payload)
             {
                 let info = VoterInfo { directory, listeners };
+                // The log's first voters record inherits no entries from a configured or formatted set. A voter that it
+                // does not describe gets `ORIGINAL`, as `records` assumes, and not the unknown directory id of a
+                // configured voter.
                 let is_first = self.changes.is_empty() && self.origin != Origin::Snapshot;
-                let before = if is_first { &VoterSet::default() } else { self.latest() };
-                self.changes.push((offset, before.after(members, changed, info)));
+                let previous = if is_first { &VoterSet::default() } else { self.latest() };
+                self.changes.push((offset, previous.with_record(members, changed, info)));
             }
         }
-        self.changes.len() > known
+        self.changes.len() > old_len
     }
 
     /// Discards the voters records from offset `end` on, after a log truncation. Returns true if there were any.
@@ -253,13 +268,14 @@ mod tests {
         log.append_batch(1, &[record(&[0, 1, 2], 2, 7)]);
         log.append_batch(1, &[record(&[1, 2], 0, 1)]);
         // An observer formatted without voters derives the same voter sets as a voter formatted with them.
-        for mut known in [VoterSetHistory::formatted(ids(&[0, 1])), VoterSetHistory::formatted(ReplicaSet::default())] {
-            assert!(known.read(&log, 0));
-            assert_eq!((known.latest().ids(), known.last_change()), (ids(&[1, 2]), Some(3)));
-            assert_eq!(known.latest().get(ReplicaId(2)).map(|info| info.directory), Some(7));
-            assert_eq!(known.before(3).map(|voters| voters.ids()), Some(ids(&[0, 1, 2])));
-            assert!(known.truncate(2) && !known.truncate(2));
-            assert_eq!(known.latest().ids(), ids(&[0, 1]));
+        for mut history in [VoterSetHistory::formatted(ids(&[0, 1])), VoterSetHistory::formatted(ReplicaSet::default())]
+        {
+            assert!(history.read(&log, 0));
+            assert_eq!((history.latest().ids(), history.last_record_offset()), (ids(&[1, 2]), Some(3)));
+            assert_eq!(history.latest().get(ReplicaId(2)).map(|info| info.directory), Some(7));
+            assert_eq!(history.voters_before(3).map(|voters| voters.ids()), Some(ids(&[0, 1, 2])));
+            assert!(history.truncate(2) && !history.truncate(2));
+            assert_eq!(history.latest().ids(), ids(&[0, 1]));
         }
     }
 }

@@ -23,15 +23,16 @@ pub enum Action {
     StallDisk { replica: ReplicaId, duration_us: u32 },
     /// Saves a copy of a node's disk, which replaces its previous backup.
     TakeBackup { replica: ReplicaId },
-    /// Restarts a node that is down from its backup. Without one, the node stays down.
+    /// Replaces a stopped node's disk with its backup, and restarts the node. Without a backup, the node stays down.
     RestartFromBackup { replica: ReplicaId },
-    /// Restarts a node that is down without the damaged entry at `offset` and all later ones. If its log has no such
-    /// entry after its latest snapshot, the node stays down.
+    /// Simulates a damaged log: deletes a stopped node's entry at `offset`, the entries that were appended in the same
+    /// batch and all later ones, and restarts the node. If its log has no such entry after its latest snapshot, the
+    /// node stays down.
     RestartTruncated { replica: ReplicaId, offset: u32 },
     /// Switches to a new random seed, so that the run continues differently from here. Messages in flight get new
     /// arrival times, but running timers keep their deadlines.
     Reseed { seed: u32 },
-    /// Runs a queued task now, and makes it end with the fatal error
+    /// Runs the queued task with this number now, and makes it end with the fatal error
     /// [`Fault::ExecutorFull`](crate::raft::Fault::ExecutorFull), which stops the node.
     FailTask { replica: ReplicaId, number: u32 },
 }
@@ -68,7 +69,7 @@ impl Action {
         }
     }
 
-    /// Whether it injects or repairs a fault.
+    /// Whether the action injects or repairs a fault, so that the timeline marks it.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -108,7 +109,7 @@ impl From<Placed> for Placed<Action> {
 }
 
 impl Placed<Action> {
-    /// An action that the user takes between two steps.
+    /// An action that the user performs directly, at `at_us`, after `step` completed steps.
     #[must_use]
     pub const fn manual(step: u64, at_us: u64, command: Action) -> Self {
         Self { step, tasks: 0, at_us, command, is_planned: false, check: None }

@@ -15,7 +15,8 @@ use crate::raft::{Encoder, MemberChange, REPLICAS_MAX, ReplicaId, ReplicaSet, St
 /// whether it is the second copy of a duplicated message).
 pub type FlightName = (ReplicaId, ReplicaId, u32, bool);
 
-/// Identifies a pending event. The documentation of each variant starts with an example of its textual form.
+/// Identifies a pending event. The documentation of each variant starts with an example of its textual form, which
+/// counts nodes and clients from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventName {
     /// `link 2>3 #17`: a message's delivery.
@@ -34,16 +35,18 @@ pub enum EventName {
         /// How many times the timer has been armed.
         number: u32,
     },
-    /// `task 3 #9`: a task that is queued on a replica's executor.
+    /// `task 3 #9`: a task that is queued on a replica's executor. After the task has run, the same name identifies the
+    /// end of any slow work that it caused, such as a disk sync.
     Task {
         replica: ReplicaId,
-        /// How many tasks that executor has accepted before.
+        /// The task's number. A node numbers its tasks from 0, and continues across restarts.
         number: u32,
     },
     /// `client 1 timeout #4`: a client's timer fires.
     Client {
         /// The client's index, from 0.
         client: u8,
+        /// Which of the client's timers it is.
         alarm: ClientTimer,
         /// How many times the timer has been armed.
         number: u32,
@@ -53,13 +56,14 @@ pub enum EventName {
 /// A network partition, as a group number for each replica and each client. Messages between different groups are
 /// dropped. By default all are in group 0, so there is no partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Groups([u8; MEMBERS_MAX]);
+pub struct Groups([u8; ENDPOINTS_MAX]);
 
-const MEMBERS_MAX: usize = REPLICAS_MAX as usize + CLIENTS_MAX as usize;
+/// An *endpoint* is a replica or a client. [`Groups`] has a slot for each: first the replicas, then the clients.
+const ENDPOINTS_MAX: usize = REPLICAS_MAX as usize + CLIENTS_MAX as usize;
 
 impl Default for Groups {
     fn default() -> Self {
-        Self([0; MEMBERS_MAX])
+        Self([0; ENDPOINTS_MAX])
     }
 }
 
@@ -121,16 +125,17 @@ pub enum Command {
     /// Stops a replica immediately. Its volatile state is lost.
     Crash {
         replica: ReplicaId,
-        /// Whether records not yet flushed survive.
+        /// Whether all of its writes survive, as if it had flushed and synced its disk just before the crash.
         keep_unflushed: bool,
     },
-    /// Restarts a crashed replica from its disk.
+    /// Restarts a stopped replica from its disk, or starts the [next reserve node](super::Sim::next_reserve).
     Restart {
         replica: ReplicaId,
         /// Whether the replica starts with an empty disk, which violates Raft's assumptions.
         is_wiped: bool,
     },
-    /// Appends `count` records at a replica, in its current epoch. They set `key` to `value`, `value + 1` and so on.
+    /// Asks a replica to append `count` records (log entries) in its current epoch, which only a leader does. They set
+    /// `key` to `value`, `value + 1` and so on.
     Append {
         replica: ReplicaId,
         key: u16,
@@ -144,17 +149,20 @@ pub enum Command {
     ChangeMembers {
         /// The leader.
         replica: ReplicaId,
+        /// The type of change, such as adding voters.
         how: MemberChange,
+        /// The nodes to which the change applies.
         who: ReplicaSet,
     },
     /// Requests a leadership transfer.
     Transfer {
         /// The leader, or a node that forwards the request to it.
         replica: ReplicaId,
-        /// The target. With `None`, the leader chooses the most suitable one.
+        /// The target. With `None`, the leader chooses the most up-to-date voter.
         to: Option<ReplicaId>,
     },
-    /// Submits a client request directly to a replica, bypassing the network.
+    /// Submits `ask`, a read, an increment or a session registration, directly to a replica. No simulated client is
+    /// involved, and the request bypasses the network.
     Ask { replica: ReplicaId, ask: StateMachineRequest },
     /// Makes a replica write a snapshot and discard the entries that it covers.
     TakeSnapshot { replica: ReplicaId },
@@ -165,7 +173,7 @@ pub enum Command {
     /// Runs a pending event now: a message arrives early, a timer's deadline moves to the present, or a task runs ahead
     /// of the others on its executor, which stay queued.
     RunNow { event: EventName },
-    /// Removes a task from a replica's executor without notifying the replica.
+    /// Simulates an executor fault: removes a queued task, which is not replaced. The replica is not notified.
     Cancel {
         replica: ReplicaId,
         /// The task's number.
@@ -180,7 +188,7 @@ pub enum Command {
         /// Whether the command applies to the duplicate of the message.
         is_copy: bool,
     },
-    /// Holds an in-flight message, which stops it in the network indefinitely, or releases it. A released message
+    /// Holds or releases an in-flight message. A held message stays in the network until it is released, and then
     /// arrives after the latency that it had left.
     SetHeld {
         from: ReplicaId,
@@ -204,7 +212,7 @@ pub enum Command {
     },
     /// Swaps the arrival times of two in-flight messages.
     Swap { one: FlightName, other: FlightName },
-    /// Postpones a replica's or a client's timer.
+    /// Postpones a replica's or a client's timer. `event` must be the event in which that timer fires.
     PushBack {
         event: EventName,
         /// The delay, measured on the clock of the timer's owner.
@@ -213,7 +221,8 @@ pub enum Command {
     /// Staggers the voters' election timeouts. The earliest keeps its deadline, and the others follow in their current
     /// order, `apart_us` apart. With 0 they all expire together, which splits the vote.
     SpaceTimers { apart_us: u32 },
-    /// Pauses a replica: it runs no tasks, and incoming messages are queued. Its clock keeps running.
+    /// Pauses a replica: it runs no tasks, and the messages addressed to it wait in the network. Its clock keeps
+    /// running.
     Pause { replica: ReplicaId },
     /// Resumes a paused replica, starting with the timers and messages that became due during the pause.
     Resume { replica: ReplicaId },
@@ -262,7 +271,7 @@ pub enum Command {
         link: Option<(ReplicaId, ReplicaId)>,
         conditions: LinkConditions,
     },
-    /// Makes a node's election timer expire `after_us` from now.
+    /// Makes a node's election timer expire `after_us` global microseconds from now.
     ///
     /// Unlike [`PushBack`](Self::PushBack), it needs no [`EventName`] for the timer, so it can be [scheduled](Plan)
     /// before the timer has been armed.
@@ -289,7 +298,7 @@ impl EventName {
         }
     }
 
-    /// The replica or client at which the event occurs.
+    /// The replica or client at which the event occurs. For a delivery, that is the receiver.
     #[must_use]
     pub const fn place(&self) -> ReplicaId {
         match *self {
@@ -318,7 +327,8 @@ impl Command {
         )
     }
 
-    /// Whether it injects or repairs a fault.
+    /// Whether the command injects or repairs a fault, so that the timeline marks it. Of the commands that refer to one
+    /// particular message, timer or task, only [`Drop`](Self::Drop) counts.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -359,7 +369,8 @@ impl Command {
     }
 
     /// Whether the command can be copied to a run of the other protocol (Raft or KRaft), to compare the two. This holds
-    /// for writes, client setup and faults that do not refer to a particular message.
+    /// for appends, for adding clients and making them write, and for the [faults](Self::is_fault) that do not refer to
+    /// a particular message.
     #[must_use]
     pub const fn suits_any_run(&self) -> bool {
         match self {
@@ -369,7 +380,8 @@ impl Command {
         }
     }
 
-    /// The affected replica or client. For a link this is the sender, and for the whole cluster the first replica.
+    /// The affected replica or client. A command for a link or a message gives the sender, except that
+    /// [`RunNow`](Self::RunNow) gives the receiver. A command for the whole cluster gives replica 0.
     #[must_use]
     pub const fn place(&self) -> ReplicaId {
         match *self {
@@ -424,13 +436,13 @@ pub struct Placed<C = Command> {
     pub command: C,
     /// Whether it came from a [`Plan`], rather than being issued directly by the user.
     pub is_planned: bool,
-    /// The [check byte](super::Sim::check_byte) immediately after the command, with which a replay detects that it has
-    /// diverged; `None` until the command has been executed.
+    /// One byte of the run's hash immediately after the command (the [check byte](super::Sim::check_byte)), with which
+    /// a replay detects that it has diverged; `None` until the command has been executed.
     pub check: Option<u8>,
 }
 
 impl Placed {
-    /// A command that the user issues between two steps.
+    /// A command that the user issues directly, at `at_us`, after `step` completed steps.
     #[must_use]
     pub const fn by_hand(step: u64, at_us: u64, command: Command) -> Self {
         Self { step, tasks: 0, at_us, command, is_planned: false, check: None }
@@ -463,7 +475,7 @@ pub enum CommandError {
     IsHeld,
     #[error("that message is not held")]
     IsNotHeld,
-    /// A message is held or addressed to a paused replica, or both names refer to the same message.
+    /// One of the two messages is held or addressed to a paused replica, or they are the same message.
     #[error("only two in-flight messages can be swapped")]
     CannotSwap,
     #[error("node {0} is paused")]
@@ -496,9 +508,10 @@ pub enum CommandError {
         /// When the next event is due.
         next_us: u64,
     },
-    /// The node is a leader or a non-voter.
+    /// [`Command::SetTimeout`] was given a node that cannot start an election, such as a leader or a non-voter.
     #[error("node {0} has no running election timer")]
     NoElectionTimer(ReplicaId),
+    /// The replica rejected a [`Command::Edit`], or [`Command::NumberEntries`] was not the first step of the run.
     #[error("the edit does not apply to the current state")]
     InvalidEdit,
 }

@@ -1,4 +1,5 @@
-//! The part of a step's [trace](super::trace) that covers later features, such as slow disks and backups.
+//! The part of a step's [trace](super::trace) that covers slow disks, backups and the other features that were added
+//! after version 1.2.
 //!
 //! A trace lists what happened in one step of the simulation, that is, in one event or user action. Its main entry
 //! type, [`TraceEventKind`](super::TraceEventKind), is public and exhaustive, so a new variant would break its users.
@@ -20,68 +21,38 @@ use serde::Serialize;
 #[non_exhaustive]
 pub enum ExtendedNote {
     /// A crash reverted the disk to its last periodic sync, at `synced_us`, and so lost `entries` log entries.
-    LostUnsynced {
-        synced_us: u64,
-        entries: u64,
-    },
-    /// Work begins that will take `duration_us`, unless the durations change or the disk stalls.
-    WorkStarted {
-        work: WorkKind,
-        entries: u64,
-        duration_us: u64,
-        is_blocking: bool,
-    },
-    WorkFinished {
-        work: WorkKind,
-        duration_us: u64,
-    },
-    /// An incoming message waits until the node is no longer busy. If `from` is `None`, it is a request instead.
-    TaskQueued {
-        work: WorkKind,
-        from: Option<ReplicaId>,
-    },
-    /// A message or a request was dropped, because `limit` others are waiting.
-    QueueFull {
-        limit: u32,
-    },
+    LostUnsynced { synced_us: u64, entries: u64 },
+    /// Work on `entries` log entries began. It will take `duration_us`, unless the user changes the node's durations or
+    /// stalls its disk. `is_blocking` means that the node runs no task meanwhile.
+    WorkStarted { work: WorkKind, entries: u64, duration_us: u64, is_blocking: bool },
+    /// Work ended, `duration_us` after it began.
+    WorkFinished { work: WorkKind, duration_us: u64 },
+    /// An input was queued, because the node is busy with `work`. The input is a message from the node `from` or, if
+    /// that is `None`, a request from the user or a client.
+    TaskQueued { work: WorkKind, from: Option<ReplicaId> },
+    /// An input or an outgoing message was dropped, because `limit` others are already waiting for the node's work.
+    QueueFull { limit: u32 },
     /// The user tried to run a task or fire a timer early, but the node is busy and must finish its work first.
-    NodeBusy {
-        work: WorkKind,
-    },
+    NodeBusy { work: WorkKind },
     /// Outgoing messages wait for work to end.
-    MessagesWithheld {
-        messages: u32,
-    },
+    MessagesWithheld { messages: u32 },
     /// Outgoing messages that had waited for work were sent.
-    MessagesReleased {
-        messages: u32,
-    },
-    /// During a background sync, the node acknowledges only the entries before `end_offset`.
-    AcknowledgedSynced {
-        end_offset: u64,
-    },
+    MessagesReleased { messages: u32 },
+    /// A background sync is still running, so the node acknowledges only its synced entries, those before `end_offset`.
+    AcknowledgedSynced { end_offset: u64 },
     /// A crash lost writes whose sync had not completed, including `entries` log entries. The node had not acknowledged
     /// them, so this is within Raft's assumptions.
-    SyncInterrupted {
-        entries: u64,
-    },
+    SyncInterrupted { entries: u64 },
     /// The disk was replaced by the backup taken at `taken_us`, and so lost `entries` log entries from `offset` on.
-    BackupRestored {
-        taken_us: u64,
-        offset: u64,
-        entries: u64,
-    },
-    /// The node stays down, because it has no backup.
+    BackupRestored { taken_us: u64, offset: u64, entries: u64 },
+    /// [`Action::RestartFromBackup`] found no backup, so the node stays down.
     NoBackup,
-    /// The log was cut off at a damaged entry, and so lost `entries` entries from `offset` on.
-    LogDamaged {
-        offset: u64,
-        entries: u64,
-    },
-    /// The node stays down, because its log has no entry at `offset` after its latest snapshot.
-    EntryNotInLog {
-        offset: u64,
-    },
+    /// [`Action::RestartTruncated`] truncated the log at a damaged entry, which lost `entries` entries from `offset`
+    /// on.
+    LogDamaged { offset: u64, entries: u64 },
+    /// [`Action::RestartTruncated`] found no entry to damage, so the node stays down. Either the log does not reach
+    /// `offset`, or the latest snapshot covers that entry's batch.
+    EntryNotInLog { offset: u64 },
 }
 
 /// What happened, in one entry of the extended trace.
@@ -99,6 +70,7 @@ pub enum Extended {
 pub struct ExtendedEvent {
     pub at_us: u64,
     pub replica: ReplicaId,
+    /// The kind of entry, with its details.
     pub what: Extended,
 }
 
@@ -106,7 +78,8 @@ pub struct ExtendedEvent {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StepTrace<'a> {
-    /// The main trace. It is empty if the step was an [`Extended::Action`] without further effects.
+    /// The main trace. It is empty if the step was an [`Extended::Action`] after which no task ran and no message was
+    /// sent.
     pub events: &'a [TraceEvent],
     pub extended: &'a [ExtendedEvent],
 }
@@ -123,7 +96,8 @@ impl<'a> StepTrace<'a> {
         self.events.first().map(|event| event.at_us).or(self.extended.first().map(|event| event.at_us))
     }
 
-    /// The action that caused the step, unless it was a [`Command`](super::Command), which the main trace records.
+    /// The action that caused the step. `None` if an event caused it, or a [`Command`](super::Command), which the main
+    /// trace records instead.
     #[must_use]
     pub fn action(self) -> Option<Action> {
         self.extended.iter().find_map(|event| match event.what {
@@ -140,7 +114,7 @@ impl<'a> StepTrace<'a> {
         })
     }
 
-    /// Whether a node took part in the step.
+    /// Whether either list has an entry for the node or client `id`.
     #[must_use]
     pub fn involves(self, id: ReplicaId) -> bool {
         self.events.iter().any(|event| event.replica == id) || self.extended.iter().any(|event| event.replica == id)

@@ -15,12 +15,12 @@ pub enum RequestResult {
     Overwritten,
     /// No node has the entry any longer.
     Lost,
-    /// Undecided: the entry may still be committed.
+    /// Undecided: no running node knows of a commit at its offset, and the entry may still be committed.
     Open,
 }
 
-/// The actual outcome of request `number` of `client`, for the log entry that `appended` describes. A request that was
-/// retried can have several entries, each with its own outcome.
+/// The actual outcome of a write: request `number` of the client with index `client`, in the log entry that `appended`
+/// describes. A request that was retried can have several entries, each with its own outcome.
 #[must_use]
 pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> RequestResult {
     let AppendedAt { epoch, offset, .. } = appended;
@@ -28,14 +28,16 @@ pub fn fate(sim: &Sim, client: u8, number: u32, appended: AppendedAt) -> Request
         let log = sim.log(id).or_else(|| sim.disk_log(id));
         log.and_then(|log| log.get(offset)).map(|entry| entry.epoch)
     };
-    let committed = |id: ReplicaId| {
+    let has_committed_offset = |id: ReplicaId| {
         sim.replica(id).and_then(|replica| replica.status().committed).is_some_and(|committed| committed > offset)
     };
-    if sim.ids().any(committed) {
+    if sim.ids().any(has_committed_offset) {
+        // By Log Matching, the offset and the epoch (term) identify an entry.
         let is_same_entry = sim.ever_committed(offset).is_some_and(|entry| entry.epoch == epoch);
         return if is_same_entry { RequestResult::Committed } else { RequestResult::Overwritten };
     }
     let is_in_a_log = sim.ids().any(|id| epoch_at(id) == Some(epoch));
+    // A KRaft leader buffers an accepted write before it appends it, so an entry that is in no log may yet appear.
     if is_in_a_log || sim.pending_requests().has_accepted(client, number, offset) {
         RequestResult::Open
     } else {

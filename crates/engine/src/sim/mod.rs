@@ -8,13 +8,17 @@
 //! - A *node* is one server. Its *replica* is its protocol state, and its *executor* is its task queue.
 //! - A *task* is one entry of that queue, such as handling a message. A *state poll* is the task in which a replica
 //!   does whatever is due, such as sending heartbeats. See [`Task`](crate::raft::Task).
+//! - *Work* is an operation that can be given a [duration](Durations): syncing the disk (fsync), applying entries or
+//!   writing a snapshot. A node is *busy* while work prevents it from running tasks.
+//! - A *client* sends reads and writes to the nodes over the network. [`RaftClient`](crate::raft::RaftClient) is
+//!   unrelated: it is Kafka's name for a node's replica together with its executor.
 //! - An *event* is something that the simulation has scheduled: a message arrives, a timer fires, a task becomes due,
-//!   or a slow operation such as a disk sync ends.
+//!   or work ends.
 //! - An [`Action`] is an intervention by the user, such as crashing a node. Most actions are [`Command`]s.
 //! - A *step* is one event or action, together with the tasks that it causes on one node at that instant. A step is
 //!   *open* while only some of those tasks have run.
 //! - A *position* is a point in a run: the number of completed steps, and the number of tasks run in the open step.
-//! - A *trace* lists what happened in one step. A *note* is an entry of it that gives the reason for a decision.
+//! - A *trace* lists what happened in one step. A *note* is an entry of a trace that explains a decision or an effect.
 //! - A *digest* is a hash with which a replay verifies that it reproduces a run. See [`Digests`].
 //! - *Global* time is the simulation's clock, in microseconds. Each node also has a *local* clock, which can run at a
 //!   different rate.

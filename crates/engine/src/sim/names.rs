@@ -1,5 +1,6 @@
 //! Formats the names of simulation events, such as `link 2>3 #17` for the delivery of the 17th message from node 2 to
-//! node 3. [`EventName`] has an example of each kind.
+//! node 3. [`EventName`] has an example of each kind. The names count nodes and clients from 1, whereas their ids count
+//! from 0.
 //!
 //! Users of the JavaScript package look events up by these names, so the names are stable and never translated.
 
@@ -15,15 +16,15 @@ impl fmt::Display for EventName {
                 write!(f, "link {}>{} #{number}{}", Endpoint(from), Endpoint(to), if is_copy { " copy" } else { "" })
             }
             Self::Timer { replica, timer: Timer { kind, peer }, number } => {
-                write!(f, "timer {replica} {}", timer(kind))?;
+                write!(f, "timer {replica} {}", timer_label(kind))?;
                 if let Some(peer) = peer {
                     write!(f, " for node {peer}")?;
                 }
                 write!(f, " #{number}")
             }
             Self::Task { replica, number } => write!(f, "task {replica} #{number}"),
-            Self::Client { client, alarm, number } => {
-                write!(f, "client {} {} #{number}", client + 1, client_timer(alarm))
+            Self::Client { client, alarm: timer, number } => {
+                write!(f, "client {} {} #{number}", client + 1, client_timer_label(timer))
             }
         }
     }
@@ -53,7 +54,7 @@ impl fmt::Display for Endpoint {
     }
 }
 
-const fn timer(kind: TimerKind) -> &'static str {
+const fn timer_label(kind: TimerKind) -> &'static str {
     match kind {
         TimerKind::Election => "election timeout",
         TimerKind::Fetch => "fetch timeout",
@@ -72,7 +73,7 @@ const fn timer(kind: TimerKind) -> &'static str {
     }
 }
 
-const fn client_timer(timer: ClientTimer) -> &'static str {
+const fn client_timer_label(timer: ClientTimer) -> &'static str {
     match timer {
         ClientTimer::Timeout => "timeout",
         ClientTimer::Retry => "retry",

@@ -39,7 +39,7 @@ pub struct DeliveryKey {
 
 impl DeliveryKey {
     /// A numeric sort key with the same order as `Ord`.
-    fn rank(&self) -> [u64; 3] {
+    fn sort_key(&self) -> [u64; 3] {
         let link = u64::from(self.to.0) << 8 | u64::from(self.from.0);
         [self.at_us, link, u64::from(self.number) << 1 | u64::from(self.is_copy)]
     }
@@ -54,7 +54,8 @@ pub struct Flight {
     /// Set while the user [holds](super::Command::SetHeld) the message: (the global time at which the hold began, the
     /// remaining latency), both in microseconds.
     pub held: Option<(u64, u64)>,
-    /// Set while the receiver is paused: the time at which the message would otherwise arrive, in global microseconds.
+    /// Set while the receiver is paused: the message's regular arrival time, in global microseconds. Its
+    /// [`DeliveryKey`] has the time [`NEVER`] meanwhile, and gets this one back when the receiver resumes.
     pub door_us: Option<u64>,
 }
 
@@ -94,7 +95,8 @@ impl Link {
 pub struct Network {
     replicas: u8,
     seed: u64,
-    /// The links between replicas; then, for each client, its links to and from each replica.
+    /// First the links between replicas, ordered by sender and then by receiver. Then, for each client, its links to
+    /// all replicas, followed by its links from them.
     links: Vec<Link>,
     flights: OrderedQueue<DeliveryKey, Flight>,
     groups: Groups,
@@ -106,7 +108,7 @@ pub struct Network {
 pub struct Sent {
     /// The sequence number on the link.
     pub number: u32,
-    /// When it arrives or would have arrived, in global microseconds.
+    /// When the message arrives, or would have arrived if it had not been dropped, in global microseconds.
     pub at_us: u64,
     pub outcome: SendOutcome,
 }
@@ -161,30 +163,31 @@ impl Network {
         }
     }
 
-    /// Sends a message at `now_us`.
+    /// Sends a message at `now_us`: numbers it, and decides at random when and whether it arrives.
     #[inline]
     pub fn send(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage, now_us: u64) -> Sent {
         let index = self.index(from, to);
-        let is_apart = self.groups.are_apart(from, to);
+        let crosses_partition = self.groups.are_apart(from, to);
         let link = &mut self.links[index];
         link.sent += 1;
         let number = link.sent;
         // Draw all six numbers even if some are unused, so that changing a link's conditions does not shift the numbers
         // that its later messages get.
-        let [latency, loss, duplicate, reorder, copy_latency, extra] = std::array::from_fn(|_| link.random.draw());
+        let [latency, loss, duplicate, reorder, copy_latency, reorder_delay] =
+            std::array::from_fn(|_| link.random.draw());
         let conditions = link.conditions;
-        let spread = (conditions.latency_max_us - conditions.latency_min_us).saturating_add(1);
-        let latency_us = |draw| u64::from(conditions.latency_min_us) + u64::from(scale(draw, spread));
+        let range_len = (conditions.latency_max_us - conditions.latency_min_us).saturating_add(1);
+        let latency_us = |draw| u64::from(conditions.latency_min_us) + u64::from(scale(draw, range_len));
         let mut at_us = now_us + latency_us(latency);
         if scale(reorder, PPM) < conditions.reorder_ppm {
             // Reordered: later messages do not wait for it, and it is delayed by up to the maximum latency.
-            at_us += u64::from(scale(extra, conditions.latency_max_us.saturating_add(1)));
+            at_us += u64::from(scale(reorder_delay, conditions.latency_max_us.saturating_add(1)));
         } else {
             at_us = at_us.max(link.in_order_us);
             link.in_order_us = at_us;
         }
         let is_full = self.flights.len() >= FLIGHTS_MAX;
-        let outcome = if link.is_cut || is_apart {
+        let outcome = if link.is_cut || crosses_partition {
             SendOutcome::Cut
         } else if is_full || scale(loss, PPM) < conditions.loss_ppm {
             SendOutcome::Lost
@@ -211,7 +214,8 @@ impl Network {
         self.flights.first_key().filter(|key| key.at_us != NEVER)
     }
 
-    /// Removes the message that arrives first.
+    /// Removes the message that arrives first. Call it only if [`first`](Self::first) has found one, because otherwise
+    /// it removes a message that is held or waits for a paused receiver.
     #[inline]
     pub fn pop(&mut self) -> Option<(DeliveryKey, Flight)> {
         self.flights.pop()
@@ -274,9 +278,10 @@ impl Network {
         let Some((key, flight)) = self.take(from, to, number, is_copy) else {
             return false;
         };
+        // Holding saves the remaining latency, and releasing adds it to the present time.
         let (at_us, held) = match flight.held {
             None => (NEVER, Some((now_us, flight.door_us.unwrap_or(key.at_us).saturating_sub(now_us)))),
-            Some((_, left_us)) => (now_us + left_us, None),
+            Some((_, remaining_us)) => (now_us + remaining_us, None),
         };
         self.enqueue(DeliveryKey { at_us, ..key }, Flight { held, door_us: None, ..flight });
         true
@@ -288,8 +293,9 @@ impl Network {
             return false;
         };
         let mut at_us = key.at_us;
+        // The arrival time of a held or waiting message is not in its key, so the delay goes to the saved value.
         match (&mut flight.held, &mut flight.door_us) {
-            (Some((_, left_us)), _) => *left_us += by_us,
+            (Some((_, remaining_us)), _) => *remaining_us += by_us,
             (None, Some(door_us)) => *door_us += by_us,
             (None, None) => at_us += by_us,
         }
@@ -331,6 +337,7 @@ impl Network {
             .filter(|(key, flight)| key.to == id && flight.held.is_none())
             .map(|(key, _)| (key.from, key.to, key.number, key.is_copy))
             .collect();
+        // Give each message its regular arrival time. If the receiver is now paused, `enqueue` makes it wait again.
         for (from, to, number, is_copy) in affected {
             if let Some((key, flight)) = self.take(from, to, number, is_copy) {
                 let at_us = flight.door_us.unwrap_or(key.at_us);
@@ -341,9 +348,9 @@ impl Network {
 
     /// Switches every link to a new random seed, and chooses a new arrival time for each message in flight.
     ///
-    /// The new time is in the part of the link's latency range that has not passed yet, and keeps the order of the
-    /// link's messages. A message is left alone if it is held, waits for a paused receiver or is delayed beyond that
-    /// range.
+    /// The new time gives the message a latency within the link's minimum and maximum, is not in the past, and keeps
+    /// the order of the link's messages. A message whose current arrival time is outside that range is left alone: for
+    /// example, it is held, waits for a paused receiver or has been delayed.
     pub(super) fn reseed(&mut self, seed: u64, now_us: u64) {
         self.seed = seed;
         let clients = (0..CLIENTS_MAX).map(client_id);
@@ -356,17 +363,17 @@ impl Network {
             }
         }
         let mut flights: Vec<_> = self.flights().map(|(key, flight)| (key, flight.sent_us)).collect();
-        flights.sort_by_key(|(key, _)| key.rank());
+        flights.sort_by_key(|(key, _)| key.sort_key());
         for (key, sent_us) in flights {
             let index = self.index(key.from, key.to);
             let link = &mut self.links[index];
-            let first_us = (sent_us + u64::from(link.conditions.latency_min_us)).max(now_us);
-            let last_us = sent_us + u64::from(link.conditions.latency_max_us);
-            if !(first_us..=last_us).contains(&key.at_us) {
+            let earliest_us = (sent_us + u64::from(link.conditions.latency_min_us)).max(now_us);
+            let latest_us = sent_us + u64::from(link.conditions.latency_max_us);
+            if !(earliest_us..=latest_us).contains(&key.at_us) {
                 continue;
             }
-            let spread = u32::try_from(last_us - first_us + 1).unwrap_or(u32::MAX);
-            let at_us = (first_us + u64::from(scale(link.random.draw(), spread))).max(link.in_order_us);
+            let range_len = u32::try_from(latest_us - earliest_us + 1).unwrap_or(u32::MAX);
+            let at_us = (earliest_us + u64::from(scale(link.random.draw(), range_len))).max(link.in_order_us);
             link.in_order_us = at_us;
             if let Some((key, flight)) = self.take(key.from, key.to, key.number, key.is_copy) {
                 self.enqueue(DeliveryKey { at_us, ..key }, flight);
@@ -374,6 +381,7 @@ impl Network {
         }
     }
 
+    /// The replicas to which delivery is suspended.
     #[must_use]
     #[inline]
     pub const fn paused(&self) -> ReplicaSet {
@@ -413,7 +421,7 @@ impl Network {
         flight.is_some_and(|(_, flight)| flight.held.is_some() != is_held)
     }
 
-    /// Cuts or heals a link.
+    /// Cuts or restores a link.
     #[inline]
     pub fn set_cut(&mut self, from: ReplicaId, to: ReplicaId, is_cut: bool) {
         let index = self.index(from, to);
@@ -481,20 +489,20 @@ impl Network {
             out.u64(link.random.drawn());
             out.bool(link.is_cut);
             let conditions = link.conditions;
-            for part in [
+            for value in [
                 conditions.latency_min_us,
                 conditions.latency_max_us,
                 conditions.loss_ppm,
                 conditions.duplicate_ppm,
                 conditions.reorder_ppm,
             ] {
-                out.u32(part);
+                out.u32(value);
             }
         }
         self.groups.encode(out);
         out.u32(self.paused.0);
         let mut flights: Vec<_> = self.flights().collect();
-        flights.sort_by_key(|(key, _)| key.rank());
+        flights.sort_by_key(|(key, _)| key.sort_key());
         for (key, flight) in flights {
             out.u64(key.at_us);
             out.u8(key.to.0);
@@ -502,9 +510,9 @@ impl Network {
             out.u32(key.number);
             out.bool(key.is_copy);
             out.u64(flight.sent_us);
-            if let Some((at_us, left_us)) = flight.held {
+            if let Some((at_us, remaining_us)) = flight.held {
                 out.u64(at_us);
-                out.u64(left_us);
+                out.u64(remaining_us);
             }
             out.option(flight.door_us);
             flight.message.encode(out);

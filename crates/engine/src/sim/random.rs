@@ -6,8 +6,8 @@
 //! does not change the random choices elsewhere.
 //!
 //! A stream is a PCG-32 generator with a *key* that encodes its link, or its replica and purpose. Its initial state is
-//! the XXH64 hash of the key under the run's seed, and the key also selects its increment. Saved runs depend on the
-//! exact values, so `rand_pcg` is pinned and a test checks its output.
+//! the XXH64 hash of the key under the run's seed, and the key also selects the generator's increment, PCG's own stream
+//! parameter. Saved runs depend on the exact values, so `rand_pcg` is pinned and a test checks its output.
 //!
 //! A number below `bound` is computed as `(draw * bound) >> 32`. This always takes exactly one draw, at the cost of a
 //! bias below `bound / 2^32`.
@@ -41,10 +41,11 @@ impl Stream {
     #[must_use]
     #[inline]
     pub fn of_link(seed: u64, from: ReplicaId, to: ReplicaId) -> Self {
+        // The upper half of a key is 1 for a link and 2 for a replica, so that the two kinds never collide.
         Self::new(seed, (1 << 32) | (u64::from(from.0) << 8) | u64::from(to.0))
     }
 
-    /// The stream of a replica for a purpose.
+    /// The stream from which a replica draws for one [`Purpose`], such as its election timeouts.
     #[must_use]
     #[inline]
     pub fn of_replica(seed: u64, replica: ReplicaId, purpose: Purpose) -> Self {
@@ -69,7 +70,7 @@ impl Stream {
     }
 }
 
-/// Scales `draw` into `0..bound`. Returns 0 if `bound` is 0.
+/// Maps `draw`, a uniformly random `u32`, to `0..bound`. Returns 0 if `bound` is 0.
 #[must_use]
 pub fn scale(draw: u32, bound: u32) -> u32 {
     let scaled = (u64::from(draw) * u64::from(bound)) >> 32;
@@ -93,7 +94,7 @@ impl ReplicaRandom {
         }
     }
 
-    /// Encodes how many numbers each stream has produced, for the cluster's state hash.
+    /// Encodes how many numbers each stream has produced, for the cluster's [state digest](super::Digests::state).
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.election.drawn());

@@ -12,7 +12,8 @@ pub struct LinkConditions {
     pub loss_ppm: u32,
     /// Messages delivered twice, in parts per million.
     pub duplicate_ppm: u32,
-    /// Messages that may overtake and be overtaken, in parts per million.
+    /// Messages that are exempt from the link's FIFO order, in parts per million. Each gets a random extra delay of up
+    /// to `latency_max_us`.
     pub reorder_ppm: u32,
 }
 
@@ -53,7 +54,7 @@ pub struct Extensions {
 }
 
 impl Extensions {
-    /// The size that a cluster of `replicas` nodes can reach.
+    /// The size that a cluster of `replicas` nodes reaches once all reserve nodes have been started.
     #[must_use]
     pub fn capacity(&self, replicas: u8) -> u8 {
         replicas.saturating_add(self.reserve_nodes).min(crate::raft::REPLICAS_MAX)

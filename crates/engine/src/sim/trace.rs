@@ -26,12 +26,12 @@ pub enum TraceEventKind {
         /// The sequence number on the link.
         number: u32,
         summary: MessageSummary<AnyKind>,
-        /// Whether the message was discarded because the receiver was down.
+        /// Whether the receiver was down, so that the message was discarded.
         is_wasted: bool,
     },
-    /// The step began because a timer fired, a queued task became due, or a slow operation such as a disk sync ended.
+    /// The step began because a timer fired, a queued task became due, or slow work such as a disk sync ended.
     Fired { event: EventName },
-    /// A task from the node's queue ran.
+    /// A task from the node's queue (its executor) ran.
     Task {
         /// Its number on the executor.
         number: u64,
@@ -39,7 +39,7 @@ pub enum TraceEventKind {
         /// How long it was queued, in microseconds.
         queued_for_us: u64,
     },
-    /// The replica rejected a request.
+    /// The replica rejected a request from the user or a client, such as an append at a node that is not the leader.
     Refused(RequestError),
     /// Progress of a client request, at the client or at a node.
     Call(ClientNote),
@@ -50,16 +50,17 @@ pub enum TraceEventKind {
         to: ReplicaId,
         /// The sequence number on the link.
         number: u32,
-        /// When it arrives or would have, in global microseconds.
+        /// When the message arrives, or would have arrived if it had not been dropped, in global microseconds.
         at_us: u64,
+        /// Whether the network carries, duplicates or drops the message.
         fate: SendOutcome,
         summary: MessageSummary<AnyKind>,
     },
     /// The node persisted its election state, such as its term and vote.
     Persisted,
-    /// A fatal error in this task stopped the replica.
+    /// A fatal error, in a task of the given kind, stopped the replica.
     Failed(Fault, TaskKind),
-    /// The replica has shut down gracefully.
+    /// The replica's graceful shutdown completed or timed out.
     Ended(ShutdownOutcome),
 }
 
@@ -68,8 +69,10 @@ pub enum TraceEventKind {
 pub struct TraceEvent {
     /// In global microseconds.
     pub at_us: u64,
-    /// The replica or client concerned. Events of the whole run use the first replica.
+    /// The replica or client concerned. For [`Began`](TraceEventKind::Began) and for every
+    /// [`Command`](TraceEventKind::Command) it is replica 0; [`Command::place`] gives the node that a command affects.
     pub replica: ReplicaId,
+    /// The kind of event, with its details.
     pub what: TraceEventKind,
 }
 
@@ -81,18 +84,20 @@ pub struct Mark {
     /// In global microseconds.
     pub at_us: u64,
     pub replica: ReplicaId,
+    /// The kind of mark, with its details.
     pub what: MarkKind,
 }
 
+/// The kinds of event that get a [`Mark`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// The replica changed its role.
+    /// The replica changed to `role`, in `epoch` (Raft's term).
     Became { role: RoleKind, epoch: u32 },
     /// The replica crashed, failed or shut down.
     Stopped,
     /// The highest committed offset in the cluster advanced.
     Committed {
-        /// The end of the committed entries, exclusive.
+        /// The offset after the last committed entry.
         end: u64,
     },
     /// An action injected or repaired a fault.

@@ -1,9 +1,9 @@
 //! Public types that describe slow nodes and unreliable disks.
 //!
 //! *Work* is an operation that can be given a [duration](super::Durations): syncing the disk (fsync), applying entries
-//! to the state machine, or writing a snapshot. Work is caused by a *task*, one entry of the node's task queue, which
-//! is called its *executor*. While work blocks the executor, the node is *busy* and its other tasks wait. A *stall* is
-//! a period in which a disk completes no sync or snapshot.
+//! to the state machine, or writing a snapshot. A node's *executor* is its queue of *tasks*, such as handling a
+//! message, and a task can cause work. While work blocks the executor, the node is *busy* and its other tasks wait. A
+//! *stall* is a period in which a disk completes no sync or snapshot.
 //!
 //! [`DiskLoss`] records that a disk has lost data which Raft assumes to be durable.
 
@@ -29,7 +29,8 @@ pub enum WorkKind {
 }
 
 impl DiskSettings {
-    /// How long a node waits for one sync, one applied entry or one snapshot, unless its disk stalls.
+    /// How long one sync, one applied entry or one snapshot takes, unless the disk stalls. A sync counts as 0 on a disk
+    /// with a sync interval, because the node does not wait for those syncs.
     #[must_use]
     pub const fn wait_us(self, kind: WorkKind) -> u32 {
         match kind {
@@ -84,8 +85,8 @@ pub struct NodeWork {
     /// The tasks that are due later, in order.
     pub scheduled: Vec<WaitingTask>,
     /// The number of received messages that have not been handled yet in
-    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll). In the default mode this is 0, because each
-    /// message is a task.
+    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll), where they wait for the next poll. In the default
+    /// mode this is 0, because each message is a task.
     pub inbox: usize,
     /// The number of outgoing messages that wait for work to end.
     pub withheld: usize,
@@ -94,7 +95,7 @@ pub struct NodeWork {
     pub fetch_due_us: Option<u64>,
     /// The offset of the first entry that a power failure would lose.
     pub first_unsynced: Option<u64>,
-    /// When its backup was taken, in global microseconds.
+    /// When the node's backup was taken, in global microseconds.
     pub backup_us: Option<u64>,
 }
 
@@ -109,7 +110,7 @@ pub enum LossCause {
     Unsynced,
     /// The node restarted from an older backup.
     Backup,
-    /// The log was cut off at a damaged entry.
+    /// The log was truncated at a damaged entry.
     Damaged,
 }
 

@@ -70,12 +70,12 @@ pub struct ClientState {
     /// The number of requests created, which is also the latest sequence number.
     last_request_number: u32,
     tally: Tally,
-    /// When the current request's timer fires; [`NEVER`] while the client is idle.
+    /// When the current request's timer fires, in global microseconds; [`NEVER`] while the client is idle.
     request_deadline_us: u64,
     /// Whether that timer is the request's timeout or the backoff before its retry.
     request_timer: ClientTimer,
     /// The interval between periodic writes; 0 if there are none.
-    every_us: u64,
+    write_interval_us: u64,
     /// When the next periodic write is due; [`NEVER`] if there is none.
     next_write_us: u64,
     /// How many times the request timer has been armed. This number is part of its event name.
@@ -102,7 +102,7 @@ impl ClientState {
             tally: Tally { acknowledged: 0, refused: 0, unknown: 0, skipped: 0 },
             request_deadline_us: NEVER,
             request_timer: ClientTimer::Timeout,
-            every_us: 0,
+            write_interval_us: 0,
             next_write_us: NEVER,
             request_timer_number: 0,
             periodic_timer_number: 0,
@@ -115,7 +115,7 @@ impl ClientState {
         self.options
     }
 
-    /// The presumed leader, which receives the next request.
+    /// The node that the client presumes to be the leader, and to which it sends its next request.
     #[must_use]
     pub const fn believes(&self) -> ReplicaId {
         self.presumed_leader
@@ -135,7 +135,7 @@ impl ClientState {
     /// The interval between periodic writes; 0 if there are none.
     #[must_use]
     pub const fn every_us(&self) -> u64 {
-        self.every_us
+        self.write_interval_us
     }
 
     /// The armed timers: deadline in global microseconds, kind, and how many times each has been armed.
@@ -176,22 +176,22 @@ impl ClientState {
         self.request_timer_number = self.request_timer_number.wrapping_add(1);
     }
 
-    fn waiting(&self) -> usize {
+    fn queued_count(&self) -> usize {
         self.requests.iter().filter(|request| request.outcome == Outcome::Waits).count()
     }
 
     pub(in crate::sim) fn is_full(&self) -> bool {
-        self.waiting() >= WAITING_MAX
+        self.queued_count() >= WAITING_MAX
     }
 
     /// Starts periodic writes, with the first one due now. An interval of 0 stops them.
     pub(in crate::sim) fn set_rate(&mut self, every_us: u64, now_us: u64) {
-        self.every_us = every_us;
+        self.write_interval_us = every_us;
         self.next_write_us = if every_us == 0 { NEVER } else { now_us };
         self.periodic_timer_number = self.periodic_timer_number.wrapping_add(1);
     }
 
-    /// Queues a write of the configured kind.
+    /// Queues a write of the configured [kind](Writes). An increment gets its session id later, when it is sent.
     pub(in crate::sim) fn write(&mut self, key: u16, value: u64, now_us: u64, effects: &mut Vec<ClientEffect>) {
         let operation =
             if self.options.writes == Writes::Set { ClientOperation::Set } else { ClientOperation::Add { session: 0 } };
@@ -229,7 +229,8 @@ impl ClientState {
         }
     }
 
-    /// Sends the first queued request, if any.
+    /// Stops the request timer, drops the oldest completed requests beyond [`KEPT_MAX`], and sends the first queued
+    /// request, if any.
     fn send_next(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
         self.request_deadline_us = NEVER;
         let is_settled = |request: &&ClientRequest| !matches!(request.outcome, Outcome::Waits | Outcome::Asked);
@@ -237,9 +238,9 @@ impl ClientState {
             self.requests.pop_front();
         }
         let Some(index) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
-        // An exactly-once command needs a session first.
-        let is_command = matches!(self.requests[index].want, ClientOperation::Add { .. });
-        if is_command && self.options.writes == Writes::AddOnce && self.session == 0 {
+        // With `AddOnce`, an increment needs a session. A registration is inserted before it, and is sent instead.
+        let is_increment = matches!(self.requests[index].want, ClientOperation::Add { .. });
+        if is_increment && self.options.writes == Writes::AddOnce && self.session == 0 {
             let register = self.new_request(ClientOperation::Register, 0, 0);
             self.requests.insert(index, register);
         }
@@ -256,13 +257,14 @@ impl ClientState {
         if matches!(request.want, ClientOperation::Add { .. }) {
             request.want = ClientOperation::Add { session: self.session };
         }
-        let ClientRequest { number, want, attempts: attempt, key, value, .. } = *request;
+        let ClientRequest { number, want: operation, attempts: attempt, key, value, .. } = *request;
         request.attempts += 1;
         self.arm_request_timer(now_us + u64::from(self.options.timeout_ms) * MICROS_PER_MILLI, ClientTimer::Timeout);
         effects.push(ClientEffect::Note(ClientNote::Asked { number, attempt, to }));
-        effects.push(ClientEffect::Send(to, RequestMessage { number, attempt, want, key, value }));
+        effects.push(ClientEffect::Send(to, RequestMessage { number, attempt, want: operation, key, value }));
     }
 
+    /// Handles an expired timer. `client` is this client's index, and `replicas` is the number of nodes.
     pub(in crate::sim) fn on_timer(
         &mut self,
         timer: ClientTimer,
@@ -273,12 +275,13 @@ impl ClientState {
     ) {
         match timer {
             ClientTimer::Next => {
-                self.next_write_us = now_us + self.every_us;
+                self.next_write_us = now_us + self.write_interval_us;
                 self.periodic_timer_number = self.periodic_timer_number.wrapping_add(1);
                 if self.is_full() {
                     self.tally.skipped += 1;
                     effects.push(ClientEffect::Note(ClientNote::Skipped));
                 } else {
+                    // Each client writes its own key. A `Set` stores its sequence number, and an `Add` adds 1.
                     let value =
                         if self.options.writes == Writes::Set { u64::from(self.last_request_number) + 1 } else { 1 };
                     self.write(u16::from(client) + 1, value, now_us, effects);
@@ -286,15 +289,16 @@ impl ClientState {
             }
             ClientTimer::Retry => self.send(now_us, effects),
             ClientTimer::Timeout => {
-                let by = self.presumed_leader;
-                self.presumed_leader = ReplicaId((by.0 + 1) % replicas);
+                // Try the next node. The silent one may have accepted the request, so the outcome is in doubt.
+                let silent_node = self.presumed_leader;
+                self.presumed_leader = ReplicaId((silent_node.0 + 1) % replicas);
                 let Some(request) = self.current_request() else { return };
                 request.is_doubtful = true;
-                effects.push(ClientEffect::Note(ClientNote::TimedOut { number: request.number, by }));
+                effects.push(ClientEffect::Note(ClientNote::TimedOut { number: request.number, by: silent_node }));
                 if request.attempts < self.options.attempts {
                     self.send(now_us, effects);
                 } else {
-                    self.give_up(now_us, effects);
+                    self.abandon_request(now_us, effects);
                 }
             }
         }
@@ -304,7 +308,9 @@ impl ClientState {
         self.requests.iter_mut().find(|request| request.outcome == Outcome::Asked)
     }
 
-    fn give_up(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
+    /// Ends the current request without success, and sends the next one. The outcome is unknown if any attempt may have
+    /// been accepted, and is otherwise a rejection.
+    fn abandon_request(&mut self, now_us: u64, effects: &mut Vec<ClientEffect>) {
         let Some(request) = self.current_request() else { return };
         let (number, is_unknown) = (request.number, request.is_doubtful);
         request.outcome = if is_unknown { Outcome::Unknown } else { Outcome::Refused };
@@ -317,6 +323,10 @@ impl ClientState {
         self.send_next(now_us, effects);
     }
 
+    /// Handles a response from the node `from`. `replicas` is the number of nodes.
+    ///
+    /// A success counts whichever attempt it responds to. It counts even after the client has abandoned the request
+    /// with an unknown outcome, and then corrects the tally.
     pub(in crate::sim) fn on_reply(
         &mut self,
         from: ReplicaId,
@@ -335,13 +345,13 @@ impl ClientState {
             ReplyStatus::Answered { offset, value } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
                 request.result = value;
-                let want = request.want;
-                if want == ClientOperation::Register {
+                let operation = request.want;
+                if operation == ClientOperation::Register {
                     self.session = value.and_then(|id| u32::try_from(id).ok()).unwrap_or(0);
                 }
                 self.tally.acknowledged += 1;
                 self.presumed_leader = from;
-                effects.push(ClientEffect::Note(ClientNote::Heard { number, want, value }));
+                effects.push(ClientEffect::Note(ClientNote::Heard { number, want: operation, value }));
                 if is_current {
                     self.send_next(now_us, effects);
                 } else {
@@ -351,7 +361,7 @@ impl ClientState {
             ReplyStatus::Expired if is_current => {
                 self.session = 0;
                 effects.push(ClientEffect::Note(ClientNote::SessionEnded { number }));
-                self.give_up(now_us, effects);
+                self.abandon_request(now_us, effects);
             }
             ReplyStatus::Committed { offset } if is_current || request.outcome == Outcome::Unknown => {
                 request.outcome = Outcome::Acknowledged { offset };
@@ -365,10 +375,12 @@ impl ClientState {
                     effects.push(ClientEffect::Note(ClientNote::AcknowledgedLate { number, offset }));
                 }
             }
-            // Only the response to the latest attempt may redirect the client.
+            // Ignore any other response unless it rejects the latest attempt of the current request. If the client is
+            // backing off, it has already handled that rejection, and this is a duplicate.
             _ if !is_current || reply.attempt + 1 != request.attempts || self.request_timer != ClientTimer::Timeout => {
                 effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
+            // The latest attempt failed. Follow a redirect at once, and otherwise back off before the retry.
             status => {
                 request.is_doubtful |= status == ReplyStatus::NoLonger;
                 let is_last_attempt = request.attempts >= self.options.attempts;
@@ -378,13 +390,14 @@ impl ClientState {
                 };
                 let to = match (leader, status) {
                     (Some(leader), _) => leader,
+                    // A node with a full buffer is the leader, so the client stays with it.
                     (None, ReplyStatus::Full) => from,
                     (None, ReplyStatus::HandsOver { to }) => to,
                     (None, _) => ReplicaId((from.0 + 1) % replicas),
                 };
                 self.presumed_leader = to;
                 if is_last_attempt {
-                    self.give_up(now_us, effects);
+                    self.abandon_request(now_us, effects);
                 } else if leader.is_some() {
                     effects.push(ClientEffect::Note(ClientNote::Redirected { number, to }));
                     self.send(now_us, effects);
@@ -400,9 +413,9 @@ impl ClientState {
     }
 
     /// Records where a node appended a request. This is for display only; the client never acts on it.
-    pub(in crate::sim) fn record_append(&mut self, number: u32, position: AppendedAt) {
+    pub(in crate::sim) fn record_append(&mut self, number: u32, appended_at: AppendedAt) {
         if let Some(request) = self.requests.iter_mut().find(|request| request.number == number) {
-            request.taken.push(position);
+            request.taken.push(appended_at);
         }
     }
 
@@ -432,10 +445,11 @@ impl ClientState {
         }
         out.u64(self.request_deadline_us);
         out.u8(self.request_timer as u8);
-        out.u64(self.every_us);
+        out.u64(self.write_interval_us);
         out.u64(self.next_write_us);
         out.u32(self.request_timer_number);
         out.u32(self.periodic_timer_number);
+        // These are omitted for `Set`, which preserves the digests of runs that predate the other kinds of write.
         if self.options.writes != Writes::Set {
             out.u8(self.options.writes as u8);
             out.u32(self.session);

@@ -1,4 +1,4 @@
-//! The messages between clients and nodes: a request is an [`RequestMessage`], and a response is a [`Reply`].
+//! The messages between clients and nodes: a request is a [`RequestMessage`], and a response is a [`Reply`].
 //!
 //! [`NetworkMessage`] wraps these and the protocol's own messages, so that one network carries them all.
 
@@ -9,17 +9,18 @@ use crate::raft::{AnyKind, AnyMessage, Encoder, MessageSummary, ReplicaId, Verdi
 pub enum ClientOperation {
     /// Set a key.
     Set,
-    /// Increment a key. `session` is 0 without a session.
+    /// Increment a key. `session` is the id of the client's session, or 0 if it has none.
     Add { session: u32 },
     /// Read a key.
     Read,
-    /// Open a session.
+    /// Open a session, in which the cluster applies each request at most once (dissertation §6.3).
     Register,
 }
 
 impl ClientOperation {
     pub(super) fn encode(self, out: &mut Encoder) {
         match self {
+            // `Set` adds no bytes, which preserves the digests of runs that predate the other operations.
             Self::Set => {}
             Self::Add { session } => {
                 out.u8(1);
@@ -38,8 +39,10 @@ pub struct RequestMessage {
     pub number: u32,
     /// The number of earlier attempts.
     pub attempt: u8,
+    /// The requested operation.
     pub want: ClientOperation,
     pub key: u16,
+    /// The new value for a `Set`, or the increment for an `Add`. Other operations ignore it.
     pub value: u64,
 }
 
@@ -57,7 +60,7 @@ pub struct Reply {
 /// The status in a node's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyStatus {
-    /// The request is committed at `offset`.
+    /// A `Set` is committed at `offset`.
     Committed { offset: u64 },
     /// Rejected, because the node is not the leader.
     Declined {
@@ -68,7 +71,8 @@ pub enum ReplyStatus {
     Full,
     /// The node accepted the request and then lost leadership, so the outcome is unknown.
     NoLonger,
-    /// The request completed with the result `value`. For a registration, that is the session id.
+    /// An `Add`, `Read` or `Register` completed, when the node had applied the entries before `offset`. `value` is the
+    /// key's value or, for a registration, the session id.
     Answered { offset: u64, value: Option<u64> },
     /// Rejected, because the node is transferring leadership to `to`.
     HandsOver { to: ReplicaId },
@@ -81,9 +85,9 @@ pub enum ReplyStatus {
 pub enum NetworkMessage {
     /// Between replicas.
     Peer(AnyMessage),
-    /// From a client.
+    /// A request from a client.
     Ask(RequestMessage),
-    /// To a client.
+    /// A response to a client.
     Reply(Reply),
 }
 
@@ -135,8 +139,8 @@ impl NetworkMessage {
             Self::Peer(message) => message.summary(),
             Self::Ask(_) => MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict: Verdict::Asks, entries: 1 },
             Self::Reply(reply) => {
-                let is_done = matches!(reply.says, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
-                let verdict = if is_done { Verdict::Granted } else { Verdict::Refused };
+                let is_success = matches!(reply.says, ReplyStatus::Committed { .. } | ReplyStatus::Answered { .. });
+                let verdict = if is_success { Verdict::Granted } else { Verdict::Refused };
                 MessageSummary { kind: AnyKind::CLIENT, epoch: 0, verdict, entries: 0 }
             }
         }
@@ -146,9 +150,9 @@ impl NetworkMessage {
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Peer(message) => message.encode(out),
-            Self::Ask(ask) => {
+            Self::Ask(request) => {
                 out.u8(200);
-                ask.encode(out);
+                request.encode(out);
             }
             Self::Reply(reply) => {
                 out.u8(201);

@@ -4,8 +4,8 @@
 //! They are unrelated to `RaftClient`, which is Kafka's name for the part of a node that runs the protocol.
 //!
 //! A client has an index, counted from 0. The network addresses every endpoint by a [`ReplicaId`], so a client also has
-//! a *link id* of that type, counted from [`FIRST_CLIENT`].
-//! Saved runs and the JavaScript package number the clients from 101 instead.
+//! a *link id* of that type, counted from [`FIRST_CLIENT`]. Outside the engine, saved runs and the JavaScript package
+//! identify the clients by numbers from 101.
 
 mod client;
 mod message;

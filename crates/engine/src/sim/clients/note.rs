@@ -16,7 +16,7 @@ pub enum ClientNote {
         attempt: u8,
         to: ReplicaId,
     },
-    /// The leader accepted a request and assigned it an offset.
+    /// The leader accepted a `Set` and assigned it a log offset.
     Taken { client: u8, number: u32, offset: u64 },
     /// A node rejected a request because it is not the leader.
     Declined {
@@ -31,13 +31,13 @@ pub enum ClientNote {
     Committed { client: u8, number: u32, offset: u64 },
     /// A node responded that it lost leadership after accepting a request.
     NoLonger { client: u8, number: u32 },
-    /// The client learned that its request is committed.
+    /// The client learned that its `Set` is committed.
     Acknowledged { number: u32, offset: u64 },
-    /// The client received the result of its request.
+    /// The client received `value`, the result of its `Add`, `Read` or `Register`. `want` is that operation.
     Heard { number: u32, want: ClientOperation, value: Option<u64> },
     /// The client learned that its session has expired.
     SessionEnded { number: u32 },
-    /// The client learned that a request is committed after it had given up on it.
+    /// The client learned that a `Set` is committed, after it had given up on that request.
     AcknowledgedLate { number: u32, offset: u64 },
     /// The client was redirected to the leader.
     Redirected { number: u32, to: ReplicaId },
@@ -55,7 +55,8 @@ pub enum ClientNote {
         /// Whether a node may have accepted it.
         is_unknown: bool,
     },
-    /// The client ignored a response to a completed request or to an earlier attempt.
+    /// The client ignored a response, because the request had completed, or because it was a rejection that the client
+    /// had already handled or that belonged to an earlier attempt.
     Stale { number: u32 },
     /// The client skipped a periodic write because its queue is full.
     Skipped,

@@ -22,7 +22,8 @@ pub enum Outcome {
     Waits,
     /// Sent, and not yet completed.
     Asked,
-    /// The request is committed at `offset`.
+    /// The request succeeded. For a `Set`, `offset` is that of its entry. For other operations, it is the offset after
+    /// the last entry that the node had applied.
     Acknowledged { offset: u64 },
     /// Every attempt was rejected.
     Refused,
@@ -35,8 +36,10 @@ pub enum Outcome {
 pub struct ClientRequest {
     /// The client's sequence number for the request, from 1.
     pub number: u32,
+    /// The requested operation.
     pub want: ClientOperation,
     pub key: u16,
+    /// The new value for a `Set`, or the increment for an `Add`. Other operations ignore it.
     pub value: u64,
     /// The value that the operation returned, if any.
     pub result: Option<u64>,
@@ -45,7 +48,8 @@ pub struct ClientRequest {
     /// Whether an attempt has an unknown outcome, because it timed out or the node lost leadership.
     pub is_doubtful: bool,
     pub outcome: Outcome,
-    /// Where nodes appended the request. The client itself does not know this.
+    /// The log entries that nodes have created for a `Set`; retries can cause several. This is for display, and a real
+    /// client would not know it.
     pub taken: Vec<AppendedAt>,
 }
 

@@ -1,8 +1,8 @@
 //! Tracks the client requests that nodes have received but not yet answered.
 //!
-//! A plain write is submitted to the node as an append. The node responds when the entry's offset is committed, or when
-//! it loses leadership. In the second case the entry may still be committed, so the client's retry can append the write
-//! twice.
+//! A plain write (`Set`) is submitted to the node as an append. The node responds when the entry's offset is committed,
+//! or when it loses leadership. In the second case the entry may still be committed, so the client's retry can append
+//! the write twice.
 //!
 //! Reads, increments and session registrations, which only Raft supports here, are answered by the replica itself. Each
 //! of them gets a *ticket*, a unique number that the replica repeats in its response.
@@ -16,7 +16,8 @@ use crate::raft::{AppendError, Encoder, ReplicaId, RequestError, RoleKind, Statu
 enum Stage {
     /// The write is waiting in the node's task queue, as the task with this number.
     Queued(u64),
-    /// The leader has assigned the write this epoch (term) and offset. The entry may not be in its log yet.
+    /// The leader has assigned the write this epoch (term) and offset. A KRaft leader buffers writes, so the entry can
+    /// still be missing from its log.
     Accepted { epoch: u32, offset: u64 },
     /// The replica will respond itself, with this ticket.
     Ticketed(u32),
@@ -25,11 +26,12 @@ enum Stage {
 #[derive(Clone, Copy, Debug)]
 struct PendingRequest {
     replica: ReplicaId,
-    call: RequestAttempt,
+    attempt_id: RequestAttempt,
     stage: Stage,
 }
 
-/// Identifies one attempt at a client request.
+/// Identifies one attempt at a client request: the client's index, its sequence number for the request, and the number
+/// of earlier attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::sim) struct RequestAttempt {
     pub(in crate::sim) client: u8,
@@ -57,23 +59,26 @@ impl PendingRequests {
     }
 
     /// Records a write that has been queued on a node as the task with number `task`.
-    pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, call: RequestAttempt, task: u64) {
-        self.requests.push(PendingRequest { replica, call, stage: Stage::Queued(task) });
+    pub(in crate::sim) fn add_append(&mut self, replica: ReplicaId, attempt_id: RequestAttempt, task: u64) {
+        self.requests.push(PendingRequest { replica, attempt_id, stage: Stage::Queued(task) });
     }
 
     /// Records a request that the replica will answer itself, with `ticket`.
-    pub(in crate::sim) fn add_ticket(&mut self, replica: ReplicaId, call: RequestAttempt, ticket: u32) {
-        self.requests.push(PendingRequest { replica, call, stage: Stage::Ticketed(ticket) });
+    pub(in crate::sim) fn add_ticket(&mut self, replica: ReplicaId, attempt_id: RequestAttempt, ticket: u32) {
+        self.requests.push(PendingRequest { replica, attempt_id, stage: Stage::Ticketed(ticket) });
     }
 
     /// Removes and returns the request with this ticket; `None` if it did not come from a simulated client.
     pub(in crate::sim) fn take_by_ticket(&mut self, ticket: u32) -> Option<RequestAttempt> {
         let index = self.requests.iter().position(|request| request.stage == Stage::Ticketed(ticket))?;
-        Some(self.requests.remove(index).call)
+        Some(self.requests.remove(index).attempt_id)
     }
 
-    /// Records the result of the task that tried to append a write. Returns the request, with either its place in the
-    /// log or the rejection to send. Returns `None` if the task did not come from a simulated client.
+    /// Records the `result` of the task that tried to append a write, which has the entry's offset if the node accepted
+    /// it. `epoch` and `leader` are the node's current ones.
+    ///
+    /// Returns the request, with either its place in the log or the rejection to send. Returns `None` if the task did
+    /// not come from a simulated client.
     pub(in crate::sim) fn complete_append(
         &mut self,
         replica: ReplicaId,
@@ -86,11 +91,11 @@ impl PendingRequests {
             .requests
             .iter()
             .position(|request| request.replica == replica && request.stage == Stage::Queued(task))?;
-        let PendingRequest { call, .. } = self.requests[index];
+        let PendingRequest { attempt_id, .. } = self.requests[index];
         match result {
             Ok(Some(offset)) => {
                 self.requests[index].stage = Stage::Accepted { epoch, offset };
-                return Some((call, Ok(AppendedAt { by: replica, epoch, offset })));
+                return Some((attempt_id, Ok(AppendedAt { by: replica, epoch, offset })));
             }
             Ok(None) | Err(_) => self.requests.remove(index),
         };
@@ -99,57 +104,60 @@ impl PendingRequests {
         } else {
             ReplyStatus::Declined { leader }
         };
-        Some((call, Err(reply_status)))
+        Some((attempt_id, Err(reply_status)))
     }
 
-    /// Removes the appends that a node can now answer, and returns them with their responses.
+    /// Removes the accepted writes that a node has committed, or that it accepted in an epoch which it no longer leads.
+    /// Returns them with their responses.
     pub(in crate::sim) fn take_answerable(
         &mut self,
         replica: ReplicaId,
         status: &Status,
     ) -> Vec<(RequestAttempt, ReplyStatus)> {
-        let mut answers = Vec::new();
+        let mut responses = Vec::new();
         self.requests.retain(|request| {
             let Stage::Accepted { epoch, offset } = request.stage else { return true };
             if request.replica != replica {
                 return true;
             }
-            let leads = status.role == RoleKind::Leader && status.epoch == epoch;
-            let reply_status = if leads && status.committed.is_some_and(|committed| committed > offset) {
+            let is_still_leader = status.role == RoleKind::Leader && status.epoch == epoch;
+            let reply_status = if is_still_leader && status.committed.is_some_and(|committed| committed > offset) {
                 ReplyStatus::Committed { offset }
-            } else if leads {
+            } else if is_still_leader {
                 return true;
             } else {
                 ReplyStatus::NoLonger
             };
-            answers.push((request.call, reply_status));
+            responses.push((request.attempt_id, reply_status));
             false
         });
-        answers
+        responses
     }
 
     /// Drops the requests of a stopped node.
-    pub(in crate::sim) fn forget(&mut self, replica: ReplicaId) {
+    pub(in crate::sim) fn remove_requests_of(&mut self, replica: ReplicaId) {
         self.requests.retain(|request| request.replica != replica);
     }
 
     /// Whether a node has accepted request `number` of `client` at `offset`, and has not answered it yet.
     pub(in crate::sim) fn has_accepted(&self, client: u8, number: u32, offset: u64) -> bool {
-        let is_same_request = |request: &PendingRequest| (request.call.client, request.call.number) == (client, number);
+        let is_same_request =
+            |request: &PendingRequest| (request.attempt_id.client, request.attempt_id.number) == (client, number);
         self.requests.iter().any(|request| {
             is_same_request(request) && matches!(request.stage, Stage::Accepted { offset: at, .. } if at == offset)
         })
     }
 
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
+        // Omitting 0 preserves the digests of runs that predate tickets.
         if self.tickets > 0 {
             out.u32(self.tickets);
         }
         for request in &self.requests {
             out.u8(request.replica.0);
-            out.u8(request.call.client);
-            out.u32(request.call.number);
-            out.u8(request.call.attempt);
+            out.u8(request.attempt_id.client);
+            out.u32(request.attempt_id.number);
+            out.u8(request.attempt_id.attempt);
             match request.stage {
                 Stage::Queued(task) => {
                     out.u8(0);

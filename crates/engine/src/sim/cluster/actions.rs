@@ -17,8 +17,9 @@ use crate::sim::trace::TraceEventKind;
 use crate::sim::work::LossCause;
 
 impl Sim {
-    /// Shows how `to` would react to `message`: returns a copy of the cluster in which it has just handled the message.
-    /// The copy has no network faults and no slow disks, so all responses can be found among its in-flight messages.
+    /// Shows how the node `to` would react to `message` from `from`: returns a copy of the cluster in which `to` has
+    /// just handled the message. The copy has no network faults and no slow disks, so all responses can be found among
+    /// its in-flight messages.
     #[must_use]
     pub fn hearing(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
         let mut copy = self.clone();
@@ -39,13 +40,13 @@ impl Sim {
     }
 
     /// Advances the clock to `placed.at_us` and performs the action as one step. That time must be between the present
-    /// and the next pending event.
+    /// and the next pending event. Only the time and the action of `placed` are used.
     ///
     /// # Errors
     /// [`CommandError`] if the action is not possible now. The cluster is then unchanged.
     pub fn perform(&mut self, placed: Placed<Action>) -> Result<(), CommandError> {
         let Placed { at_us, command: action, .. } = placed;
-        self.check(at_us, &action)?;
+        self.check_action(at_us, &action)?;
         self.begin_step(at_us);
         match action {
             Action::Command(command) => self.trace(ReplicaId(0), TraceEventKind::Command(command)),
@@ -99,7 +100,7 @@ impl Sim {
     }
 
     /// Checks whether an action could be performed at `at_us`, without changing anything.
-    pub(in crate::sim) fn check(&self, at_us: u64, action: &Action) -> Result<(), CommandError> {
+    pub(in crate::sim) fn check_action(&self, at_us: u64, action: &Action) -> Result<(), CommandError> {
         let (now_us, next_us) = (self.now_us(), self.next_due_us());
         if at_us < now_us || at_us > next_us || at_us == NEVER {
             return Err(CommandError::WrongTime { at_us, now_us, next_us });
@@ -126,6 +127,7 @@ impl Sim {
         if let Some(work) = self.busy(id) {
             return self.note(id, ExtendedNote::NodeBusy { work: work.kind });
         }
+        // The driver looks for a fault in the effects after each task, so it attributes this one to the task.
         self.scratch.effects.fault = Some(Fault::ExecutorFull);
         self.run_task(id, Some(number));
         self.scratch.effects.fault = None;
@@ -143,18 +145,20 @@ impl Sim {
             None => exists(id),
         };
         let link_exists = |from: ReplicaId, to: ReplicaId| {
+            // At least one endpoint must be a node. Client ids are higher than all node ids.
             if from.0.min(to.0) >= self.replicas() {
                 return Err(CommandError::NoSuchReplica(to));
             }
             endpoint_exists(from)?;
             endpoint_exists(to)
         };
-        let running_client = |replica: ReplicaId| {
+        let running_raft_client = |replica: ReplicaId| {
             exists(replica)?;
             let client = self.raft_client(replica).ok_or(CommandError::IsDown(replica))?;
             if self.is_paused(replica) { Err(CommandError::IsPaused(replica)) } else { Ok(client) }
         };
         match *command {
+            // `Restart` also starts a reserve node, which does not count as existing until then.
             Command::Restart { replica, is_wiped: false } if self.next_reserve() == Some(replica) => Ok(()),
             Command::Crash { replica, .. } => {
                 exists(replica)?;
@@ -165,28 +169,28 @@ impl Sim {
             | Command::TakeSnapshot { replica }
             | Command::Upgrade { replica }
             | Command::Shutdown { replica, .. }
-            | Command::Pause { replica } => running_client(replica).map(|_| ()),
+            | Command::Pause { replica } => running_raft_client(replica).map(|_| ()),
             Command::ChangeMembers { replica, who, .. } => {
                 who.iter().try_for_each(exists)?;
-                running_client(replica).map(|_| ())
+                running_raft_client(replica).map(|_| ())
             }
             Command::Transfer { replica, to } => {
                 to.map_or(Ok(()), exists)?;
-                running_client(replica).map(|_| ())
+                running_raft_client(replica).map(|_| ())
             }
-            Command::Ask { replica, .. } => running_client(replica).map(|_| ()),
+            Command::Ask { replica, .. } => running_raft_client(replica).map(|_| ()),
             Command::Resume { replica } => {
                 exists(replica)?;
                 if self.is_paused(replica) { Ok(()) } else { Err(CommandError::IsNotPaused(replica)) }
             }
             Command::SetClock { replica, .. } => exists(replica),
-            Command::SetTimeout { replica, .. } => running_client(replica)?
+            Command::SetTimeout { replica, .. } => running_raft_client(replica)?
                 .replica()
                 .campaigns_on()
                 .map(|_| ())
                 .ok_or(CommandError::NoElectionTimer(replica)),
             Command::Edit { replica, edit } => {
-                running_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
+                running_raft_client(replica)?.replica().accepts(edit).then_some(()).ok_or(CommandError::InvalidEdit)
             }
             Command::NumberEntries => (self.steps == 0 && self.open_step.is_none() && at_us == 0)
                 .then_some(())
@@ -222,34 +226,35 @@ impl Sim {
                 if is_full { Err(CommandError::ClientIsFull(client + 1)) } else { Ok(()) }
             }
             Command::SetRate { client, .. } => self.client_exists(client),
-            Command::RunNow { event: EventName::Client { client, alarm, number } }
-            | Command::PushBack { event: EventName::Client { client, alarm, number }, .. } => {
+            Command::RunNow { event: EventName::Client { client, alarm: timer, number } }
+            | Command::PushBack { event: EventName::Client { client, alarm: timer, number }, .. } => {
                 self.client_exists(client)?;
-                let is_set = self.clients[usize::from(client)].has_timer(alarm, number);
-                if is_set { Ok(()) } else { Err(CommandError::NoSuchEvent) }
+                let is_armed = self.clients[usize::from(client)].has_timer(timer, number);
+                if is_armed { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
             Command::Restart { replica, .. } => {
                 exists(replica)?;
                 if self.raft_client(replica).is_some() { Err(CommandError::IsUp(replica)) } else { Ok(()) }
             }
+            // Only timers can be postponed with this command.
             Command::PushBack { event: EventName::Delivery { .. } | EventName::Task { .. }, .. } => {
                 Err(CommandError::NoSuchEvent)
             }
             Command::RunNow { event: EventName::Timer { replica, timer, number } }
             | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
-                let client = running_client(replica)?;
+                let client = running_raft_client(replica)?;
                 if timer.peer.is_some_and(|peer| peer.0 >= self.replicas()) {
                     return Err(CommandError::NoSuchEvent);
                 }
-                let mut waking = client.waking();
-                let found = waking.any(|(armed, timer_state)| armed == timer && timer_state.number == number);
+                let mut armed_timers = client.waking();
+                let found = armed_timers.any(|(armed, timer_state)| armed == timer && timer_state.number == number);
                 if found { Ok(()) } else { Err(CommandError::NoSuchEvent) }
             }
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work_event(replica, number) => {
-                running_client(replica).map(|_| ())
+                running_raft_client(replica).map(|_| ())
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
-                let client = running_client(replica)?;
+                let client = running_raft_client(replica)?;
                 client.executor().find(number.into()).map(|_| ()).ok_or(CommandError::NoSuchEvent)
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
@@ -278,6 +283,7 @@ impl Sim {
             Command::Duplicate { from, to, number, .. } => {
                 link_exists(from, to)?;
                 self.check_in_flight(from, to, number, false)?;
+                // The message is in flight, so it can be held unless it is held already.
                 if !self.network.can_set_held((from, to, number, false), true) {
                     return Err(CommandError::IsHeld);
                 }
@@ -339,6 +345,7 @@ impl Sim {
     }
 
     /// Executes a validated command. Returns the node, if any, whose due tasks the caller must run in the same step.
+    /// Otherwise they become steps of their own. Saved runs count steps, so what a command returns must not change.
     pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
         let affected = match command {
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work_event(replica, number) => {
@@ -361,6 +368,7 @@ impl Sim {
                 if let Some(work) = self.busy(replica) {
                     self.note(replica, ExtendedNote::NodeBusy { work: work.kind });
                 }
+                // Only this task runs, and not even this one if the node is busy. The others stay queued.
                 self.run_task(replica, Some(number.into()));
                 return None;
             }
@@ -390,8 +398,8 @@ impl Sim {
                 self.submit(replica, UserRequest::Transfer { to });
                 replica
             }
-            Command::Ask { replica, ask } => {
-                self.submit_with_ticket(replica, ask);
+            Command::Ask { replica, ask: request } => {
+                self.submit_with_ticket(replica, request);
                 replica
             }
             Command::TakeSnapshot { replica } => {
@@ -424,22 +432,24 @@ impl Sim {
                 replica
             }
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-                // A normal delivery follows the node's state poll of the same instant, so run the due tasks first.
+                // Between steps, first run the receiver's due tasks, such as a state poll, so that the message finds
+                // the node as a regular delivery would. Inside an open step the user is running tasks one by one, so
+                // the remaining ones stay queued, ahead of the message.
                 while self.open_step.is_none() && self.run_task(to, None) {}
                 if let Some((key, flight)) = self.network.take(from, to, number, is_copy) {
                     self.deliver(key, flight, false);
                 }
                 to
             }
-            Command::RunNow { event: EventName::Client { client, alarm, .. } } => {
-                self.fire_client_timer(client, alarm);
+            Command::RunNow { event: EventName::Client { client, alarm: timer, .. } } => {
+                self.fire_client_timer(client, timer);
                 return None;
             }
             Command::PushBack { event, by_us } => {
                 let by_us = u64::from(by_us);
                 match event {
-                    EventName::Client { client, alarm, .. } => {
-                        self.clients[usize::from(client)].postpone_timer(alarm, by_us);
+                    EventName::Client { client, alarm: timer, .. } => {
+                        self.clients[usize::from(client)].postpone_timer(timer, by_us);
                     }
                     EventName::Timer { replica, timer, .. } => {
                         self.move_timers(replica, |timers| timers.push_back(timer, by_us));
@@ -558,7 +568,8 @@ impl Sim {
         Some(affected)
     }
 
-    /// Makes a timer expire now. If the node is busy with slow work, it handles the timer once that work has ended.
+    /// Makes a replica's timer expire now. If the node is busy with slow work, it handles the timer once that work has
+    /// ended.
     fn fire_timer_now(&mut self, replica: ReplicaId, timer: Timer) {
         if let Some(work) = self.busy(replica) {
             let now_us = self.clock(replica).local_us(self.now_us());

@@ -1,4 +1,4 @@
-//! Restarts a node from a disk that has lost data: an earlier backup, or a log that is cut off at a damaged entry.
+//! Restarts a node from a disk that has lost data: an earlier backup, or a log that is truncated at a damaged entry.
 //!
 //! Raft assumes that stable storage never loses data. These user actions show what happens when it does.
 
@@ -35,8 +35,8 @@ impl Sim {
         self.restart(id);
     }
 
-    /// Restarts a stopped node without the entry at `offset`, the rest of that entry's batch and all later entries. If
-    /// its log has no such entry after its latest snapshot, the node stays down.
+    /// Deletes a stopped node's entry at `offset`, the entries that were appended in the same batch and all later ones,
+    /// and restarts the node. If its log has no such entry after its latest snapshot, the node stays down.
     pub(super) fn restart_truncated(&mut self, id: ReplicaId, offset: u64) {
         let mut disk = self.written_disk(id);
         let Some(lost) = disk.truncate_at(offset).then(|| self.revert_disk(id, &disk)).flatten() else {

@@ -14,7 +14,7 @@ pub struct Digests {
     pub state: u64,
     /// A rolling hash of the replicas' status changes and of all messages sent.
     pub protocol: u64,
-    /// A rolling hash of the protocol digest, the deliveries and the executor tasks.
+    /// A rolling hash of the protocol digest, the time of each step, the deliveries and the executor tasks.
     pub run: u64,
 }
 
@@ -27,6 +27,7 @@ impl Sim {
         let replica = driver.client().replica();
         let status = replica.status();
         let out = &mut self.scratch.protocol_encoder;
+        // In the protocol digest, the tag 0 marks a status change and the tag 1 a message.
         out.u8(0);
         out.u64(self.time.now_us());
         out.u8(id.0);
@@ -36,7 +37,8 @@ impl Sim {
         out.option(status.committed);
     }
 
-    /// Hashes the bytes collected during the current step into the protocol and run digests.
+    /// Hashes the bytes collected during the current step into the protocol and run digests. Each previous digest is
+    /// the seed of the next.
     pub(super) fn update_digests(&mut self) {
         self.protocol_digest = self.scratch.protocol_encoder.digest(self.protocol_digest);
         self.scratch.run_encoder.u64(self.protocol_digest);
@@ -85,6 +87,8 @@ impl Sim {
                 Member::Down { disk, timers, tasks, .. } => {
                     out.u8(0);
                     disk.encode(out);
+                    // The preview release, which preceded version 1.0, did not keep these numbers while a node was
+                    // down.
                     if !out.is_preview {
                         timers.encode(out);
                         out.u64(*tasks);
@@ -103,6 +107,8 @@ impl Sim {
             client.encode(out);
         }
         self.pending_requests.encode(out);
+        // These three lists were added in later releases. `later` writes nothing for an empty list, so a run that does
+        // not use them keeps its digest.
         out.later(1, self.periodic_syncs.len() as u64, 0);
         for sync in &self.periodic_syncs {
             sync.encode(out);

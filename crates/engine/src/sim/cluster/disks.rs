@@ -8,7 +8,11 @@
 //! - With a *sync duration*, each sync takes time, and the node acknowledges a write only afterwards. A crash then
 //!   loses only unacknowledged data. See [`durations`](super::durations).
 //!
-//! A periodic sync is not scheduled as an event. It is performed late, just before the simulation processes the first
+//! *Flushing* is a separate, earlier stage: the protocol code decides whether to flush a write to its disk, and only
+//! flushed writes are ever synced. A replica flushes at once, unless the user has disabled a persistence rule or it is
+//! a KRaft observer (non-voter) that is configured not to.
+//!
+//! A periodic sync is not scheduled as an event. It is performed lazily, just before the simulation processes the first
 //! event or user action at or after its due time. The result is the same, because nothing can write to the disk in
 //! between.
 
@@ -49,7 +53,7 @@ impl Sim {
         }
     }
 
-    /// A copy of a node's disk with everything that the node has written to it, synced or not.
+    /// A copy of a node's disk with everything that the replica has flushed to it, synced or not.
     pub(super) fn written_disk(&self, id: ReplicaId) -> AnyDisk {
         match &self.members[id.index()] {
             Member::Up(driver) => driver.client().replica().clone().stop(false),
@@ -90,8 +94,10 @@ impl Sim {
         sync.due_us(now_us).filter(|&due_us| self.stalled_until_us(sync.replica, due_us).is_none())
     }
 
-    /// Crashes a node, and reverts its disk to the last sync. With `keep_unflushed`, all writes survive instead.
+    /// Crashes a node, and reverts its disk to the last sync. With `keep_unflushed`, all writes survive instead, even
+    /// those that are not flushed or synced.
     pub(super) fn crash(&mut self, id: ReplicaId, keep_unflushed: bool) {
+        // Take the synced copy first, because stopping the node abandons its sync and counts every write as synced.
         let workload = self.workloads.get(id.index()).filter(|workload| !workload.is_synced());
         let synced_disk = workload.map(|workload| Arc::clone(&workload.synced.disk));
         self.stop_member(id, keep_unflushed, None);
@@ -105,6 +111,7 @@ impl Sim {
                 self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
         } else if let Some(lost) = synced_disk.and_then(|disk| self.revert_disk(id, &disk)) {
+            // The node had acknowledged none of the lost writes, so this is not a `DiskLoss`.
             self.checker.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
             self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
         }
@@ -125,6 +132,7 @@ impl Sim {
             return None;
         }
         let lost = disk.log().common_prefix_end(reverted.log())..disk.log().end_offset();
+        // Make the stopped node's last status consistent with the reverted disk.
         let (before, after) = (*status, reverted.status_after_crash(*status));
         *status = after;
         status.leader = before.leader.filter(|_| after.epoch == before.epoch);

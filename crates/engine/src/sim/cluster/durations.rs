@@ -7,16 +7,16 @@
 //! The protocol code still runs instantly, as *tasks* on the node's executor (its task queue). The time is charged
 //! afterwards:
 //!
-//! - [`Sim::begin_work`] compares the replica before and after a task, and derives the work: first a sync of what the
-//!   task wrote, then the entries that it applied, then a snapshot.
+//! - [`Sim::add_work_of_task`] compares the replica before and after a task, and derives the work: first a sync of what
+//!   the task wrote, then the entries that it applied, then a snapshot.
 //! - While work runs, the node is *busy* and its other tasks wait. The exception is a sync in
 //!   [background mode](crate::sim::SyncMode::Background).
 //! - The end of each piece of work is a simulation event, at which [`Sim::advance_work`] starts the next piece.
 //! - [`withholding`](super::withholding) delays the outgoing messages that must wait for the work, such as the
 //!   acknowledgement of an unsynced entry.
 //!
-//! The replica is told only how much of its log is synced, so that a leader does not count its own unsynced entries
-//! towards a majority.
+//! The replica knows nothing of this, except how much of its log is synced. That keeps a leader from counting its own
+//! unsynced entries towards a majority.
 
 use super::workload::{DiskImage, Workload};
 use super::{Member, Sim};
@@ -46,6 +46,7 @@ impl Sim {
     /// Makes the run untimed again. Work in progress and the messages that wait for it are discarded, and every log
     /// counts as synced.
     pub(super) fn stop_timing(&mut self) {
+        // `take` skips this loop in a run that is already untimed.
         for id in self.ids().take(self.workloads.len()) {
             self.with_raft_client(id, |client, _| client.replica_mut().0.set_sync_limit(u64::MAX, false));
         }
@@ -101,8 +102,8 @@ impl Sim {
         self.workloads.get(id.index())?.busy()
     }
 
-    /// When a node's work next needs attention, and the number of the task that caused that work. See
-    /// [`Workload::next_event`].
+    /// When a node's work next ends or a partial acknowledgement is due, and the number of the task that caused that
+    /// work. See [`Workload::next_event`].
     pub(super) fn next_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.workloads.get(id.index())?.next_event()
     }
@@ -120,7 +121,8 @@ impl Sim {
     /// Whether the current [step](super::step) must end before the node's next task.
     ///
     /// That is the case if the node is busy, or if the task handles a message, request or timer that had to wait for
-    /// work. Each of those gets a step of its own, as it would have without the wait.
+    /// work. Each of those gets a step of its own, as it would have without the wait. A state poll or a state machine
+    /// update only follows up on an earlier task, so it stays in the current step.
     pub(super) fn must_end_step(&self, id: ReplicaId) -> bool {
         let Some(workload) = self.workloads.get(id.index()) else { return false };
         let first = self.raft_client(id).and_then(|client| client.executor().first());
@@ -131,20 +133,21 @@ impl Sim {
             })
     }
 
-    /// Starts the work that a completed task has caused, by comparing the replica with its state after the previous
-    /// task.
+    /// Finds the work that a completed task has caused, by comparing the replica with its state after the previous
+    /// task. Queues that work, and starts as much of it as possible.
     ///
     /// This must run before the task's messages are sent, because they may have to wait for the work.
     #[cold]
-    pub(super) fn begin_work(&mut self, id: ReplicaId, completed: CompletedTask) {
+    pub(super) fn add_work_of_task(&mut self, id: ReplicaId, completed: CompletedTask) {
         let Member::Up(driver) = &self.members[id.index()] else { return };
         let (replica, workload) = (driver.client().replica(), &mut self.workloads[id.index()]);
+        // The backlog ends when the messages that had to wait have all left the inbox.
         workload.has_backlog &= driver.client().inbox_len() > 0;
         let after = replica.writes();
         let before = std::mem::replace(&mut workload.last_seen, after);
         let has_installed = self.scratch.effects.notes.iter().any(AnyNote::installs_snapshot);
-        // A barrier is a write of the epoch, the vote, the leader or an installed snapshot. The node may send no
-        // message at all until it is synced.
+        // A barrier is a write of the epoch (term), the vote, KRaft's leader id or an installed snapshot. The node may
+        // send no message at all until it is synced.
         let is_barrier = has_installed || after.election != before.election;
         let (has_new_log, has_new_snapshot) = (after.log != before.log, after.snapshot_end != before.snapshot_end);
         // If the log was truncated, the removed entries no longer count as synced or as being synced.
@@ -153,6 +156,8 @@ impl Sim {
                 image.matching_end = image.matching_end.min(replica.log().common_prefix_end(image.disk.log()));
             }
         }
+        // A change to the log needs no sync on a replica that does not persist its entries, such as some KRaft
+        // observers.
         workload.has_just_written = is_barrier || has_new_log && after.syncs_log;
         if workload.has_just_written {
             (workload.last_write, workload.last_writer) = (workload.last_write + 1, (completed.number, completed.kind));
@@ -164,8 +169,9 @@ impl Sim {
         let snapshot_end = if has_installed { after.snapshot_end } else { before.snapshot_end };
         let applied = after.applied.saturating_sub(before.applied.max(snapshot_end));
         let work = |kind, entries| unstarted_work(kind, (completed.number, completed.kind), entries);
-        workload.remaining.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
-        workload.remaining.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
+        workload.queued.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
+        workload.queued.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
+        // If the change needs no sync, it counts as durable at once. Otherwise `assume_synced` does nothing.
         if has_new_log || has_new_snapshot {
             self.assume_synced(id);
         }
@@ -188,6 +194,7 @@ impl Sim {
         let workload = &mut self.workloads[id.index()];
         let work = if let Some((work, image)) = workload.sync.take_if(|(work, _)| work.end_us <= now_us) {
             workload.synced = image;
+            // Also include the changes since the sync began, provided that none of them needs a sync of its own.
             self.assume_synced(id);
             work
         } else if let Some(work) = workload.running.take_if(|work| work.end_us <= now_us) {
@@ -220,10 +227,12 @@ impl Sim {
             return false;
         }
         let image = DiskImage::new(self.written_disk(id), workload.last_write);
+        // The entries that this sync adds: those after both the last sync and the start of the log.
         let entries =
             image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
         match self.start_work(id, unstarted_work(WorkKind::Sync, workload.last_writer, entries)) {
             Some(work) => self.workloads[id.index()].sync = Some((work, image)),
+            // The sync takes no time, so it has already completed.
             None => self.workloads[id.index()].synced = image,
         }
         true
@@ -232,7 +241,7 @@ impl Sim {
     /// Starts the next queued apply or snapshot. Returns false if there is none, or if the node is busy.
     fn start_queued_work(&mut self, id: ReplicaId) -> bool {
         let workload = &mut self.workloads[id.index()];
-        let Some(work) = workload.busy().is_none().then(|| workload.remaining.pop_front()).flatten() else {
+        let Some(work) = workload.busy().is_none().then(|| workload.queued.pop_front()).flatten() else {
             return false;
         };
         self.workloads[id.index()].running = self.start_work(id, work);
@@ -244,6 +253,8 @@ impl Sim {
     fn update_sync_limit(&mut self, id: ReplicaId) {
         let workload = &self.workloads[id.index()];
         let is_slow = workload.durations.sync_us > 0 || workload.stalled_until_us > self.now_us();
+        // A slow disk needs the limit even while everything is synced. Otherwise a leader's next task would count the
+        // entries that it appends before the simulation has seen the write.
         let is_limited = !workload.is_synced() || is_slow && self.sync_interval_us(id) == 0;
         let (end, is_background) =
             (if is_limited { workload.synced.matching_end } else { u64::MAX }, workload.is_background());

@@ -37,7 +37,7 @@ impl Sim {
     /// The part of [`after_task`](Self::after_task) for a task that may have changed something.
     fn after_active_task(&mut self, id: ReplicaId, completed: CompletedTask) {
         if self.is_timed() {
-            self.begin_work(id, completed);
+            self.add_work_of_task(id, completed);
         }
         let CompletedTask { number, kind, queued_for_us, result } = completed;
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
@@ -47,9 +47,10 @@ impl Sim {
             DriverState::Running | DriverState::Failed(_) => None,
         };
         self.trace(id, TraceEventKind::Task { number, kind, queued_for_us });
-        if let Err(TaskError::Refused(why)) = result {
-            self.trace(id, TraceEventKind::Refused(why));
+        if let Err(TaskError::Refused(error)) = result {
+            self.trace(id, TraceEventKind::Refused(error));
         }
+        // These codes enter the run digest, so they must not change. `after_task` uses 0 for a quiet state poll too.
         let kind_number = match kind {
             TaskKind::PollState => 0,
             TaskKind::Message(_) => 1,
@@ -74,11 +75,14 @@ impl Sim {
         if !self.scratch.effects.is_empty() || self.scratch.failure.is_some() {
             self.execute_effects(id);
         }
+        // Serve the clients' writes. A request task may have accepted or rejected one, and a new commit index or role
+        // may allow a response.
         if (has_changed || kind == TaskKind::Request) && !self.pending_requests.is_empty() {
             if kind == TaskKind::Request {
                 let result = match result {
                     Ok(offset) => Ok(offset),
-                    Err(TaskError::Refused(why)) => Err(why),
+                    Err(TaskError::Refused(error)) => Err(error),
+                    // The task appended nothing, so the write is rejected.
                     Err(TaskError::Fault(_) | TaskError::Stopped) => Ok(None),
                 };
                 self.on_append_result(id, number, result);
@@ -90,7 +94,8 @@ impl Sim {
         }
     }
 
-    /// Checks the safety properties for a node whose status or persistent state has changed.
+    /// Checks the safety properties for a node whose status has changed from `before` to `status`, or whose persistent
+    /// state has changed.
     pub(super) fn check_member(&mut self, id: ReplicaId, before: Status, status: Status) {
         let Self { settings, members, checker, statuses, steps, scratch, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };
@@ -105,7 +110,7 @@ impl Sim {
             before,
             status,
             log: replica.log(),
-            committed_log: scratch.effects.forgotten.as_ref().unwrap_or(replica.log()),
+            uncompacted_log: scratch.effects.forgotten.as_ref().unwrap_or(replica.log()),
             voters: settings.protocol.committers(replica.votes().voters),
             statuses,
             logs: &logs,
@@ -139,10 +144,11 @@ impl Sim {
         effects.notes.clear();
         effects.forgotten = None;
         if !effects.answers.is_empty() {
-            for (ticket, answer) in std::mem::take(&mut effects.answers) {
-                self.on_replica_response(id, ticket, answer);
+            for (ticket, response) in std::mem::take(&mut effects.answers) {
+                self.on_replica_response(id, ticket, response);
             }
         }
+        // Reversing and popping sends the messages in their original order, and keeps the buffer's allocation.
         self.scratch.effects.sends.reverse();
         while let Some((to, message)) = self.scratch.effects.sends.pop() {
             self.send(id, to, NetworkMessage::Peer(message));

@@ -11,7 +11,7 @@
 //!
 //! A node thus acts on an expired timer before it sees a message that arrives at the same instant.
 
-use super::{Client, NextEvent, Sim};
+use super::{NextEvent, Sim, SimRaftClient};
 use crate::executor::NEVER;
 use crate::raft::{NextWork, ReplicaId, TaskKind, Timer, TimerState};
 use crate::sim::clients::{client_id, client_number};
@@ -37,10 +37,12 @@ impl Sim {
         if let Some(key) = self.network.first() {
             let comes_first = match (key.at_us, key.to).cmp(&(earliest.0, earliest.1)) {
                 std::cmp::Ordering::Less => true,
-                // At the same time and replica, the order is timers, deliveries, tasks.
+                // At the same time and node, a delivery precedes a task, but follows a timer or the end of work.
                 std::cmp::Ordering::Equal => {
-                    matches!(self.raft_client(earliest.1).and_then(Client::upcoming), Some((_, NextWork::Task(..))))
-                        && self.work_event_before_tasks(earliest.1).is_none()
+                    matches!(
+                        self.raft_client(earliest.1).and_then(SimRaftClient::upcoming),
+                        Some((_, NextWork::Task(..)))
+                    ) && self.work_event_before_tasks(earliest.1).is_none()
                 }
                 std::cmp::Ordering::Greater => false,
             };
@@ -56,7 +58,7 @@ impl Sim {
     pub fn next_due_us(&self) -> u64 {
         let delivery_us = self.network.first().map_or(NEVER, |key| key.at_us);
         let timers_us = self.clients.iter().map(|client| client.first_timer().0);
-        // Events that waited for a paused replica may be overdue.
+        // Events that waited for a paused replica may be overdue, and then count as due now.
         self.due_times_us.iter().copied().chain(timers_us).fold(delivery_us, u64::min).max(self.now_us())
     }
 
@@ -64,9 +66,9 @@ impl Sim {
     pub(super) fn next_local_event(&self, replica: ReplicaId) -> Option<NextEvent> {
         if let Some(client) = client_number(replica) {
             let state = self.clients.get(usize::from(client))?;
-            let (at_us, first) = state.first_timer();
-            let (.., number) = state.alarms().find(|&(_, alarm, _)| alarm == first)?;
-            return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: first, number } });
+            let (at_us, timer) = state.first_timer();
+            let (.., number) = state.alarms().find(|&(_, armed, _)| armed == timer)?;
+            return Some(NextEvent { at_us, replica, name: EventName::Client { client, alarm: timer, number } });
         }
         if self.is_timed()
             && let Some((at_us, task)) = self.work_event_before_tasks(replica)
@@ -93,20 +95,24 @@ impl Sim {
     }
 
     /// All pending events, in the order in which they would run.
+    ///
+    /// The timers and tasks of a paused node are omitted. A message that is held or addressed to a paused node is
+    /// listed last, with the time [`NEVER`].
     #[must_use]
     pub fn pending(&self) -> Vec<NextEvent> {
         let mut events = Vec::new();
         for (client, state) in (0..).zip(&self.clients) {
-            events.extend(state.alarms().map(|(at_us, alarm, number)| NextEvent {
+            events.extend(state.alarms().map(|(at_us, timer, number)| NextEvent {
                 at_us,
                 replica: client_id(client),
-                name: EventName::Client { client, alarm, number },
+                name: EventName::Client { client, alarm: timer, number },
             }));
         }
         for id in self.ids().filter(|&id| !self.is_paused(id)) {
             if let Some((at_us, task)) = self.next_work_event(id) {
                 events.push(NextEvent { at_us, replica: id, name: task_name(id, task) });
             }
+            // A node that is blocked by work handles no timer or task until that work ends.
             let busy_until_us = self.busy(id).map_or(0, |work| work.end_us);
             if let Some(client) = self.raft_client(id) {
                 events.extend(client.waking().map(|(timer, timer_state)| NextEvent {
@@ -114,11 +120,12 @@ impl Sim {
                     replica: id,
                     name: timer_name(id, timer, timer_state),
                 }));
-                // Leave out the tasks that handle timers, because those timers are listed above.
-                let has_timer = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
+                // Leave out the tasks that handle timers, because those timers are listed above. `Poll` is the single
+                // recurring task of `ExecutorMode::OnePoll`, and counts as such a task if a timer is what wakes it.
+                let is_timer_next = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
                 let is_standalone = |kind: TaskKind| match kind {
                     TaskKind::Timer(_) => false,
-                    TaskKind::Poll => !has_timer,
+                    TaskKind::Poll => !is_timer_next,
                     _ => true,
                 };
                 let tasks = client.queue().into_iter().filter(|&(_, _, kind)| is_standalone(kind));
@@ -139,16 +146,17 @@ impl Sim {
         // their original due times.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
         events.sort_by_key(|event| {
-            let [class, a, b, c] = match event.name {
+            // The classes are those in the module documentation, counted from 0. The other values break ties.
+            let [class, within_class @ ..] = match event.name {
                 EventName::Timer { timer, number, .. } => {
                     [1, timer.kind as u64, timer.peer.map_or(0, |peer| 1 + u64::from(peer.0)), number.into()]
                 }
                 EventName::Delivery { from, number, is_copy, .. } => [2, from.0.into(), number.into(), is_copy.into()],
                 EventName::Task { replica, number } if self.is_work_event(replica, number) => [0; 4],
                 EventName::Task { number, .. } => [3, 0, 0, number.into()],
-                EventName::Client { alarm, number, .. } => [1, alarm as u64, 0, number.into()],
+                EventName::Client { alarm: timer, number, .. } => [1, timer as u64, 0, number.into()],
             };
-            (event.at_us.max(earliest_us), event.replica, class, a, b, c)
+            (event.at_us.max(earliest_us), event.replica, class, within_class)
         });
         for event in &mut events {
             event.at_us = event.at_us.max(self.now_us());

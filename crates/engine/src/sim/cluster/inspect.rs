@@ -8,7 +8,7 @@
 //!   (its task queue). The [`sim`](crate::sim#terms) module has the full definitions.
 
 use super::stopped::StoppedExecutor;
-use super::{Client, Member, Sim};
+use super::{Member, Sim, SimRaftClient};
 use crate::raft::{
     AnyReplica, CompletedTask, Entry, Failure, LocalClock, Log, RaftClient, Replica, ReplicaId, ShutdownOutcome,
     SnapshotContents, Status, TRAFFIC_CATEGORIES, TimerTable, Voters, Votes,
@@ -47,8 +47,8 @@ impl Sim {
     /// the running replica with the most up-to-date log, and failing that the initial configuration.
     #[must_use]
     pub fn voters(&self) -> Voters {
-        let known = self.most_up_to_date_replica().map(|replica| replica.votes().voters);
-        known.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
+        let reported = self.most_up_to_date_replica().map(|replica| replica.votes().voters);
+        reported.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
     }
 
     /// The [voters](Self::voters), with the quorum size that is needed to commit an entry. That is a majority, unless
@@ -70,11 +70,11 @@ impl Sim {
     /// The replica whose view of the configuration is reported: the leader, or else the running replica with the most
     /// up-to-date log among those that know a configuration.
     fn most_up_to_date_replica(&self) -> Option<&AnyReplica> {
-        let informed =
+        let with_configuration =
             self.ids().filter_map(|id| self.replica(id)).filter(|replica| !replica.votes().voters.all().is_empty());
         self.leader()
             .and_then(|(id, _)| self.replica(id))
-            .or_else(|| informed.max_by_key(|replica| replica.log().last()))
+            .or_else(|| with_configuration.max_by_key(|replica| replica.log().last()))
     }
 
     /// The id with which KRaft tells a node's disk from a replacement (the directory id of KIP-853). Always 0 in Raft.
@@ -104,8 +104,8 @@ impl Sim {
         self.steps
     }
 
-    /// The event in which a replica's election timer fires; `None` if it has no such timer. Pass it to
-    /// [`Command::RunNow`](crate::sim::Command::RunNow) to force an election.
+    /// The pending event in which a replica's election timer fires; `None` if it is down or has no such timer. Pass it
+    /// to [`Command::RunNow`](crate::sim::Command::RunNow) to force an election.
     #[must_use]
     pub fn campaign(&self, replica: ReplicaId) -> Option<EventName> {
         let timer = self.replica(replica)?.campaigns_on()?;
@@ -119,13 +119,15 @@ impl Sim {
         &self.sent
     }
 
-    /// How many tasks of an unfinished step [`step_task`](Self::step_task) has run; 0 between steps.
+    /// The number of tasks that have run in the open step, that is, in a step that [`step_task`](Self::step_task) has
+    /// begun and not finished; 0 between steps.
     #[must_use]
     pub fn tasks_into(&self) -> u32 {
         self.open_step.map_or(0, |step| step.tasks_run)
     }
 
-    /// The node on which [`step_task`](Self::step_task) has left a step unfinished; `None` between steps.
+    /// The node of the open step, that is, of a step that [`step_task`](Self::step_task) has begun and not finished;
+    /// `None` between steps.
     #[must_use]
     pub fn open_on(&self) -> Option<ReplicaId> {
         self.open_step.map(|step| step.replica)
@@ -152,8 +154,7 @@ impl Sim {
         self.checker.violations()
     }
 
-    /// The first step in which a node removed a committed entry from its log, so that fewer than a quorum of voters
-    /// still had it.
+    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
     #[doc(hidden)]
     #[must_use]
     pub const fn first_discard_of_committed(&self) -> Option<u64> {
@@ -174,7 +175,7 @@ impl Sim {
 
     /// Disables the safety checks, so that benchmarks can measure their cost.
     pub const fn stop_checking(&mut self) {
-        self.checker.stop();
+        self.checker.disable();
     }
 
     /// The replica, if it is running.
@@ -185,7 +186,7 @@ impl Sim {
 
     /// A running node's [`RaftClient`], which holds its replica and its executor.
     #[must_use]
-    pub fn raft_client(&self, id: ReplicaId) -> Option<&Client> {
+    pub fn raft_client(&self, id: ReplicaId) -> Option<&SimRaftClient> {
         match self.members.get(id.index()) {
             Some(Member::Up(driver)) => Some(driver.client()),
             _ => None,
@@ -221,7 +222,7 @@ impl Sim {
             .max_by_key(|&(_, epoch)| epoch)
     }
 
-    /// A running replica's voters and votes, for display.
+    /// A running replica's configuration and its tally of the votes in its current election, for display.
     #[must_use]
     pub fn votes(&self, id: ReplicaId) -> Option<Votes> {
         self.replica(id).map(Replica::votes)

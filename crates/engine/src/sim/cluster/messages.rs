@@ -11,9 +11,7 @@
 //! A `RaftClient` is Kafka's name for a node's replica with its task queue. It is unrelated to the simulated clients.
 
 use super::{NextEvent, Sim};
-use crate::raft::{
-    AnyMessage, ClientResponse, Replica, ReplicaId, RequestError, StateMachineRequest as RaftAsk, UserRequest,
-};
+use crate::raft::{AnyMessage, ClientResponse, Replica, ReplicaId, RequestError, StateMachineRequest, UserRequest};
 use crate::sim::clients::{
     ClientEffect, ClientNote, ClientOperation, ClientState, ClientTimer, NetworkMessage, Reply, ReplyStatus,
     RequestAttempt, RequestMessage, client_id, client_number,
@@ -26,11 +24,15 @@ impl Sim {
     /// from another node may take the [fast path](Self::handle_now).
     pub(super) fn deliver(&mut self, key: DeliveryKey, flight: Flight, may_skip_queue: bool) {
         let summary = flight.message.summary();
-        let is_wasted = client_number(key.to).is_none() && self.raft_client(key.to).is_none();
+        let is_receiver_down = client_number(key.to).is_none() && self.raft_client(key.to).is_none();
         self.scratch.run_encoder.u8(key.from.0);
         self.scratch.run_encoder.u32(key.number);
-        self.trace(key.to, TraceEventKind::Delivered { from: key.from, number: key.number, summary, is_wasted });
+        self.trace(
+            key.to,
+            TraceEventKind::Delivered { from: key.from, number: key.number, summary, is_wasted: is_receiver_down },
+        );
         match flight.message {
+            // The receiver is busy and its queue is full, so the message is dropped.
             NetworkMessage::Peer(_) if self.is_timed() && !self.has_queue_room(key.to, Some(key.from)) => {}
             NetworkMessage::Peer(message) => {
                 let handled = if may_skip_queue { self.handle_now(key.from, key.to, message) } else { Err(message) };
@@ -38,7 +40,7 @@ impl Sim {
                     self.receive(key.from, key.to, message);
                 }
             }
-            NetworkMessage::Ask(ask) => self.on_client_request(key.from, key.to, ask),
+            NetworkMessage::Ask(request) => self.on_client_request(key.from, key.to, request),
             NetworkMessage::Reply(reply) => {
                 let (now_us, replicas) = (self.now_us(), self.replicas());
                 if let Some(client) = client_number(key.to) {
@@ -66,7 +68,7 @@ impl Sim {
         for effect in effects {
             match effect {
                 ClientEffect::Note(note) => self.trace(client_id(client), TraceEventKind::Call(note)),
-                ClientEffect::Send(to, ask) => self.send(client_id(client), to, NetworkMessage::Ask(ask)),
+                ClientEffect::Send(to, request) => self.send(client_id(client), to, NetworkMessage::Ask(request)),
             }
         }
     }
@@ -87,36 +89,37 @@ impl Sim {
 
     /// Submits a client's request to the node at which it has arrived, and records it as pending. A `Set` becomes an
     /// append in the node's current epoch (term).
-    pub(super) fn on_client_request(&mut self, from: ReplicaId, to: ReplicaId, ask: RequestMessage) {
+    pub(super) fn on_client_request(&mut self, from: ReplicaId, to: ReplicaId, message: RequestMessage) {
         let (Some(client), Some(epoch)) =
             (client_number(from), self.raft_client(to).map(|raft_client| raft_client.replica().status().epoch))
         else {
             return;
         };
-        let RequestMessage { number, attempt, want, key, value } = ask;
-        let call = RequestAttempt { client, number, attempt };
-        let by = u8::try_from(value).unwrap_or(u8::MAX);
-        let request = match want {
+        let RequestMessage { number, attempt, want: operation, key, value } = message;
+        let attempt_id = RequestAttempt { client, number, attempt };
+        let increment = u8::try_from(value).unwrap_or(u8::MAX);
+        let request = match operation {
             ClientOperation::Set => {
                 if let Some(task) = self.submit(to, UserRequest::Append { epoch, key, value, count: 1 }) {
-                    self.pending_requests.add_append(to, call, task);
+                    self.pending_requests.add_append(to, attempt_id, task);
                 }
                 return;
             }
-            ClientOperation::Add { session } => RaftAsk::Add { session, number, key, by },
-            ClientOperation::Read => RaftAsk::Read { key },
-            ClientOperation::Register => RaftAsk::Register,
+            ClientOperation::Add { session } => StateMachineRequest::Add { session, number, key, by: increment },
+            ClientOperation::Read => StateMachineRequest::Read { key },
+            ClientOperation::Register => StateMachineRequest::Register,
         };
         if let Some(ticket) = self.submit_with_ticket(to, request) {
-            self.pending_requests.add_ticket(to, call, ticket);
+            self.pending_requests.add_ticket(to, attempt_id, ticket);
         }
     }
 
-    /// Submits a request that the replica answers itself. Returns its ticket, or `None` if the node's queue is full.
-    pub(super) fn submit_with_ticket(&mut self, replica: ReplicaId, ask: RaftAsk) -> Option<u32> {
+    /// Submits a request that the replica answers itself: a read, an increment or a session registration. Returns its
+    /// ticket, or `None` if the node is down or its queue is full.
+    pub(super) fn submit_with_ticket(&mut self, replica: ReplicaId, request: StateMachineRequest) -> Option<u32> {
         let ticket = self.pending_requests.next_ticket();
-        self.submit(replica, UserRequest::Ask { ticket, ask })?;
-        if matches!(ask, RaftAsk::Read { .. }) {
+        self.submit(replica, UserRequest::Ask { ticket, ask: request })?;
+        if matches!(request, StateMachineRequest::Read { .. }) {
             self.checker.on_read_submitted(ticket, replica);
         }
         Some(ticket)
@@ -124,20 +127,20 @@ impl Sim {
 
     /// Forwards a replica's response to the client whose request has this ticket, if there is one. The response to a
     /// read is also checked for linearizability.
-    pub(super) fn on_replica_response(&mut self, replica: ReplicaId, ticket: u32, answer: ClientResponse) {
+    pub(super) fn on_replica_response(&mut self, replica: ReplicaId, ticket: u32, response: ClientResponse) {
         let epoch = self.statuses[replica.index()].epoch;
-        if let ClientResponse::Done { offset, .. } = answer {
+        if let ClientResponse::Done { offset, .. } = response {
             self.checker.on_response(ticket, offset, epoch, self.steps + 1);
         }
-        let Some(call) = self.pending_requests.take_by_ticket(ticket) else { return };
-        let status = match answer {
+        let Some(attempt_id) = self.pending_requests.take_by_ticket(ticket) else { return };
+        let status = match response {
             ClientResponse::Done { offset, value } => ReplyStatus::Answered { offset, value },
             ClientResponse::NotLeader { leader } => ReplyStatus::Declined { leader },
             ClientResponse::Transferring { to } => ReplyStatus::HandsOver { to },
             ClientResponse::Unknown => ReplyStatus::NoLonger,
             ClientResponse::Expired => ReplyStatus::Expired,
         };
-        let RequestAttempt { client, number, attempt } = call;
+        let RequestAttempt { client, number, attempt } = attempt_id;
         self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
@@ -151,23 +154,23 @@ impl Sim {
     ) {
         let Some(status) = self.status(replica) else { return };
         let completed = self.pending_requests.complete_append(replica, task, status.epoch, result, status.leader);
-        let Some((call, appended)) = completed else { return };
+        let Some((attempt_id, appended)) = completed else { return };
         match appended {
-            Ok(position) => {
-                let RequestAttempt { client, number, .. } = call;
-                self.clients[usize::from(client)].record_append(number, position);
+            Ok(appended_at) => {
+                let RequestAttempt { client, number, .. } = attempt_id;
+                self.clients[usize::from(client)].record_append(number, appended_at);
                 self.trace(
                     replica,
-                    TraceEventKind::Call(ClientNote::Taken { client, number, offset: position.offset }),
+                    TraceEventKind::Call(ClientNote::Taken { client, number, offset: appended_at.offset }),
                 );
             }
-            Err(rejection) => self.reply(replica, call, rejection),
+            Err(rejection) => self.reply_to_write(replica, attempt_id, rejection),
         }
     }
 
     /// Sends a node's response to a plain write, and traces it.
-    pub(super) fn reply(&mut self, replica: ReplicaId, call: RequestAttempt, status: ReplyStatus) {
-        let RequestAttempt { client, number, attempt } = call;
+    pub(super) fn reply_to_write(&mut self, replica: ReplicaId, attempt_id: RequestAttempt, status: ReplyStatus) {
+        let RequestAttempt { client, number, attempt } = attempt_id;
         let note = match status {
             ReplyStatus::Committed { offset } => ClientNote::Committed { client, number, offset },
             ReplyStatus::Declined { leader } => ClientNote::Declined { client, number, leader },
@@ -183,8 +186,8 @@ impl Sim {
     /// leadership.
     pub(super) fn respond_to_pending_writes(&mut self, replica: ReplicaId) {
         let status = self.statuses[replica.index()];
-        for (call, reply_status) in self.pending_requests.take_answerable(replica, &status) {
-            self.reply(replica, call, reply_status);
+        for (attempt_id, reply_status) in self.pending_requests.take_answerable(replica, &status) {
+            self.reply_to_write(replica, attempt_id, reply_status);
         }
     }
 
@@ -201,6 +204,7 @@ impl Sim {
         let summary = message.summary();
         self.sent[summary.traffic() as usize] += 1;
         let out = &mut self.scratch.protocol_encoder;
+        // In the protocol digest, the tag 1 marks a message and the tag 0 a status change.
         out.bytes([1, from.0, to.0]);
         out.u64(now_us);
         message.encode(out);
@@ -217,7 +221,7 @@ impl Sim {
         if self.is_timed() && !self.has_queue_room(replica, None) {
             return None;
         }
-        // In a simulation, a running client's executor is never closed or full.
+        // In a simulation, a running node's executor never rejects a task, so the error of `submit` cannot occur.
         self.with_raft_client(replica, |client, _| client.submit(request).ok().map(|task| task.number)).flatten()
     }
 }

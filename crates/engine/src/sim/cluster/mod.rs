@@ -24,6 +24,7 @@ mod withholding;
 mod workload;
 
 pub use digests::Digests;
+pub use standard_rules::NodeState;
 
 use super::clients::{ClientState, PendingRequests};
 use super::command::EventName;
@@ -31,8 +32,6 @@ use super::extended_trace::ExtendedEvent;
 use super::invariants::InvariantChecker;
 use super::network::Network;
 use super::random::ReplicaRandom;
-pub use standard_rules::NodeState;
-
 use super::settings::{Durations, Extensions, SimSettings};
 use super::trace::{TraceEvent, TraceEventKind};
 use super::work::DiskLoss;
@@ -46,11 +45,11 @@ use std::sync::Arc;
 /// A node's task queue, which runs on simulated time.
 type Executor = MockEventExecutor<Task>;
 /// A node's replica together with its executor. The name is Kafka's; this is not a client of the cluster.
-type Client = RaftClient<Executor>;
-/// Runs the tasks of a [`Client`], and handles its fatal errors and its shutdown.
+type SimRaftClient = RaftClient<Executor>;
+/// Runs the tasks of a [`SimRaftClient`], and handles its fatal errors and its shutdown.
 type Driver = RaftClientDriver<Executor>;
 
-/// An event that has not run yet: a message delivery, a timer, a task, or the end of a slow operation.
+/// An event that has not run yet: a message delivery, a timer, a task, or the end of slow work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NextEvent {
     /// When it is due, in global microseconds.
@@ -60,7 +59,7 @@ pub struct NextEvent {
     pub name: EventName,
 }
 
-/// A node of the cluster, running or stopped.
+/// A node of the cluster, running or stopped. Every node is a `Member`, whether or not it is a voter.
 #[derive(Clone, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a member is nearly always up")]
 enum Member {
@@ -71,7 +70,7 @@ enum Member {
         failure: Option<Failure>,
         /// How its graceful shutdown ended, if that is what stopped it.
         ended: Option<ShutdownOutcome>,
-        /// Its last status.
+        /// Its role, epoch, vote and log offsets when it stopped.
         status: Status,
         /// How many times each timer has been armed. The counts continue after a restart, so that each
         /// [`EventName`] stays unique.
@@ -85,7 +84,7 @@ enum Member {
     Moving,
 }
 
-/// A step that [`Sim::step_task`] has begun and not finished.
+/// A step that [`Sim::step_task`] has begun and not finished: the node on which it runs, and its progress.
 #[derive(Clone, Copy, Debug)]
 struct OpenStep {
     replica: ReplicaId,
@@ -150,8 +149,9 @@ pub struct Sim {
     clocks: Vec<LocalClock>,
     clients: Vec<ClientState>,
     pending_requests: PendingRequests,
+    /// The number of completed steps.
     steps: u64,
-    /// The number of messages sent, by traffic category.
+    /// The number of messages sent, indexed by [`Traffic`](crate::raft::Traffic) category.
     sent: [u32; TRAFFIC_CATEGORIES],
     /// Set while only some tasks of a step have run.
     open_step: Option<OpenStep>,
@@ -161,7 +161,7 @@ pub struct Sim {
     disk_losses: Vec<DiskLoss>,
     /// One for each node whose disk is synced at intervals, ordered by node id.
     periodic_syncs: Vec<periodic_sync::PeriodicSync>,
-    /// Each node's slow operations in progress. Empty until a duration or a disk stall is configured.
+    /// Each node's slow work in progress. Empty until a duration or a disk stall is configured.
     workloads: Vec<workload::Workload>,
     /// At most one for each node, ordered by node id.
     backups: Vec<Backup>,
@@ -190,8 +190,8 @@ impl Sim {
 
     /// A cluster for replaying a run saved by the preview release, which preceded version 1.0.
     ///
-    /// It follows the current protocol rules, but numbers its timers and tasks and computes its digests as that release
-    /// did. Returns `None` if the settings use a feature that the preview release lacked.
+    /// The cluster follows the current protocol rules, but numbers its timers and tasks and computes its digests as
+    /// that release did. Returns `None` if the settings use a feature that the preview release lacked.
     #[doc(hidden)]
     #[must_use]
     pub fn with_preview_names(settings: SimSettings) -> Option<Self> {
@@ -202,8 +202,10 @@ impl Sim {
         ))
     }
 
+    /// Creates every node as stopped, with its initial disk, and then starts all but the reserve nodes.
     fn start(mut settings: SimSettings, extensions: Extensions, is_preview: bool) -> Self {
         assert!((1..=crate::raft::REPLICAS_MAX).contains(&settings.replicas), "{} replicas", settings.replicas);
+        // This count includes the reserve nodes, unlike `settings.replicas` and `sim.replicas()`.
         let replicas = Self::set_aside_reserve(&mut settings, &extensions);
         let disk = |id: u8| {
             settings

@@ -1,4 +1,4 @@
-//! Getters that show how slow a node is: its disk settings, its unsynced entries, its queued tasks and its work in
+//! Getters for a node's disk and executor: its disk settings, its unsynced entries, its queued tasks and its work in
 //! progress.
 //!
 //! *Work* is a disk sync, the application of entries or a snapshot, each of which can be given a duration. A *stall* is
@@ -26,20 +26,23 @@ impl Sim {
         self.workloads.get(id.index()).map(|workload| workload.stalled_until_us).filter(|&until_us| until_us > now_us)
     }
 
-    /// The offset of the first entry that a running node would lose in a power failure at `now_us`.
+    /// The offset of the first entry that a running node would lose in a power failure at `now_us`; `None` if it would
+    /// lose none.
     #[must_use]
     pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
         let replica = self.replica(id)?;
+        // Periodic syncs are performed lazily. If one is due by `now_us`, its saved copy of the disk is out of date,
+        // and the writes count as synced.
         let periodic =
             self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
-        let end = match (periodic, self.workloads.get(id.index())) {
+        let synced_end = match (periodic, self.workloads.get(id.index())) {
             (Some(sync), _) => replica.log().common_prefix_end(sync.disk.log()),
             (None, Some(workload)) if !workload.is_synced() => {
                 replica.log().common_prefix_end(workload.synced.disk.log())
             }
             (None, _) => return None,
         };
-        (end < replica.log().end_offset()).then_some(end)
+        (synced_end < replica.log().end_offset()).then_some(synced_end)
     }
 
     /// The pending event in which a node's current sync, apply or snapshot ends. Pass it to
@@ -91,7 +94,9 @@ impl Sim {
             [
                 (interval_us != initial.sync_interval_us).then_some(Action::SetSyncInterval { replica, interval_us }),
                 (durations != initial.durations).then_some(Action::SetDurations { replica, durations }),
-                stall_us.and_then(|left_us| Some(Action::StallDisk { replica, duration_us: left_us.try_into().ok()? })),
+                stall_us.and_then(|remaining_us| {
+                    Some(Action::StallDisk { replica, duration_us: remaining_us.try_into().ok()? })
+                }),
             ]
         };
         self.ids().flat_map(changes).flatten().collect()

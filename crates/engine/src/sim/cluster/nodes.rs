@@ -8,7 +8,7 @@
 //! - The [`RaftClientDriver`] runs those tasks, and handles fatal errors and shutdown.
 
 use super::stopped::StoppedExecutor;
-use super::{Client, Driver, Member, Sim};
+use super::{Driver, Member, Sim, SimRaftClient};
 use crate::executor::{MockEventExecutor, MockTime, NEVER};
 use crate::raft::{
     Environment, Failure, RaftClient, RaftClientDriver, Replica, ReplicaId, ShutdownOutcome, TimerTable,
@@ -28,6 +28,8 @@ impl Sim {
                     random: &mut self.random[id.index()],
                     effects: &mut self.scratch.effects,
                 };
+                // Task numbers, and timer numbers below, continue from before the restart, so that event names stay
+                // unique.
                 let mut executor = MockEventExecutor::for_simulation(tasks);
                 executor.see(&self.time);
                 let clock = self.clocks[id.index()];
@@ -47,21 +49,21 @@ impl Sim {
 
     /// Stops a running node, which loses its volatile state and its unanswered client requests.
     ///
-    /// With `keep_unflushed`, log entries that it has not flushed survive too. `failure` is the fatal error that
-    /// stopped it, if any.
+    /// Its disk keeps what the replica has [flushed](super::disks), or with `keep_unflushed` everything that it has
+    /// written. `failure` is the fatal error that stopped it, if any.
     pub(super) fn stop_member(&mut self, id: ReplicaId, keep_unflushed: bool, failure: Option<Failure>) {
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
                 let mut status = driver.client().replica().status();
                 let ended = driver.client().ended();
-                // Timer and task numbers continue after a restart. The preview release started them from 0 again, and a
-                // replay of one of its runs must do the same.
+                // Timer and task numbers continue after a restart. The preview release, which preceded version 1.0,
+                // started them from 0 again, and a replay of one of its runs must do the same.
                 let (timers, tasks) = if self.scratch.protocol_encoder.is_preview {
                     (TimerTable::new(self.replicas()), 0)
                 } else {
                     (driver.client().replica().timers().stopped(), driver.client().executor().counters().0)
                 };
-                let executor = Some(StoppedExecutor::of(&driver).into());
+                let executor = Some(StoppedExecutor::from_driver(&driver).into());
                 let disk = driver.stop(keep_unflushed);
                 // A deliberately flawed variant of Raft may not persist its term, for example. The safety checks must
                 // then accept a lower term after the restart, and report only the harm that follows from it.
@@ -70,8 +72,8 @@ impl Sim {
                     self.checker.lower_epoch(id, status.epoch);
                 }
                 self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
-                self.checker.stopped(id);
-                self.pending_requests.forget(id);
+                self.checker.on_stopped(id);
+                self.pending_requests.remove_requests_of(id);
                 if let Some(workload) = self.workloads.get_mut(id.index()) {
                     workload.abandon();
                 }
@@ -79,7 +81,8 @@ impl Sim {
             other => self.members[id.index()] = other,
         }
         if self.is_paused(id) {
-            // A stopped node is no longer paused, so its queued messages are delivered and discarded.
+            // A stopped node is no longer paused, so the messages that were waiting for it now arrive, and are
+            // discarded.
             self.network.set_paused(id, false);
         }
         self.refresh_due_time(id);
@@ -98,7 +101,7 @@ impl Sim {
     pub(super) fn with_raft_client<T>(
         &mut self,
         id: ReplicaId,
-        f: impl FnOnce(&mut Client, &mut Environment<'_>) -> T,
+        f: impl FnOnce(&mut SimRaftClient, &mut Environment<'_>) -> T,
     ) -> Option<T> {
         let mut result = None;
         if let Member::Up(driver) = &mut self.members[id.index()] {

@@ -24,7 +24,7 @@ impl PeriodicSync {
         Some(now_us - now_us % u64::from(self.interval_us)).filter(|&due_us| due_us > self.synced_us)
     }
 
-    /// Encodes this state for the cluster's state hash.
+    /// Encodes this state for the cluster's [state digest](super::Digests::state).
     pub fn encode(&self, out: &mut Encoder) {
         out.u8(self.replica.0);
         out.u32(self.interval_us);

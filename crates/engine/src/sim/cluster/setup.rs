@@ -17,11 +17,13 @@ impl Sim {
         self.with_raft_client(id, |client, env| client.edit(edit, env));
         self.assume_synced(id);
         let Some(status) = self.status(id) else { return };
+        // No task has run, so do here what `after_task` would do.
         self.check_member(id, self.statuses[id.index()], status);
         self.statuses[id.index()] = status;
         self.encode_status(id);
         self.execute_effects(id);
         let mut tasks = self.raft_client(id).map(|client| client.queue()).into_iter().flatten();
+        // `PollListeners` is the task that applies committed entries to the state machine.
         if let Some((_, number, _)) = tasks.find(|&(.., kind)| kind == TaskKind::PollListeners) {
             self.run_task(id, Some(number));
         }
@@ -39,12 +41,14 @@ impl Sim {
         let distinct =
             Vec::from_iter(settings.disks.iter().flat_map(|disk| entries(disk.log())).collect::<BTreeSet<_>>());
         for disk in &mut settings.disks {
+            // Empty the log and append its entries again. An entry's value is its rank in `distinct`, counted from 1.
             for entry in entries(&std::mem::take(disk.log_mut())) {
                 let value = distinct.partition_point(|&other| other <= entry) as u64;
                 disk.log_mut().append_batch(entry.0, &[Payload::Set { key: 0, value }]);
             }
         }
         let restarted = Self::with_extensions(settings, self.extensions.clone());
+        // Keep the trace and the digest input of the current step, and the settings as the caller supplied them.
         *self = Self { scratch: std::mem::take(&mut self.scratch), settings: self.settings.clone(), ..restarted };
     }
 }

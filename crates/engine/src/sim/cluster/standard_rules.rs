@@ -1,7 +1,7 @@
 //! Answers the question "what would this node have done under the correct protocol?".
 //!
 //! To show why Raft needs a rule, a user can disable it or choose a flawed variant. [`Sim::with_standard_rules`] copies
-//! such a cluster and restores the unmodified protocol on one node. The caller can then run the same event on both
+//! such a cluster and restores the unmodified protocol in the copy. The caller can then run the same event on both
 //! clusters and compare the results.
 
 use super::{Member, Sim};
@@ -19,6 +19,8 @@ enum State {
 }
 
 impl Sim {
+    /// Saves a node's protocol state, for [`with_standard_rules`](Self::with_standard_rules); `None` if there is no
+    /// such node.
     #[doc(hidden)]
     #[must_use]
     pub fn node_state(&self, id: ReplicaId) -> Option<NodeState> {
@@ -29,8 +31,9 @@ impl Sim {
         }
     }
 
-    /// A copy of the cluster in which node `id` follows the unmodified protocol. If `state` is given, it replaces the
-    /// node's protocol state. The node keeps its timers, so the copy has the same next event.
+    /// A copy of the cluster whose settings have the unmodified protocol, and in which node `id` has already switched
+    /// to it. If `state` is given, it replaces the node's protocol state. The node keeps its timers, so the copy has
+    /// the same next event.
     #[doc(hidden)]
     #[must_use]
     pub fn with_standard_rules(&self, id: ReplicaId, state: Option<&NodeState>) -> Self {

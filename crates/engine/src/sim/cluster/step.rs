@@ -12,7 +12,7 @@
 //! Tasks normally take no simulated time. In a *timed* run ([`Sim::is_timed`]), a task can start slow *work*, such as a
 //! disk sync, which delays the node's later tasks. See [`durations`](super::durations).
 
-use super::{Client, NextEvent, OpenStep, Sim};
+use super::{NextEvent, OpenStep, Sim, SimRaftClient};
 use crate::raft::{AnyMessage, ReplicaId};
 use crate::sim::clients::client_number;
 use crate::sim::extended_trace::{Extended, ExtendedEvent, ExtendedNote};
@@ -32,8 +32,8 @@ impl Sim {
         true
     }
 
-    /// Runs a step in a timed run. Any task may start work that blocks the node and so ends the step, which must
-    /// therefore be checked after each task.
+    /// Runs a step in a timed run. Any task may start work that blocks the node, which ends the step, so the tasks are
+    /// run one at a time.
     #[cold]
     fn step_task_by_task(&mut self) -> bool {
         let has_stepped = self.step_task();
@@ -44,9 +44,10 @@ impl Sim {
     /// Runs a single executor task, starting the next [step](crate::sim#terms) if necessary. If the step has further
     /// tasks, it stays open and the next call continues it. Returns false if no event is pending.
     pub fn step_task(&mut self) -> bool {
-        // The only event that is not itself a task is the end of slow work. The tasks that have waited for that work
-        // may belong to later steps.
-        let starts_with_task = self.open_step.is_some()
+        // This call runs a task unconditionally, unless it starts a step whose event is the end of slow work. That
+        // event has no task of its own, and the node's next task may need a separate step, which `must_end_step`
+        // decides below. The event is inspected here because `begin_event` consumes it.
+        let must_run_task = self.open_step.is_some()
             || !self.is_timed()
             || self
                 .next_event_key()
@@ -58,9 +59,10 @@ impl Sim {
                 None => return false,
             },
         };
-        if starts_with_task || !self.must_end_step(replica) {
+        if must_run_task || !self.must_end_step(replica) {
             self.run_task(replica, None);
         }
+        // The step stays open only if another of its tasks can run at this instant.
         let has_more_tasks = !self.is_paused(replica)
             && !self.must_end_step(replica)
             && self.raft_client(replica).is_some_and(|client| client.next_due_us() <= self.now_us());
@@ -123,13 +125,13 @@ impl Sim {
 
     /// Adds an entry to the trace, the list of what has happened in the current step.
     #[inline(always)]
-    pub(super) fn trace(&mut self, replica: ReplicaId, what: TraceEventKind) {
-        self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what });
+    pub(super) fn trace(&mut self, replica: ReplicaId, kind: TraceEventKind) {
+        self.scratch.trace.push(TraceEvent { at_us: self.time.now_us(), replica, what: kind });
     }
 
     /// Like [`trace`](Self::trace), for the kinds of entry that [`TraceEventKind`] cannot represent.
-    pub(super) fn trace_extended(&mut self, replica: ReplicaId, what: Extended) {
-        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what });
+    pub(super) fn trace_extended(&mut self, replica: ReplicaId, kind: Extended) {
+        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what: kind });
     }
 
     /// Adds a note about a node's disk or slow work to the trace.
@@ -137,7 +139,7 @@ impl Sim {
         self.trace_extended(replica, Extended::Note(note));
     }
 
-    /// Runs one task on a node's executor, and executes its effects.
+    /// Runs one task on a node's executor, and executes its effects, such as sending messages.
     ///
     /// With a `number`, it runs that task, even out of order. Otherwise it runs the first task, if that is due. Returns
     /// false if there is no such task, or if the node is down, paused or blocked by slow work.
@@ -145,11 +147,13 @@ impl Sim {
         if self.is_paused(id) || self.is_timed() && self.busy(id).is_some() {
             return false;
         }
-        let completed = self.with_driver(id, |driver, time, env, faults| match number {
+        // A state poll has its own call, because that also reports whether it was *quiet*, that is, found nothing to
+        // do.
+        let completed = self.with_driver(id, |driver, time, env, failure| match number {
             None => {
-                driver.poll_state_if_due(time, env, faults).or_else(|| Some((driver.poll(time, env, faults)?, false)))
+                driver.poll_state_if_due(time, env, failure).or_else(|| Some((driver.poll(time, env, failure)?, false)))
             }
-            Some(number) => Some((driver.run_now(number, time, env, faults)?, false)),
+            Some(number) => Some((driver.run_now(number, time, env, failure)?, false)),
         });
         let Some((completed, is_quiet)) = completed.flatten() else { return false };
         self.after_task(id, completed, is_quiet);
@@ -163,24 +167,27 @@ impl Sim {
     ///
     /// The queue would run up to three tasks: a state poll if the last one is too old, the message, and another state
     /// poll. (In a state poll, the replica does whatever is due, such as sending heartbeats.) This function runs the
-    /// same tasks under the same numbers, so the result is identical. Nearly every step is a delivery, and the queue
-    /// would double its cost.
+    /// same tasks under the same numbers, so the trace and the digests are the same. The one exception, a cancelled
+    /// poll, is described in the body. Nearly every step is a delivery, and the queue would double its cost.
     ///
     /// # Errors
     /// Returns the message if the caller must queue it instead, for example because the node is paused or has other
     /// tasks due.
     pub(super) fn handle_now(&mut self, from: ReplicaId, id: ReplicaId, message: AnyMessage) -> Result<(), AnyMessage> {
-        // If the user has cancelled the state poll after the previous message, a queued message runs that poll first,
-        // whereas this path does not. Saved runs depend on the queued behaviour while a client request is pending.
-        let owes_poll = !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(Client::needs_state_poll);
-        if owes_poll || self.is_paused(id) {
+        // The user can cancel the state poll that follows a message. The next message then makes up for that poll if it
+        // is queued, but not on this path. An earlier version queued every message while any client request was
+        // pending, and otherwise used this path. Saved runs must replay unchanged, so the missed poll is made up for in
+        // exactly that case.
+        let needs_queued_poll =
+            !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(SimRaftClient::needs_state_poll);
+        if needs_queued_poll || self.is_paused(id) {
             return Err(message);
         }
         let reserved = self.with_driver(id, |driver, time, _, _| driver.reserve_for_message(time)).flatten();
-        let Some((polls_first, first_number)) = reserved else { return Err(message) };
-        if polls_first {
+        let Some((polls_before_message, first_number)) = reserved else { return Err(message) };
+        if polls_before_message {
             let polled =
-                self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(first_number, env, faults));
+                self.with_driver(id, |driver, _, env, failure| driver.poll_state_now(first_number, env, failure));
             let Some((completed, is_quiet)) = polled else { return Err(message) };
             if !is_quiet {
                 // The poll may have queued new tasks, which must run before the message.
@@ -190,12 +197,12 @@ impl Sim {
             }
             self.after_task(id, completed, true);
         }
-        let number = first_number + u64::from(polls_first);
+        let number = first_number + u64::from(polls_before_message);
         let handled =
-            self.with_driver(id, |driver, _, env, faults| driver.handle_now(number, from, message, env, faults));
+            self.with_driver(id, |driver, _, env, failure| driver.handle_now(number, from, message, env, failure));
         let Some((completed, poll_number)) = handled else { return Ok(()) };
         self.after_task(id, completed, false);
-        let polled = self.with_driver(id, |driver, _, env, faults| driver.poll_state_now(poll_number, env, faults));
+        let polled = self.with_driver(id, |driver, _, env, failure| driver.poll_state_now(poll_number, env, failure));
         if let Some((completed, is_quiet)) = polled {
             self.after_task(id, completed, is_quiet);
         }

@@ -1,7 +1,7 @@
 //! A summary of a node's executor (its task queue) at the moment when the node stopped.
 //!
 //! It is kept only so that the user interface can show what the node was doing. It does not affect the simulation or
-//! its state hashes.
+//! its [digests](super::Digests).
 
 use crate::executor::MockEventExecutor;
 use crate::raft::{CompletedTask, ExecutorMode, RaftClientDriver, Task, TaskKind};
@@ -15,16 +15,16 @@ pub struct StoppedExecutor {
     pub idle: u64,
     /// The last task that it ran.
     pub last: Option<CompletedTask>,
-    /// The tasks that never ran: deadline in global microseconds, number (0 if unknown) and kind.
+    /// The tasks that were still queued: due time in global microseconds, number (0 if unknown) and kind.
     pub dropped: Vec<(u64, u64, TaskKind)>,
 }
 
 impl StoppedExecutor {
-    pub(super) fn of(driver: &RaftClientDriver<MockEventExecutor<Task>>) -> Self {
+    pub(super) fn from_driver(driver: &RaftClientDriver<MockEventExecutor<Task>>) -> Self {
         let client = driver.client();
         let mut dropped = client.queue();
-        // A graceful shutdown has already emptied the queue. The dropped timer tasks can still be recovered from the
-        // armed timers, but their numbers cannot.
+        // A graceful shutdown has already emptied the queue. In this mode each armed timer had a task of its own, so
+        // those tasks can be reconstructed from the timers, though without their numbers.
         if client.ended().is_some() && client.settings().form == ExecutorMode::SeparateEvents {
             let timers = client
                 .waking()

@@ -6,14 +6,17 @@
 //!
 //! | Outgoing message | Sent |
 //! |---|---|
-//! | Any, while a new epoch (term), vote or installed snapshot is unsynced | After the sync |
+//! | Any, while a new epoch (term), vote, KRaft leader id or installed snapshot is unsynced | After the sync |
 //! | A KRaft leader's Fetch response with records that it has just appended | At once, as in Kafka |
 //! | An acknowledgement of unsynced entries | After the sync |
 //! | Any other, from a task whose work blocks the node | When that work ends |
 //!
-//! During a long background sync, a silent follower would lose contact with its leader. It therefore falls back to
-//! acknowledging only its synced entries. It does so when it responds to a heartbeat, or when its Fetch request has
-//! been withheld for the request's maximum wait.
+//! If the task's work also blocks the node, a message that waits for a sync waits for that work too.
+//!
+//! During a long background sync, a leader would stop hearing from a follower whose acknowledgements are all withheld.
+//! The follower therefore sends a *fallback*, which acknowledges only its synced entries. In Raft it does so when it
+//! responds to a heartbeat. In KRaft, where a Fetch request is the acknowledgement, it does so once that request has
+//! been withheld for its maximum wait (`max_wait_ms`).
 //!
 //! Incoming messages wait in the node's task queue while it is blocked. [`QUEUE_MAX`] limits both directions.
 
@@ -26,12 +29,15 @@ use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
-    /// Whether a node has room for a message from `from`, or for a request if that is `None`. Only a node that is
-    /// blocked by work can run out of room. For such a node, the trace records whether the input is queued or dropped.
+    /// Whether a node's queue has room for a message from the node `from` or, if that is `None`, for a request from the
+    /// user or a client. Only a node that is blocked by work can run out of room. For such a node, the trace records
+    /// whether the input is queued or dropped.
     #[cold]
     pub(super) fn has_queue_room(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
         let has_room = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
+        // In this mode a message waits in an inbox instead of being a task, so the task queue does not show that it
+        // waited.
         let enters_inbox = has_room && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = ExtendedNote::TaskQueued { work: work.kind, from };
@@ -42,24 +48,30 @@ impl Sim {
     /// Sends a message now, or withholds it according to the table in the module documentation.
     #[cold]
     pub(super) fn send_or_withhold(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
+        // A client has no workload, and never waits.
         let Some(workload) = self.workloads.get(from.index()) else { return self.transmit(from, to, message) };
-        let (awaits_task, synced) = (workload.busy().is_some(), &workload.synced);
-        let mut withheld = WithheldMessage { to, message, awaited_write: 0, awaits_task, fallback: None };
+        let (waits_while_busy, synced) = (workload.busy().is_some(), &workload.synced);
+        let mut withheld = WithheldMessage { to, message, awaited_write: 0, waits_while_busy, fallback: None };
+        // The arms are the rows of the table, in the same order.
         match &withheld.message {
             _ if workload.barrier_write > synced.write => withheld.awaited_write = workload.last_write,
             NetworkMessage::Peer(message) if message.serves_records() && workload.has_just_written => {
-                withheld.awaits_task = false;
+                withheld.waits_while_busy = false;
             }
             NetworkMessage::Peer(message)
                 if !workload.is_synced() && message.acknowledged_end() > synced.matching_end =>
             {
-                let wait_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
+                // When to send the fallback. A Fetch request waits for its maximum wait. An AppendEntries response does
+                // not wait at all if its task wrote nothing, as for a heartbeat. If the task did write, there is no
+                // fallback, and the response waits for the sync.
+                let fallback_delay_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
+                // Only a background sync has a fallback. During a blocking sync the node sends nothing.
                 let partial = message
                     .limit_acknowledgement(synced.disk.log(), synced.matching_end)
                     .filter(|_| workload.is_background());
                 withheld.awaited_write = workload.last_write;
-                withheld.fallback = wait_us.zip(partial).map(|(wait_us, partial)| Fallback {
-                    at_us: self.now_us() + wait_us,
+                withheld.fallback = fallback_delay_us.zip(partial).map(|(fallback_delay_us, partial)| Fallback {
+                    at_us: self.now_us() + fallback_delay_us,
                     end_offset: synced.matching_end,
                     message: NetworkMessage::Peer(partial),
                 });
@@ -71,6 +83,7 @@ impl Sim {
             return self.note(from, ExtendedNote::QueueFull { limit: QUEUE_MAX });
         }
         self.workloads[from.index()].withheld.push(withheld);
+        // Consecutive withheld messages share one note in the trace.
         match self.scratch.extended.last_mut().map(|event| &mut event.what) {
             Some(Extended::Note(ExtendedNote::MessagesWithheld { messages })) => *messages += 1,
             _ => self.note(from, ExtendedNote::MessagesWithheld { messages: 1 }),
@@ -78,12 +91,12 @@ impl Sim {
         self.refresh_due_time(from);
     }
 
-    /// Sends a message if the work that it depends on has ended, and otherwise returns it. Once its fallback is due,
-    /// the partial acknowledgement takes its place.
+    /// Sends a message if the work that it depends on has ended, and otherwise returns it. If its fallback is due and
+    /// the sync has still not completed, the fallback replaces the message.
     fn try_send_withheld(&mut self, from: ReplicaId, mut withheld: WithheldMessage) -> Option<WithheldMessage> {
         let (now_us, workload) = (self.now_us(), &self.workloads[from.index()]);
         let synced_write = workload.synced.write;
-        withheld.awaits_task &= workload.busy().is_some();
+        withheld.waits_while_busy &= workload.busy().is_some();
         if let Some(Fallback { end_offset, message: partial, .. }) =
             withheld.fallback.take_if(|fallback| fallback.at_us <= now_us)
             && withheld.awaited_write > synced_write
@@ -91,7 +104,7 @@ impl Sim {
             (withheld.message, withheld.awaited_write) = (partial, 0);
             self.note(from, ExtendedNote::AcknowledgedSynced { end_offset });
         }
-        if withheld.awaits_task || withheld.awaited_write > synced_write {
+        if withheld.waits_while_busy || withheld.awaited_write > synced_write {
             return Some(withheld);
         }
         self.transmit(from, withheld.to, withheld.message);

@@ -21,7 +21,8 @@ pub(super) struct DiskImage {
     pub disk: Arc<AnyDisk>,
     /// The number of the last write that it includes.
     pub write: u64,
-    /// The offset up to which the node's log still matches this copy, exclusive. Truncating the log lowers it for good.
+    /// The offset up to which the node's log still matches this copy, exclusive. Truncating the log lowers it, and
+    /// later appends do not raise it again.
     pub matching_end: u64,
 }
 
@@ -44,8 +45,8 @@ pub(super) struct WithheldMessage {
     pub message: NetworkMessage,
     /// The number of the write that must be synced before it is sent; 0 for none.
     pub awaited_write: u64,
-    /// Whether it waits until the node is no longer blocked by the work of the task that produced it.
-    pub awaits_task: bool,
+    /// Whether it waits until the work that blocked the node when the message was produced has ended.
+    pub waits_while_busy: bool,
     /// What to send instead if the sync takes too long.
     pub fallback: Option<Fallback>,
 }
@@ -65,7 +66,7 @@ pub(super) struct Fallback {
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
     pub durations: Durations,
-    /// No sync or snapshot completes before this time.
+    /// The end of a disk stall that the user has injected. No sync or snapshot completes before this time.
     pub stalled_until_us: u64,
     /// When work last ended or was rescheduled. A task that was due before then has had to wait for work.
     pub last_work_end_us: u64,
@@ -78,12 +79,12 @@ pub(super) struct Workload {
     pub last_seen: Writes,
     /// The number of the latest write.
     pub last_write: u64,
-    /// The number of the latest write of an epoch (term), vote, leader or installed snapshot. No message is sent until
-    /// it is synced.
+    /// The number of the latest *barrier*: a write of the epoch (term), the vote, KRaft's leader id or an installed
+    /// snapshot. The node sends no message until that write is synced.
     pub barrier_write: u64,
     /// The number and kind of the task that made the latest write.
     pub last_writer: (u64, TaskKind),
-    /// Whether the most recent task made a write.
+    /// Whether the most recent task made a write that must be synced.
     pub has_just_written: bool,
     /// The content that would survive a power failure.
     pub synced: DiskImage,
@@ -92,7 +93,7 @@ pub(super) struct Workload {
     /// The apply or snapshot in progress.
     pub running: Option<Work>,
     /// The applies and snapshots that have not started yet, in order.
-    pub remaining: VecDeque<Work>,
+    pub queued: VecDeque<Work>,
     pub withheld: Vec<WithheldMessage>,
 }
 
@@ -111,7 +112,7 @@ impl Workload {
             synced: DiskImage::new(disk, 0),
             sync: None,
             running: None,
-            remaining: VecDeque::new(),
+            queued: VecDeque::new(),
             withheld: Vec::new(),
         }
     }
@@ -135,8 +136,8 @@ impl Workload {
         self.running.or(self.sync_work().filter(|_| !self.is_background()))
     }
 
-    /// When `work` ends under the current durations and stall, but not before `now_us`. `is_periodic` means that the
-    /// disk is synced at intervals, in which case the node does not wait for syncs.
+    /// The time at which `work` ends under the current durations and stall, or `now_us` if that is later. `is_periodic`
+    /// means that the disk is synced at intervals, in which case the node does not wait for syncs.
     pub fn end_us(&self, work: &Work, is_periodic: bool, now_us: u64) -> u64 {
         let Durations { sync_us, apply_us, snapshot_us, .. } = self.durations;
         let end_us = match work.kind {
@@ -151,8 +152,8 @@ impl Workload {
     /// Sets the end time of each piece of work in progress to the result of `end_us`.
     pub fn set_end_times(&mut self, end_us: impl Fn(&Self, &Work) -> u64) {
         self.running = self.running.map(|work| Work { end_us: end_us(self, &work), ..work });
-        let moved = self.sync_work().map(|work| end_us(self, &work));
-        if let Some(((work, _), end_us)) = self.sync.as_mut().zip(moved) {
+        let sync_end_us = self.sync_work().map(|work| end_us(self, &work));
+        if let Some(((work, _), end_us)) = self.sync.as_mut().zip(sync_end_us) {
             work.end_us = end_us;
         }
     }
@@ -162,19 +163,20 @@ impl Workload {
         self.withheld.iter().filter_map(|withheld| Some(withheld.fallback.as_ref()?.at_us)).min()
     }
 
-    /// The next time at which work ends or a [`Fallback`] is due. It comes with the number of the task that caused the
-    /// work, which serves as the name of that event.
+    /// The next time at which work ends or a [`Fallback`] is due, and the number of the task that caused that work. The
+    /// event is named after that task. A fallback counts as an event of the sync that it is waiting for.
     pub fn next_event(&self) -> Option<(u64, u64)> {
         let fallback_us = self.fallback_us().unwrap_or(NEVER);
         let sync = self.sync_work().map(|work| (work.end_us.min(fallback_us), work.task));
         sync.into_iter().chain(self.running.map(|work| (work.end_us, work.task))).min()
     }
 
-    /// Abandons all work, because the node has stopped.
+    /// Abandons all work, because the node has stopped. No write counts as unsynced afterwards: the caller decides
+    /// which of them survive.
     pub fn abandon(&mut self) {
         (self.sync, self.running, self.synced.write) = (None, None, self.last_write);
         self.has_backlog = false;
-        self.remaining.clear();
+        self.queued.clear();
         self.withheld.clear();
     }
 
@@ -195,18 +197,18 @@ impl Workload {
         if let Some((_, image)) = &self.sync {
             image.encode(out);
         }
-        for work in self.sync_work().iter().chain(&self.running).chain(&self.remaining) {
+        for work in self.sync_work().iter().chain(&self.running).chain(&self.queued) {
             out.u8(work.kind as u8);
             for number in [work.task, work.entries, work.start_us, work.end_us] {
                 out.u64(number);
             }
         }
         out.u64(self.withheld.len() as u64);
-        for WithheldMessage { to, message, awaited_write, awaits_task, fallback } in &self.withheld {
+        for WithheldMessage { to, message, awaited_write, waits_while_busy, fallback } in &self.withheld {
             out.u8(to.0);
             message.encode(out);
             out.u64(*awaited_write);
-            out.bool(*awaits_task);
+            out.bool(*waits_while_busy);
             out.option(fallback.as_ref().map(|fallback| fallback.at_us));
             out.option(fallback.as_ref().map(|fallback| fallback.end_offset));
         }

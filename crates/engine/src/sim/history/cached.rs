@@ -6,7 +6,8 @@
 use std::ops::{Deref, DerefMut};
 use std::sync::OnceLock;
 
-/// Dereferences to the list. Mutable access clears the cache.
+/// A `List`, and the cached `Item`s derived from it. It dereferences to the `List`. Mutable access clears the cache,
+/// and a clone starts with an empty one.
 #[derive(Debug)]
 pub(super) struct Cached<List, Item> {
     list: List,

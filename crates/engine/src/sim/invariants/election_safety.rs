@@ -18,6 +18,7 @@ impl ElectionSafety {
     }
 
     pub(super) fn check(&mut self, step: u64, replica: ReplicaId, status: Status) -> Option<Violation> {
+        // A KRaft replica is `Resigned` only in an epoch that it has led.
         if !matches!(status.role, RoleKind::Leader | RoleKind::Resigned) {
             return None;
         }

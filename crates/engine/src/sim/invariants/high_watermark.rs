@@ -8,9 +8,10 @@
 use super::property::{ChangedReplica, Property, Violation};
 use crate::raft::{RoleKind, Status, Voters};
 
-/// The highest high watermark of any leader so far.
+/// The state of both checks.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct HighWatermark {
+    /// The highest high watermark of any leader so far.
     highest: u64,
     /// The configuration under which `highest` was committed.
     voters: Voters,
@@ -18,8 +19,7 @@ pub(super) struct HighWatermark {
     leader_epoch: u32,
     /// That leader's configuration at its last check.
     last_voters: Voters,
-    /// The first step in which a node removed a committed entry from its log, so that fewer than a quorum of voters
-    /// still had it.
+    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
     pub first_discard: Option<u64>,
 }
 
@@ -29,27 +29,29 @@ impl HighWatermark {
         self.highest
     }
 
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
         let ChangedReplica { status, before, .. } = *changed;
         if status.role == RoleKind::Leader && status.epoch >= self.leader_epoch {
             self.leader_epoch = status.epoch;
-            self.check_leader(changed, found);
+            self.check_leader(changed, violations);
         }
         // This replica has truncated a committed entry, which may no longer be on a majority.
         if status.end_offset < self.highest && before.end_offset >= self.highest {
-            let found_before = found.len();
-            self.check_majority(changed, found);
-            self.first_discard = self.first_discard.or((found.len() > found_before).then_some(changed.step));
+            let count_before = violations.len();
+            self.check_majority(changed, violations);
+            self.first_discard = self.first_discard.or((violations.len() > count_before).then_some(changed.step));
         }
     }
 
-    fn check_leader(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+    fn check_leader(&mut self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
         let last_voters = std::mem::replace(&mut self.last_voters, changed.voters);
-        // A new leader may not know its predecessor's high watermark yet.
-        let moved = changed.status.committed.filter(|_| changed.status.committed != changed.before.committed);
-        let Some(committed) = moved else { return };
+        // A new leader can start with a lower high watermark than its predecessor, which is legal. Only a value that
+        // the leader has just changed is therefore checked.
+        let new_high_watermark =
+            changed.status.committed.filter(|_| changed.status.committed != changed.before.committed);
+        let Some(committed) = new_high_watermark else { return };
         if committed < self.highest {
-            found.push(changed.violation(Property::LeaderHighWatermark, Some(committed)));
+            violations.push(changed.violation(Property::LeaderHighWatermark, Some(committed)));
         } else if committed > self.highest {
             (self.highest, self.voters) = (committed, changed.voters);
             // A leader can commit an entry and then append a new configuration, both between two checks. The entry was
@@ -59,10 +61,12 @@ impl HighWatermark {
             if has_appended && !self.is_on_majority(changed) {
                 self.voters = last_voters;
             }
-            self.check_majority(changed, found);
+            self.check_majority(changed, violations);
         }
     }
 
+    /// Whether a quorum of `voters` have logs that reach `highest`. Only the lengths are compared, because other checks
+    /// compare the entries.
     fn is_on_majority(&self, changed: &ChangedReplica<'_>) -> bool {
         let reaches_highest = |status: &Status| status.end_offset >= self.highest;
         let holders = self.voters.all().iter().filter(|id| {
@@ -72,9 +76,9 @@ impl HighWatermark {
         self.voters.is_majority(holders.collect())
     }
 
-    fn check_majority(&self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+    fn check_majority(&self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
         if !self.is_on_majority(changed) {
-            found.push(changed.violation(Property::HighWatermarkOnMajority, Some(self.highest)));
+            violations.push(changed.violation(Property::HighWatermarkOnMajority, Some(self.highest)));
         }
     }
 }

@@ -20,25 +20,26 @@ impl LeaderAppendOnly {
 
     /// Forgets a stopped leader's last entry. If the node loses its disk and then leads the same epoch again, its
     /// shorter log is not reported as a violation of this property.
-    pub(super) fn stopped(&mut self, replica: ReplicaId) {
+    pub(super) fn on_stopped(&mut self, replica: ReplicaId) {
         self.last_entries[replica.index()] = None;
     }
 
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
         let ChangedReplica { replica, status, log, .. } = *changed;
-        let end = &mut self.last_entries[replica.index()];
+        let remembered = &mut self.last_entries[replica.index()];
         if status.role != RoleKind::Leader {
-            *end = None;
+            *remembered = None;
             return;
         }
         // Entries that a snapshot has replaced were committed, and can no longer be compared.
         let is_in_log = |offset: u64| offset >= log.start().end_offset;
-        if let Some((_, offset, last)) = end.filter(|&(epoch, offset, _)| epoch == status.epoch && is_in_log(offset))
+        if let Some((_, offset, last)) =
+            remembered.filter(|&(epoch, offset, _)| epoch == status.epoch && is_in_log(offset))
             && !is_same_entry(log.get(offset), Some(last))
         {
-            found.push(changed.violation(Property::LeaderAppendOnly, Some(offset)));
+            violations.push(changed.violation(Property::LeaderAppendOnly, Some(offset)));
         }
         let last = log.end_offset().checked_sub(1);
-        *end = last.and_then(|offset| Some((status.epoch, offset, log.get(offset)?)));
+        *remembered = last.and_then(|offset| Some((status.epoch, offset, log.get(offset)?)));
     }
 }

@@ -19,17 +19,18 @@ struct PendingRead {
 #[derive(Clone, Debug, Default)]
 pub(super) struct LinearizableReads {
     pending: Vec<PendingRead>,
-    /// The end of the entries that earlier responses have reflected, exclusive.
+    /// The offset after the last client write that any response to a read has reflected. Later reads must reflect it
+    /// too.
     observed_end: u64,
 }
 
 /// The offset after the last committed client write before `end`. The entries between there and `end`, such as no-ops,
 /// do not change what a read returns.
 fn client_writes_end(ever_committed: &Committed, end: u64) -> u64 {
-    let is_client_write = |entry: &u64| {
+    let is_client_write = |offset: &u64| {
         ever_committed
             .log
-            .get(*entry)
+            .get(*offset)
             .is_some_and(|entry| !entry.payload.is_control() && entry.payload != Payload::Register)
     };
     (0..end).rev().find(is_client_write).map_or(0, |last| last + 1)
@@ -63,7 +64,7 @@ impl LinearizableReads {
     }
 
     /// Forgets the reads of a stopped replica, which will never answer them.
-    pub(super) fn stopped(&mut self, replica: ReplicaId) {
+    pub(super) fn on_stopped(&mut self, replica: ReplicaId) {
         self.pending.retain(|read| read.replica != replica);
     }
 }

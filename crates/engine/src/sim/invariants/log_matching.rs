@@ -26,27 +26,31 @@ impl LogMatching {
         Self { seen: vec![(0, 0); usize::from(replicas)] }
     }
 
-    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, changed: &ChangedReplica<'_>, violations: &mut Vec<Violation>) {
         let ChangedReplica { replica, log, .. } = *changed;
-        let now = (log.end_offset(), log.last_epoch());
-        let (end, epoch) = std::mem::replace(&mut self.seen[replica.index()], now);
+        let (end, epoch) = (log.end_offset(), log.last_epoch());
+        let (old_end, old_epoch) = std::mem::replace(&mut self.seen[replica.index()], (end, epoch));
         // Most events leave a log as it is.
-        if now == (end, epoch) {
+        if (end, epoch) == (old_end, old_epoch) {
             return;
         }
-        let is_grown = log.end_offset() >= end && (epoch == now.1 || epoch_before(log, end).unwrap_or(0) == epoch);
-        // After a truncation, compare everything above the committed offset again.
-        let first = if is_grown { end } else { changed.status.committed.unwrap_or(0).min(end) };
+        // The log counts as merely extended if it is no shorter, and either still ends in the same epoch or still has
+        // that epoch at its old end.
+        let is_extended =
+            end >= old_end && (old_epoch == epoch || epoch_before(log, old_end).unwrap_or(0) == old_epoch);
+        // In that case only the new entries are compared. After a truncation, all uncommitted entries are compared
+        // again.
+        let first = if is_extended { old_end } else { changed.status.committed.unwrap_or(0).min(old_end) };
         for offset in first.max(log.start().end_offset)..log.end_offset() {
             let Some(own) = log.get(offset) else { break };
-            let own_before = epoch_before(log, offset);
+            let own_previous_epoch = epoch_before(log, offset);
             // Only logs that reach this offset can be compared.
             let others = (0..).map(ReplicaId).zip(changed.statuses);
             for (other, _) in others.filter(|&(other, status)| other != replica && status.end_offset > offset) {
-                let Some(theirs) = (changed.logs)(other) else { continue };
-                let Some(entry) = theirs.get(offset).filter(|entry| entry.epoch == own.epoch) else { continue };
-                if !is_same_entry(Some(own), Some(entry)) || own_before != epoch_before(theirs, offset) {
-                    found.push(Violation {
+                let Some(other_log) = (changed.logs)(other) else { continue };
+                let Some(entry) = other_log.get(offset).filter(|entry| entry.epoch == own.epoch) else { continue };
+                if !is_same_entry(Some(own), Some(entry)) || own_previous_epoch != epoch_before(other_log, offset) {
+                    violations.push(Violation {
                         other: Some(other),
                         ..changed.violation(Property::LogMatching, Some(offset))
                     });

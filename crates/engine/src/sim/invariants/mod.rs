@@ -46,7 +46,7 @@ pub struct InvariantChecker {
     linearizable_reads: LinearizableReads,
     same_state: SameState,
     violations: Vec<Violation>,
-    is_off: bool,
+    is_disabled: bool,
 }
 
 impl InvariantChecker {
@@ -64,41 +64,43 @@ impl InvariantChecker {
             linearizable_reads: LinearizableReads::default(),
             same_state: SameState::default(),
             violations: Vec::new(),
-            is_off: false,
+            is_disabled: false,
         }
     }
 
     /// Disables the checks on replicas and state machines, so that benchmarks can measure their cost.
-    pub const fn stop(&mut self) {
-        self.is_off = true;
+    pub const fn disable(&mut self) {
+        self.is_disabled = true;
     }
 
     /// Checks a replica that an event changed.
     pub fn check(&mut self, changed: &ChangedReplica<'_>) {
-        if self.is_off {
+        if self.is_disabled {
             return;
         }
         let ChangedReplica { replica, status, step, .. } = *changed;
-        let found = &mut self.violations;
-        found.extend(self.election_safety.check(step, replica, status));
-        self.monotonic.check(step, replica, status, found);
-        self.leader_append_only.check(changed, found);
-        self.log_matching.check(changed, found);
-        self.state_machine_safety.check(changed, &mut self.committed, found);
-        self.leader_completeness.check(changed, &self.committed, found);
-        self.high_watermark.check(changed, found);
+        let violations = &mut self.violations;
+        violations.extend(self.election_safety.check(step, replica, status));
+        self.monotonic.check(step, replica, status, violations);
+        self.leader_append_only.check(changed, violations);
+        self.log_matching.check(changed, violations);
+        self.state_machine_safety.check(changed, &mut self.committed, violations);
+        self.leader_completeness.check(changed, &self.committed, violations);
+        self.high_watermark.check(changed, violations);
     }
 
-    /// Checks a state machine that has sessions or was loaded from a snapshot, for which comparing logs is not enough.
+    /// Checks a replica's state machine, `listener`, if it has client sessions or was loaded from a snapshot. Comparing
+    /// logs is not enough for those.
     pub fn check_state_machine(&mut self, replica: ReplicaId, status: Status, listener: &Listener, step: u64) {
-        if self.is_off {
+        if self.is_disabled {
             return;
         }
         let offset = listener.next_offset().checked_sub(1);
         let violation = |property, other| Violation { property, step, replica, other, epoch: status.epoch, offset };
-        let is_new =
+        let is_unreported =
             |property| !self.violations.iter().any(|known| (known.property, known.replica) == (property, replica));
-        if listener.has_run_twice() && is_new(Property::ExactlyOnce) {
+        // The flag stays set once a command has been applied twice, so report it only once for each replica.
+        if listener.has_run_twice() && is_unreported(Property::ExactlyOnce) {
             self.violations.push(violation(Property::ExactlyOnce, None));
         }
         if let Some(other) = self.same_state.check(replica, listener) {
@@ -121,10 +123,10 @@ impl InvariantChecker {
     }
 
     /// Records that a replica has stopped and lost its volatile state.
-    pub fn stopped(&mut self, replica: ReplicaId) {
-        self.linearizable_reads.stopped(replica);
-        self.monotonic.stopped(replica);
-        self.leader_append_only.stopped(replica);
+    pub fn on_stopped(&mut self, replica: ReplicaId) {
+        self.linearizable_reads.on_stopped(replica);
+        self.monotonic.on_stopped(replica);
+        self.leader_append_only.on_stopped(replica);
     }
 
     /// Allows a replica's epoch to fall back to `epoch` without a violation, because the simulation has deliberately
@@ -133,13 +135,14 @@ impl InvariantChecker {
         self.monotonic.lower_epoch(replica, epoch);
     }
 
-    /// Forgets that a replica led any epoch after `epoch`, because it crashed before that epoch was synced to disk. It
-    /// can have won such an epoch only as the sole voter, and no other node has learned of it.
+    /// Forgets that a replica led any epoch after `epoch`, because it crashed before that epoch was synced to disk. A
+    /// node sends no message while its epoch is unsynced. It can thus have won such an epoch only as the sole voter,
+    /// and no other node has learned of it.
     pub(super) fn forget_epochs_after(&mut self, replica: ReplicaId, epoch: u32) {
         self.election_safety.forget_after(replica, epoch);
     }
 
-    /// The entry that any replica has ever committed at an offset.
+    /// The entry that was first committed at an offset, on any replica.
     #[must_use]
     pub fn ever_committed(&self, offset: u64) -> Option<Entry> {
         self.committed.log.get(offset)
@@ -149,6 +152,7 @@ impl InvariantChecker {
         &self.committed.log
     }
 
+    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
     pub(super) const fn first_discard(&self) -> Option<u64> {
         self.high_watermark.first_discard
     }
@@ -195,18 +199,18 @@ mod tests {
             self.logs[usize::from(id)] = log.clone();
             let seen = self.checker.violations().len();
             let logs = &self.logs;
-            let touched = ChangedReplica {
+            let changed = ChangedReplica {
                 replica: ReplicaId(id),
                 before: self.statuses[usize::from(id)],
                 status: now,
                 log,
-                committed_log: log,
+                uncompacted_log: log,
                 voters: Voters::new(ReplicaSet::first(3)),
                 statuses: &self.statuses,
                 logs: &|id| logs.get(id.index()),
                 step: 1,
             };
-            self.checker.check(&touched);
+            self.checker.check(&changed);
             self.statuses[usize::from(id)] = now;
             self.checker.violations()[seen..].iter().map(|violation| violation.property).collect()
         }

@@ -1,8 +1,8 @@
 //! Checks that a replica's epoch (term) never decreases, even across restarts, and that its high watermark
 //! (commitIndex) never decreases while it runs (KIP-595).
 //!
-//! A KRaft replica deliberately resets its high watermark to unknown when it becomes leader or resigns. The next known
-//! value may be lower than the previous one, which is not a violation.
+//! A KRaft replica deliberately resets its high watermark to unknown (`None`) when it becomes leader or resigns. The
+//! next known value may be lower than the previous one, which is not a violation.
 
 use super::property::{Property, Violation};
 use crate::raft::{ReplicaId, Status};
@@ -24,19 +24,25 @@ impl Monotonic {
         Self { seen: vec![Seen::default(); usize::from(replicas)] }
     }
 
-    pub(super) fn check(&mut self, step: u64, replica: ReplicaId, now: Status, found: &mut Vec<Violation>) {
+    pub(super) fn check(&mut self, step: u64, replica: ReplicaId, status: Status, violations: &mut Vec<Violation>) {
         let seen = &mut self.seen[replica.index()];
-        let violation =
-            |property| Violation { property, step, replica, other: None, epoch: now.epoch, offset: now.committed };
-        if now.epoch < seen.epoch {
-            found.push(violation(Property::MonotonicEpoch));
+        let violation = |property| Violation {
+            property,
+            step,
+            replica,
+            other: None,
+            epoch: status.epoch,
+            offset: status.committed,
+        };
+        if status.epoch < seen.epoch {
+            violations.push(violation(Property::MonotonicEpoch));
         }
-        if let (Some(before), Some(after)) = (seen.committed, now.committed)
+        if let (Some(before), Some(after)) = (seen.committed, status.committed)
             && after < before
         {
-            found.push(violation(Property::MonotonicCommit));
+            violations.push(violation(Property::MonotonicCommit));
         }
-        *seen = Seen { epoch: now.epoch, committed: now.committed };
+        *seen = Seen { epoch: status.epoch, committed: status.committed };
     }
 
     /// Allows a replica's epoch to fall back to `epoch` without a violation.
@@ -46,7 +52,7 @@ impl Monotonic {
     }
 
     /// Forgets a stopped replica's high watermark, which is volatile state.
-    pub(super) fn stopped(&mut self, replica: ReplicaId) {
+    pub(super) fn on_stopped(&mut self, replica: ReplicaId) {
         self.seen[replica.index()].committed = None;
     }
 }
@@ -67,13 +73,13 @@ mod tests {
             end_offset: 9,
         };
         let mut checker = Monotonic::new(1);
-        let mut found = Vec::new();
+        let mut violations = Vec::new();
         for (epoch, committed) in [(1, None), (2, Some(5)), (2, None), (2, Some(3))] {
-            checker.check(0, ReplicaId(0), status(epoch, committed), &mut found);
+            checker.check(0, ReplicaId(0), status(epoch, committed), &mut violations);
         }
-        assert!(found.is_empty(), "{found:?}");
-        checker.check(7, ReplicaId(0), status(1, Some(2)), &mut found);
-        let properties: Vec<_> = found.iter().map(|v| v.property).collect();
+        assert!(violations.is_empty(), "{violations:?}");
+        checker.check(7, ReplicaId(0), status(1, Some(2)), &mut violations);
+        let properties: Vec<_> = violations.iter().map(|v| v.property).collect();
         assert_eq!(properties, [Property::MonotonicEpoch, Property::MonotonicCommit]);
     }
 }

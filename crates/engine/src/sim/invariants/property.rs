@@ -14,17 +14,18 @@ pub enum Property {
     LeaderAppendOnly,
     /// Two logs with the same epoch at an offset are identical up to that offset.
     LogMatching,
-    /// A leader's log has every entry that was committed in an earlier term.
+    /// A leader's log has every entry that was committed in an earlier epoch.
     LeaderCompleteness,
     /// No two replicas commit different entries at one offset.
     StateMachineSafety,
     /// A replica's epoch never decreases.
     MonotonicEpoch,
-    /// A running replica's high watermark never decreases while it is known.
+    /// A replica's high watermark never decreases. It may become unknown, through a restart or a KRaft role change, and
+    /// may then continue from a lower value.
     MonotonicCommit,
     /// The logs of a majority of the voters reach the leader's high watermark.
     HighWatermarkOnMajority,
-    /// No leader moves its high watermark below that of an earlier leader.
+    /// When a leader changes its high watermark, the new value is not below that of any earlier leader.
     LeaderHighWatermark,
     /// A read reflects every operation that completed before it was submitted.
     LinearizableReads,
@@ -33,7 +34,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// All properties, starting with those of the paper's figure 3.
+    /// All properties, starting with those of the paper's Figure 3.
     pub const ALL: [Self; 11] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -58,6 +59,7 @@ pub struct Violation {
     pub replica: ReplicaId,
     /// The second replica, if the violation involves two.
     pub other: Option<ReplicaId>,
+    /// The epoch of `replica` at that time.
     pub epoch: u32,
     /// The offset, if the violation involves an entry.
     pub offset: Option<u64>,
@@ -72,12 +74,12 @@ pub struct ChangedReplica<'a> {
     /// The status after the event.
     pub status: Status,
     pub log: &'a Log,
-    /// The log before this event replaced any entries with a snapshot. It still has the entries that the event
-    /// committed.
-    pub committed_log: &'a Log,
-    /// The replica's current configuration.
+    /// The log before this event compacted it; the same as `log` if it did not. One event can commit entries and
+    /// replace them with a snapshot, and they must still be checked.
+    pub uncompacted_log: &'a Log,
+    /// The replica's current configuration, with the quorum size that commits an entry.
     pub voters: Voters,
-    /// The status of every replica, by index. This replica's own entry is stale.
+    /// The status of every replica, by index. This replica's own status there is the one from before the event.
     pub statuses: &'a [Status],
     /// Looks up a replica's log, on its disk if it is down.
     pub logs: &'a dyn Fn(ReplicaId) -> Option<&'a Log>,

@@ -8,7 +8,7 @@
 use crate::raft::{Encoder, Listener, ReplicaId};
 
 /// The number of offsets for which a hash is kept.
-const KEPT: usize = 256;
+const HASHES_MAX: usize = 256;
 
 /// The hashes at the highest applied offsets, as (offset, hash, first replica to reach that offset), ordered by offset.
 #[derive(Clone, Debug, Default)]
@@ -25,12 +25,12 @@ impl SameState {
         let (offset, digest) = (listener.next_offset(), out.digest(0));
         match self.seen.binary_search_by_key(&offset, |&(offset, ..)| offset) {
             Ok(index) => {
-                let (_, known, other) = self.seen[index];
-                (known != digest).then_some(other)
+                let (_, first_digest, other) = self.seen[index];
+                (first_digest != digest).then_some(other)
             }
             Err(index) => {
                 self.seen.insert(index, (offset, digest, replica));
-                if self.seen.len() > KEPT {
+                if self.seen.len() > HASHES_MAX {
                     self.seen.remove(0);
                 }
                 None

@@ -1,8 +1,9 @@
-//! Checks State Machine Safety: no two replicas commit different entries at the same offset, or log index (Raft §5.4.3,
-//! Figure 3; Kafka's ConsistentCommittedData).
+//! Checks State Machine Safety: no two replicas commit different entries at the same offset, that is, log index (Raft
+//! §5.4.3, Figure 3; Kafka's ConsistentCommittedData).
 //!
 //! The first entry that is committed at an offset is added to [`Committed`]. Whenever another replica commits that
-//! offset, its entry is compared with this one. A truncated log is compared again from its new end.
+//! offset, its entry is compared with this one. If a log is truncated, the entries that replace the removed ones are
+//! compared too.
 
 use super::committed::{Committed, is_same_entry};
 use super::property::{ChangedReplica, Property, Violation};
@@ -22,22 +23,25 @@ impl StateMachineSafety {
         &mut self,
         changed: &ChangedReplica<'_>,
         ever_committed: &mut Committed,
-        found: &mut Vec<Violation>,
+        violations: &mut Vec<Violation>,
     ) {
-        let ChangedReplica { replica, status, committed_log: log, .. } = *changed;
+        let ChangedReplica { replica, status, uncompacted_log: log, .. } = *changed;
         let compared = self.compared[replica.index()].min(status.end_offset);
         let committed = status.committed.unwrap_or(0);
         // The entries before the log's start were replaced by a snapshot.
         for offset in compared.max(log.start().end_offset)..committed {
             let entry = log.get(offset);
-            let is_new = offset == ever_committed.log.end_offset();
+            let is_first_commit = offset == ever_committed.log.end_offset();
             match entry {
-                Some(entry) if is_new && entry.epoch >= ever_committed.log.last_epoch() => {
+                // No replica has committed this offset before. Epochs never decrease along a log, so an entry with a
+                // lower epoch than the last committed one cannot continue the committed log.
+                Some(entry) if is_first_commit && entry.epoch >= ever_committed.log.last_epoch() => {
                     ever_committed.log.append_batch(entry.epoch, &[entry.payload]);
                 }
-                _ if !is_new && is_same_entry(entry, ever_committed.log.get(offset)) => {}
+                // Another replica has committed the same entry.
+                _ if !is_first_commit && is_same_entry(entry, ever_committed.log.get(offset)) => {}
                 _ => {
-                    found.push(changed.violation(Property::StateMachineSafety, Some(offset)));
+                    violations.push(changed.violation(Property::StateMachineSafety, Some(offset)));
                     break;
                 }
             }

@@ -39,7 +39,8 @@ impl<T: Work> MockEventExecutor<T> {
         Self { tasks: TaskQueue::new(capacity, OUTCOMES_KEPT, true), now_us: 0 }
     }
 
-    /// Creates an executor for simulations, whose first task gets the number `first`.
+    /// Creates an executor for simulations, whose first task gets the sequence number `first`. A node that restarts
+    /// uses this to continue the numbering of its previous executor.
     ///
     /// A cancelled task is removed immediately, because the poll that skips it would appear to the user as an event in
     /// which nothing happens. Outcomes are not stored, because the simulation never reads them and clones the cluster
@@ -50,7 +51,7 @@ impl<T: Work> MockEventExecutor<T> {
         Self { tasks: TaskQueue::new(usize::MAX, 0, false).numbered_from(first), now_us: 0 }
     }
 
-    /// Advances the executor's time to `time`. Delays are measured from the executor's time.
+    /// Advances the executor's time to `time`. Delays of new tasks are measured from the executor's time.
     #[inline]
     pub fn see(&mut self, time: &MockTime) {
         self.now_us = self.now_us.max(time.now_us());
@@ -80,18 +81,18 @@ impl<T: Work> MockEventExecutor<T> {
         self.tasks.take_due(self.now_us)
     }
 
-    /// See [`TaskQueue::reserve`].
+    /// Reserves numbers for tasks that the caller runs without queueing them; see [`TaskQueue::reserve`].
     #[inline]
     pub fn reserve(&mut self, tasks: u64) -> Option<u64> {
         self.tasks.reserve(tasks)
     }
 
-    /// See [`TaskQueue::put_first`].
+    /// Queues a task under a reserved number, ahead of the other due tasks; see [`TaskQueue::put_first`].
     pub fn put_first(&mut self, number: u64, task: T) {
         self.tasks.put_first(number, task, self.now_us);
     }
 
-    /// See [`TaskQueue::take_due_if`].
+    /// Removes the first task if it is due and satisfies `predicate`; see [`TaskQueue::take_due_if`].
     #[inline]
     pub fn take_due_if(&mut self, time: &MockTime, predicate: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
         self.see(time);
@@ -138,7 +139,7 @@ impl<T: Work> MockEventExecutor<T> {
         self.tasks.find(number)
     }
 
-    /// See [`TaskQueue::counters`].
+    /// The number that the next task will get, and the count of tasks run so far.
     #[must_use]
     #[inline]
     pub const fn counters(&self) -> (u64, u64) {

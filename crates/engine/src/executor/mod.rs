@@ -52,7 +52,7 @@ pub struct TaskId {
 /// The status or result of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<V, E> {
-    /// The task is queued or running.
+    /// The task has not ended: it is queued or running. [`EventExecutor::pending`] counts only the queued tasks.
     Pending,
     /// The task succeeded.
     Value(V),
@@ -98,7 +98,7 @@ pub enum Rejected {
 /// # Invariants
 ///
 /// - A task runs at most once, and never if it was cancelled while queued.
-/// - The running task does not count as pending.
+/// - A task is *pending* while it is queued. The running task does not count towards the capacity.
 /// - After [`shutdown`](Self::shutdown), no task is accepted, and delayed tasks that were not yet due never run.
 pub trait EventExecutor<T: Work> {
     /// The executor's current time, in microseconds.

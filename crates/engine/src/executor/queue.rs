@@ -19,6 +19,7 @@ impl Handle {
 
 #[derive(Clone, Debug)]
 struct Slot<T> {
+    /// Incremented when the entry is removed or replaced, which invalidates its handle.
     generation: u32,
     /// The index in the heap, valid while the slot is occupied.
     position: u32,
@@ -28,8 +29,10 @@ struct Slot<T> {
 /// Entries ordered by key, least first.
 #[derive(Clone, Debug)]
 pub struct OrderedQueue<K, T> {
+    /// A binary min-heap of (key, index in `slots`).
     heap: Vec<(K, u32)>,
     slots: Vec<Slot<T>>,
+    /// The indexes of the vacant slots.
     free: Vec<u32>,
 }
 
@@ -158,6 +161,7 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
         (key, stored.entry.take().expect("a slot in the heap is occupied"))
     }
 
+    /// Writes `node` to `position` in the heap, and records that position in its slot.
     #[inline]
     fn put(&mut self, position: usize, node: (K, u32)) {
         self.heap[position] = node;
@@ -188,6 +192,7 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
             self.put(position, self.heap[child]);
             position = child;
         }
+        // A node that did not move down may have to move up.
         if position == start { self.sift_up(position, node) } else { self.put(position, node) }
     }
 }

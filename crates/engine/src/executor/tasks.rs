@@ -1,14 +1,15 @@
 //! The state machine that all executors share: the pending tasks, the running task and recent outcomes.
 //!
 //! It has no clock, so callers pass in the time. A task that is already due when it is added goes to a FIFO queue, the
-//! *ready queue*. Other tasks go to a heap. Most tasks run immediately, and so avoid the cost of the heap. Each task
-//! gets a sequence *number*. A cancelled task can leave an empty entry behind, a *placeholder*.
+//! *ready queue*. Other tasks go to a heap. Most tasks are due immediately, and so avoid the cost of the heap. Each
+//! task gets a sequence *number*. It is *pending* until it is dequeued, cancelled or dropped by a shutdown. A cancelled
+//! task can leave an empty entry behind, a *placeholder*.
 //!
 //! # Invariants
 //!
 //! - Tasks are dequeued in order of (due time, number), unless the caller asks for a specific task.
 //! - At most one task is running.
-//! - The number of pending tasks never exceeds the capacity. Running, cancelled and dropped tasks are not pending.
+//! - The number of pending tasks never exceeds the capacity.
 //! - The outcomes of the most recently ended tasks are stored, up to the configured limit.
 
 use super::queue::{Handle, OrderedQueue};
@@ -23,10 +24,12 @@ struct Ready<T> {
     waiting: Waiting<T>,
 }
 
+/// A queued task or its placeholder.
 #[derive(Clone, Debug)]
 struct Waiting<T> {
     /// `None` if the task was cancelled and this entry remains as a placeholder.
     task: Option<T>,
+    /// The time at which the task was added, in microseconds.
     queued_us: u64,
 }
 
@@ -49,14 +52,18 @@ pub struct TaskQueue<T: Work> {
     ready: VecDeque<Ready<T>>,
     /// The heap of the tasks that are not in the ready queue, keyed by (due time, number).
     delayed: OrderedQueue<(u64, u64), Waiting<T>>,
+    /// The number of queued tasks, without placeholders.
     pending: usize,
+    /// The number of the task that was dequeued and has not been completed.
     running: Option<u64>,
+    /// The recent outcomes with their task numbers, oldest first.
     outcomes: VecDeque<(u64, OutcomeOf<T>)>,
     outcomes_max: usize,
     next_number: u64,
     tasks_run: u64,
     capacity: usize,
     phase: Phase,
+    /// Whether placeholders are returned to the caller like tasks, instead of being dropped.
     keeps_cancelled: bool,
 }
 
@@ -109,10 +116,12 @@ impl<T: Work> TaskQueue<T> {
         let number = self.next_number;
         self.next_number += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
+        // The ready queue must stay sorted, so a task that is due before its last entry goes to the heap as well.
         let handle = if due_us <= now_us && self.ready.back().is_none_or(|last| last.due_us <= due_us) {
             self.ready.push_back(Ready { due_us, number, waiting });
             Handle::NOT_IN_HEAP
         } else {
+            // `NEVER` is reserved: `next_due_us` returns it for an empty queue.
             self.delayed.push((due_us.min(NEVER - 1), number), waiting)
         };
         TaskId { number, handle }
@@ -199,11 +208,13 @@ impl<T: Work> TaskQueue<T> {
             }
             None => self.delayed.remove(id.handle)?,
         };
-        Some(self.begin(due_us, number, waiting))
+        Some(self.mark_dequeued(due_us, number, waiting))
     }
 
+    /// Marks a task that was removed from its queue as running. A placeholder does not run, but removing it can
+    /// complete a shutdown.
     #[inline]
-    fn begin(&mut self, due_us: u64, number: u64, waiting: Waiting<T>) -> DequeuedTask<T> {
+    fn mark_dequeued(&mut self, due_us: u64, number: u64, waiting: Waiting<T>) -> DequeuedTask<T> {
         let Waiting { task, queued_us } = waiting;
         if task.is_some() {
             assert!(self.running.is_none(), "one task runs at a time");
@@ -260,13 +271,14 @@ impl<T: Work> TaskQueue<T> {
         } else {
             self.delayed.pop()?.1
         };
-        Some(self.begin(due_us, number, waiting))
+        Some(self.mark_dequeued(due_us, number, waiting))
     }
 
-    /// Reserves numbers for tasks that the caller runs directly, without the cost of queueing them. Counts those tasks
-    /// as run, and returns the first number.
+    /// Reserves `tasks` consecutive numbers for tasks that the caller runs directly, without the cost of queueing them.
+    /// Counts those tasks as run, and returns the first number.
     ///
-    /// Returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut down.
+    /// This shortcut skips the handling of placeholders, outcomes and shutdowns. It therefore returns `None` if the
+    /// queue keeps cancelled tasks, stores outcomes or was shut down.
     #[inline]
     pub fn reserve(&mut self, tasks: u64) -> Option<u64> {
         if self.keeps_cancelled || self.outcomes_max > 0 || self.phase != Phase::Open {
@@ -291,9 +303,11 @@ impl<T: Work> TaskQueue<T> {
     }
 
     /// Removes the first task if it is in the ready queue, is due and satisfies `predicate`. Returns its number and the
-    /// time at which it was added. The task counts as run, and must not be [completed](Self::complete).
+    /// time at which it was added. The task counts as run, and must not be [completed](Self::complete), which makes
+    /// this faster than [`take_due`](Self::take_due).
     ///
-    /// Returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut down.
+    /// Like [`reserve`](Self::reserve), returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut
+    /// down.
     #[inline]
     pub fn take_due_if(&mut self, now_us: u64, predicate: impl FnOnce(&T) -> bool) -> Option<(u64, u64)> {
         let first = self.ready.front()?;
@@ -332,6 +346,7 @@ impl<T: Work> TaskQueue<T> {
         self.outcomes.push_back((number, outcome));
     }
 
+    /// Completes a shutdown once no task is queued or running.
     #[inline]
     fn finish_if_drained(&mut self) {
         if self.phase == Phase::Draining && self.ready.is_empty() && self.delayed.is_empty() && self.running.is_none() {
@@ -363,6 +378,7 @@ impl<T: Work> TaskQueue<T> {
             .filter(|(_, (due_us, _), _)| *due_us > now_us)
             .map(|(handle, (due_us, number), _)| (due_us, number, handle))
             .collect();
+        // Record the outcomes in the order in which the tasks would have run.
         not_due.sort_by_key(|&(due_us, number, _)| (due_us, number));
         for (_, number, handle) in not_due {
             if let Some((_, Waiting { task: Some(_), .. })) = self.delayed.remove(handle) {

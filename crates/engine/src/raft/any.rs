@@ -21,7 +21,7 @@ use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
 use super::voters::Voters;
 
-/// A supported protocol.
+/// A supported protocol: Raft or KRaft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Family {
     /// Kafka's variant of Raft.
@@ -31,7 +31,7 @@ pub enum Family {
 }
 
 impl Family {
-    /// The paper's Raft. Its terminology is the default when no protocol is specified.
+    /// The paper's Raft. Code that may not name a protocol's variant uses this alias or [`KAFKA`](Self::KAFKA).
     pub const PAPER: Self = Self::Classic;
     /// The protocol of Kafka's controllers.
     pub const KAFKA: Self = Self::KRaft;
@@ -76,24 +76,30 @@ impl ProtocolSettings {
         }
     }
 
-    /// The default settings of `family`, with timeouts derived from these settings. Returns these settings unchanged if
-    /// they already belong to `family`.
+    /// Converts these settings to the protocol `family`, so that a similar cluster can run under it. The result has the
+    /// defaults of that protocol, except for timeouts that are derived from the election timeout of these settings.
+    /// Returns these settings unchanged if they already belong to `family`.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
         match (self, family) {
+            // KRaft draws each election timeout from [T, 2T), so Raft gets the same range.
             (Self::KRaft(kraft), Family::Classic) => Self::Classic(ClassicSettings {
                 election_min_ms: kraft.election_timeout_ms,
                 election_max_ms: kraft
                     .election_timeout_ms
                     .saturating_mul(2)
-                    .min(LONGEST_MS)
+                    .min(DERIVED_TIMEOUT_MS_MAX)
                     .max(kraft.election_timeout_ms),
                 heartbeat_ms: (kraft.election_timeout_ms / 3).max(1),
                 ..ClassicSettings::default()
             }),
+            // The paper's Raft has no bootstrap servers, so the KRaft cluster gets none.
             (Self::Classic(raft), Family::KRaft) => Self::KRaft(KRaftSettings {
                 election_timeout_ms: raft.election_min_ms,
-                fetch_timeout_ms: raft.election_min_ms.saturating_add(raft.election_min_ms / 3).min(LONGEST_MS),
+                fetch_timeout_ms: raft
+                    .election_min_ms
+                    .saturating_add(raft.election_min_ms / 3)
+                    .min(DERIVED_TIMEOUT_MS_MAX),
                 bootstrap: kraft::Bootstrap::Nobody,
                 ..KRaftSettings::default()
             }),
@@ -126,7 +132,7 @@ impl ProtocolSettings {
         self.switched_off().is_empty().then_some(preview)
     }
 
-    /// Whether a leader can be asked to resign.
+    /// Whether a leader can be asked to resign, which only KRaft supports.
     #[must_use]
     pub const fn has_resignation(&self) -> bool {
         matches!(self, Self::KRaft(_))
@@ -142,7 +148,7 @@ impl ProtocolSettings {
         }
     }
 
-    /// Whether replicas serve reads and keep client sessions.
+    /// Whether replicas serve reads and keep client sessions, which only the paper's Raft does here.
     #[must_use]
     pub const fn answers_clients(&self) -> bool {
         matches!(self, Self::Classic(_))
@@ -162,6 +168,7 @@ impl ProtocolSettings {
     pub fn switched_off(&self) -> Vec<&'static str> {
         match self {
             Self::KRaft(settings) => {
+                // `needed` returns a mutable reference to a rule's flag, so it is called on a copy.
                 let mut rules = settings.rules;
                 kraft::Rules::NEEDED.into_iter().filter(|name| rules.needed(name) == Some(&mut false)).collect()
             }
@@ -185,6 +192,7 @@ impl ProtocolSettings {
         }
     }
 
+    /// Whether PreVote is enabled: a node asks whether it could win before it increments its term.
     #[must_use]
     pub const fn has_pre_vote(&self) -> bool {
         match self {
@@ -193,6 +201,7 @@ impl ProtocolSettings {
         }
     }
 
+    /// Whether CheckQuorum is enabled: a leader steps down if it does not hear from a majority.
     #[must_use]
     pub const fn has_check_quorum(&self) -> bool {
         match self {
@@ -207,8 +216,8 @@ impl ProtocolSettings {
         matches!(self, Self::Classic(settings) if settings.reads == classic::Reads::Lease)
     }
 
-    /// Whether a voter is identified by the id of its disk (its directory id) as well as its node id. A node that
-    /// replaces its disk is then no longer the same voter (KIP-853).
+    /// Whether the cluster starts with a dynamic quorum, in which a voter is identified by the id of its disk (its
+    /// directory id) as well as its node id. A node that replaces its disk is then no longer the same voter (KIP-853).
     #[must_use]
     pub fn knows_disks(&self) -> bool {
         matches!(self, Self::KRaft(settings) if settings.voters_from == VoterSource::Log)
@@ -251,12 +260,14 @@ impl ProtocolSettings {
     #[must_use]
     pub fn vote_timeout_us(&self) -> u64 {
         let ms = match self {
+            // The wait ends with the request timeout or the election timeout, which is below twice its setting.
             Self::KRaft(settings) => settings.election_timeout_ms.saturating_mul(2).min(settings.request_timeout_ms),
             Self::Classic(settings) => settings.election_max_ms,
         };
         u64::from(ms) * crate::executor::MICROS_PER_MILLI
     }
 
+    /// The timeouts and intervals that determine whether a leader stays in office.
     #[doc(hidden)]
     #[must_use]
     pub fn timing(&self) -> Timing {
@@ -289,7 +300,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// Builds the message that `probe` describes; `None` if the protocol has no such message.
+    /// Builds the hypothetical message to the node `to` that `probe` describes; `None` if the protocol has no such
+    /// message.
     #[must_use]
     pub fn message(&self, to: ReplicaId, probe: &Probe) -> Option<AnyMessage> {
         match self {
@@ -308,7 +320,7 @@ impl ProtocolSettings {
 }
 
 /// The upper bound for the timeouts that [`ProtocolSettings::under`] derives: one hour.
-const LONGEST_MS: u32 = 3_600_000;
+const DERIVED_TIMEOUT_MS_MAX: u32 = 3_600_000;
 
 /// The persistent state of a replica of any protocol.
 pub type AnyDisk = Either<kraft::Disk, classic::Disk>;
@@ -317,7 +329,7 @@ pub type AnyDisk = Either<kraft::Disk, classic::Disk>;
 pub type AnyReplica = Either<KRaftReplica, ClassicReplica>;
 
 impl AnyReplica {
-    /// When a leader's read lease ends, in local microseconds.
+    /// When a leader's read lease ends, in microseconds on its own clock; `None` if it has no lease.
     #[must_use]
     pub fn lease_end_us(&self, settings: &ProtocolSettings) -> Option<u64> {
         let ProtocolSettings::Classic(settings) = settings else { return None };
@@ -343,12 +355,14 @@ impl AnyReplica {
         self.classic().is_some_and(|replica| replica.accepts(edit))
     }
 
+    /// Applies an edit that the replica [accepts](Self::accepts).
     pub(crate) fn edit(&mut self, edit: StateEdit, cx: &mut Context<'_, ProtocolSettings>) {
         if let (Self::Classic(replica), ProtocolSettings::Classic(settings)) = (self, cx.settings) {
             replica.edit(edit, &mut Context { now_us: cx.now_us, settings, random: cx.random, effects: cx.effects });
         }
     }
 
+    /// The KRaft replica; `None` under the paper's Raft.
     #[must_use]
     pub const fn kraft(&self) -> Option<&KRaftReplica> {
         match self {
@@ -357,6 +371,7 @@ impl AnyReplica {
         }
     }
 
+    /// The replica of the paper's Raft; `None` under KRaft.
     #[must_use]
     pub const fn classic(&self) -> Option<&ClassicReplica> {
         match self {
@@ -382,7 +397,7 @@ macro_rules! context {
 }
 
 /// Evaluates `$body` with the concrete replica, and with `$cx` converted to the context of its protocol.
-macro_rules! drive {
+macro_rules! with_protocol_context {
     ($replica:expr, $cx:ident, $inner:ident => $body:expr) => {
         match $replica {
             Either::KRaft($inner) => {
@@ -402,6 +417,7 @@ macro_rules! drive {
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Timing {
+    /// The shortest of the election timeout and, in KRaft, the request and fetch timeouts.
     pub shortest_timeout_ms: u32,
     /// The longest time for which an idle leader sends nothing to a follower.
     pub idle_interval_ms: u32,
@@ -497,7 +513,7 @@ impl Replica for AnyReplica {
 
     #[inline(always)]
     fn poll_state(&mut self, cx: &mut Context<'_, ProtocolSettings>) -> bool {
-        drive!(self, cx, replica => replica.poll_state(cx))
+        with_protocol_context!(self, cx, replica => replica.poll_state(cx))
     }
 
     #[inline]
@@ -518,12 +534,12 @@ impl Replica for AnyReplica {
 
     #[inline]
     fn poll_listeners(&mut self, cx: &mut Context<'_, ProtocolSettings>) {
-        drive!(self, cx, replica => replica.poll_listeners(cx));
+        with_protocol_context!(self, cx, replica => replica.poll_listeners(cx));
     }
 
     #[inline]
     fn fire(&mut self, timer: Timer, cx: &mut Context<'_, ProtocolSettings>) -> bool {
-        drive!(self, cx, replica => replica.fire(timer, cx))
+        with_protocol_context!(self, cx, replica => replica.fire(timer, cx))
     }
 
     fn request(
@@ -531,7 +547,7 @@ impl Replica for AnyReplica {
         request: UserRequest,
         cx: &mut Context<'_, ProtocolSettings>,
     ) -> Result<Option<u64>, RequestError> {
-        drive!(self, cx, replica => replica.request(request, cx))
+        with_protocol_context!(self, cx, replica => replica.request(request, cx))
     }
 
     #[inline]

@@ -4,7 +4,7 @@
 //! be replaced by a [`Variant`], such as a common implementation mistake. Elections and commits can use separate
 //! [`Quorum`] sizes instead of majorities. KRaft supports only the first kind.
 //!
-//! For membership changes, see `classic/change.rs` and `kraft/change.rs`.
+//! The method names call a deviation a *change*. For membership changes, see `classic/change.rs` and `kraft/change.rs`.
 
 use super::any::{AnyReplica, Family, ProtocolSettings};
 use super::checks::ProtocolRule;
@@ -42,7 +42,7 @@ impl ProtocolSettings {
         variants.chain(self.switched_off()).collect()
     }
 
-    /// Selects a variant or disables a rule. Returns false if the protocol has neither by that name.
+    /// Selects the variant, or disables the rule, that has this name. Returns false if the protocol has neither.
     pub fn apply_change(&mut self, name: &str) -> bool {
         if let (Self::Classic(settings), Some(variant)) = (&mut *self, Variant::named(name)) {
             settings.off.set_variant(variant, true);
@@ -61,16 +61,16 @@ impl ProtocolSettings {
         }
     }
 
-    /// Switches a running replica to the disabled rules and variants of these settings. The settings must not have
-    /// separate quorum sizes.
+    /// Switches a running replica to the disabled rules and variants of these settings. The replica then uses
+    /// majorities, so the settings must not have separate quorum sizes. A KRaft replica is left unchanged.
     pub(crate) const fn apply_changes_to(&self, replica: &mut AnyReplica) {
         if let (Some(options), Either::Classic(replica)) = (self.options(), replica) {
             replica.adopt_options(options);
         }
     }
 
-    /// Settings for Raft without any extension or deviation, which keep these timeouts and send at most `batch` entries
-    /// per AppendEntries. Returns `None` for KRaft.
+    /// The default settings of the paper's Raft, but with these timeouts and at most `batch` entries per AppendEntries.
+    /// They have no PreVote, CheckQuorum, no-op entry or deviation. Returns `None` for KRaft.
     #[doc(hidden)]
     #[must_use]
     pub fn plain_raft(&self, batch: u8) -> Option<Self> {
@@ -97,8 +97,8 @@ impl ProtocolSettings {
         true
     }
 
-    /// Returns `voters` with the quorum size that commits an entry. They are unchanged unless the settings have
-    /// separate quorum sizes.
+    /// The commit quorum: `voters`, with the quorum size that commits an entry. That is a majority unless the settings
+    /// have separate quorum sizes.
     #[doc(hidden)]
     #[must_use]
     #[inline]
@@ -109,7 +109,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// The rule that replaces or extends `standard` under these settings, if any.
+    /// The rule to display for a variant or for quorum sizes that modify the rule `standard`; `None` if these settings
+    /// do not modify it.
     #[doc(hidden)]
     #[must_use]
     pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {
@@ -118,7 +119,8 @@ impl ProtocolSettings {
         variant.map(Variant::rule).or_else(|| Some(options.displayed_rule(standard)).filter(|&rule| rule != standard))
     }
 
-    /// Whether the changes leave committed entries safe in a cluster of this size.
+    /// Whether committed entries stay safe under these deviations, in a cluster of `replicas` nodes. In KRaft, every
+    /// disabled rule counts as unsafe.
     #[doc(hidden)]
     #[must_use]
     pub fn protects_log(&self, replicas: u8) -> bool {
@@ -128,7 +130,7 @@ impl ProtocolSettings {
             && !options.iter().any(Rule::protects_log)
     }
 
-    /// Whether voters compare logs differently from the paper.
+    /// Whether a variant changes how a voter decides that a candidate's log is up-to-date (§5.4.1).
     #[doc(hidden)]
     #[must_use]
     pub fn changes_log_comparison(&self) -> bool {

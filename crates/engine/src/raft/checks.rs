@@ -1,10 +1,11 @@
 //! Records which protocol rules a replica evaluated and applied, so that the user interface can explain a decision.
 //!
-//! The protocol code wraps each condition in `check!`, and marks each action with `applied!`. Both name a rule from the
-//! protocol's `rulebook.rs`. The inspector lists the results under *Rules applied*.
+//! The protocol code wraps each condition in `check!`, and marks each action with `applied!`, which means that a rule
+//! was applied, not a log entry. Both name a rule from the protocol's `rulebook.rs`. The user interface lists the
+//! results under *Rules applied*.
 //!
-//! Recording is off except inside [`record`], so a normal simulation pays one branch per check. Checks are never
-//! stored. To obtain those of an event, a caller repeats the event on a copy of the cluster.
+//! Recording is off except inside [`record`], so a normal simulation pays one branch per check. A simulation does not
+//! keep its checks. To obtain those of an event, a caller repeats the event on a copy of the cluster.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
@@ -17,11 +18,12 @@ use std::cell::{Cell, RefCell};
 pub struct ProtocolRule {
     /// Unique across protocols. The rule's text is the message `rule-<id>` in `locales/en/rules.ftl`.
     pub id: &'static str,
+    /// The name that the rule shares with its counterpart in the other protocol.
     pub name: RuleName,
     /// Where the rule is specified: a section of the Raft paper ("§5.2") or of Ongaro's dissertation ("D §4.1"), or a
     /// Kafka proposal or issue ("KIP-595"). Empty for a variant's rule.
     pub source: &'static str,
-    /// The setting that disables the rule, if there is one.
+    /// The name under which a user can disable the rule, if that is possible.
     pub switch: Option<&'static str>,
 }
 
@@ -68,6 +70,7 @@ pub(super) fn is_recording() -> bool {
     IS_RECORDING.get()
 }
 
+/// Records one evaluation of a rule. It is out of line, because it runs only while recording.
 #[cold]
 #[inline(never)]
 pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[&[(&'static str, Operand)]]) {
@@ -83,7 +86,7 @@ pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[
     CHECKS.with_borrow_mut(|checks| checks.push(Check { rule, passed, values }));
 }
 
-/// A [`Value`] without a destructor, which keeps the call sites small.
+/// A [`Value`] without a destructor. The macros use it so that each check compiles to less code.
 #[derive(Clone, Copy)]
 pub(super) enum Operand {
     Number(u64),
@@ -114,6 +117,7 @@ operands! {
 
 impl From<Option<u64>> for Operand {
     fn from(value: Option<u64>) -> Self {
+        // A missing number is displayed in the same way as a missing node.
         value.map_or(Self::Node(None), Self::Number)
     }
 }
@@ -139,6 +143,7 @@ impl From<RoleKind> for Operand {
 
 /// Records that a rule's action is taken: `applied!(RULE, ["term" = term, "currentTerm" = own], ["leaderId" = id])`.
 macro_rules! applied {
+    // The internal form, which `check!` also uses. `$passed` becomes `Check::passed`.
     (@ $passed:expr, $rule:expr $(, [$($name:tt = $value:expr),+])*) => {
         if $crate::raft::checks::is_recording() {
             $crate::raft::checks::push(&$rule, $passed, &[$(&[$(($name, $value.into())),+]),*]);
@@ -158,7 +163,8 @@ macro_rules! check {
     }};
 }
 
-/// Checks that `nodes` are a quorum of `voters`, and records them under the label `name`.
+/// Checks that `nodes` are a quorum of `voters`, and records them under the label `name`. The three cases differ only
+/// in the values that they record: for an explicit quorum size, a majority, and joint consensus.
 pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, nodes: ReplicaSet, voters: Voters) -> bool {
     match voters.both() {
         None if voters.has_quorum_size() => {
@@ -174,7 +180,8 @@ pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, node
     }
 }
 
-/// Checks that a candidate has a majority. A candidate that is being removed does not count its own vote.
+/// Checks that the votes granted to a candidate are a quorum. Only voters count, so a candidate that is no longer in
+/// the voter set does not count its own vote.
 pub(super) fn check_votes(rule: &'static ProtocolRule, [granted, rejected]: [ReplicaSet; 2], voters: Voters) -> bool {
     let granted = granted.intersection(voters.all());
     if voters.both().is_some() || voters.has_quorum_size() {

@@ -1,4 +1,4 @@
-//! A node's local clock, which can drift from global time.
+//! A node's local clock, which can drift from *global time*, the time of the executors and the simulation.
 
 use crate::executor::NEVER;
 

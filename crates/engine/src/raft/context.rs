@@ -2,8 +2,8 @@
 //!
 //! A replica has no clock, randomness or I/O of its own. It receives a [`Context`] and records its [`Effects`] there.
 //! After the call, the node's [`RaftClient`](super::RaftClient) schedules the timers and the update of the state
-//! machine (the *listener*). The simulator then performs the disk writes, and finally sends the messages and collects
-//! the *notes*, which explain the replica's decisions to the user.
+//! machine (the *listener*). The simulator then accounts for the disk writes, collects the *notes*, which explain the
+//! replica's decisions to the user, and sends the messages.
 
 use super::either::{AnyMessage, AnyNote};
 use super::ids::ReplicaId;
@@ -26,7 +26,7 @@ pub trait Random {
     fn below(&mut self, purpose: Purpose, bound: u32) -> u32;
 }
 
-/// The side effects that a replica requests. The caller reuses this buffer, so that steps stop allocating once it has
+/// The side effects that a replica requests. The caller reuses this buffer, so that calls stop allocating once it has
 /// grown.
 #[derive(Debug, Default)]
 pub struct Effects {
@@ -44,7 +44,8 @@ pub struct Effects {
     pub notes: Vec<AnyNote>,
     /// Responses to client requests, each with the ticket (request id) of its request.
     pub answers: Vec<(u32, ClientResponse)>,
-    /// The log before compaction, so that the simulator's safety checks can still see the discarded entries.
+    /// The log as it was before this call compacted it, so that the simulator's safety checks can still see the
+    /// discarded entries. `None` if it was not compacted.
     pub forgotten: Option<Log>,
 }
 
@@ -53,8 +54,8 @@ impl Effects {
     #[inline]
     pub fn is_empty(&self) -> bool {
         let Self { persisted, timers, notify, fault, sends, notes, answers, forgotten } = self;
-        let is_silent = sends.is_empty() && notes.is_empty() && answers.is_empty() && forgotten.is_none();
-        !persisted && timers.is_empty() && !notify && fault.is_none() && is_silent
+        let has_no_output = sends.is_empty() && notes.is_empty() && answers.is_empty() && forgotten.is_none();
+        !persisted && timers.is_empty() && !notify && fault.is_none() && has_no_output
     }
 }
 
@@ -79,13 +80,13 @@ impl<S> Context<'_, S> {
         self.effects.notes.push(note.into());
     }
 
-    /// Saves a copy of `log` for the safety checks before it is compacted. If a task compacts twice, the first copy is
-    /// kept.
+    /// Announces that `log` is about to be compacted, and saves a copy for the safety checks. If a task compacts twice,
+    /// the first copy is kept.
     pub fn forget(&mut self, log: &Log) {
         self.effects.forgotten.get_or_insert_with(|| log.clone());
     }
 
-    /// Responds to the client request with this ticket.
+    /// Responds to the client request whose id is `ticket`.
     #[inline]
     pub fn answer(&mut self, ticket: u32, answer: ClientResponse) {
         self.effects.answers.push((ticket, answer));
@@ -97,7 +98,8 @@ impl<S> Context<'_, S> {
         self.effects.persisted = true;
     }
 
-    /// Requests that the listeners be notified of committed entries and leader changes.
+    /// Requests an update of the state machine (the listener), which applies committed entries and reports leader
+    /// changes to it.
     #[inline]
     pub fn notify(&mut self) {
         self.effects.notify = true;
@@ -122,7 +124,7 @@ impl<S> Context<'_, S> {
         self.effects.timers.push(timer);
     }
 
-    /// Arms `timer` again with the deadline it already had.
+    /// Arms `timer` again with its current deadline. This increments its number, so its expiry gets a new event name.
     #[inline]
     pub fn rearm(&mut self, table: &mut TimerTable, timer: Timer) {
         let at_us = table.deadline_us(timer);

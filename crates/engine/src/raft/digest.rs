@@ -16,8 +16,8 @@ use xxhash_rust::xxh64::xxh64;
 
 /// Collects the bytes of a *digest*: a hash that verifies that a replay matches the original run.
 ///
-/// A *state digest* covers all state that affects a simulation's future. A *protocol digest* covers the protocol's
-/// actions, regardless of how they were divided into tasks.
+/// A *state digest* covers all state that affects a simulation's future. A *protocol digest* covers only the protocol's
+/// actions, such as the messages that it sends, regardless of how they were divided into tasks.
 #[derive(Clone, Debug, Default)]
 pub struct Encoder {
     bytes: Vec<u8>,
@@ -95,7 +95,8 @@ impl Encoder {
         }
     }
 
-    /// The hash of the collected bytes, with the `previous` digest as its seed.
+    /// The hash of the collected bytes. The `previous` digest is its seed, so that a digest can be extended event by
+    /// event.
     #[must_use]
     #[inline]
     pub fn digest(&self, previous: u64) -> u64 {

@@ -1,19 +1,20 @@
 //! Starts a Raft client, reports its fatal errors and shuts it down, like Kafka's `KafkaRaftClientDriver`.
 //!
 //! As in Kafka, a [`RaftClient`] is the part of a node that runs the protocol. Its work consists of tasks on an
-//! [`EventExecutor`]. A *poll* is the task that does whatever is due, such as starting an election.
+//! [`EventExecutor`]. A *state poll* is the task that lets the node do whatever is due, such as starting an election.
 //!
-//! A [`RaftClientDriver`] queues only the first poll, and has no polling loop. The client resubmits the poll itself:
-//! see [`RaftClient::run`], `poll_at` and `queue_poll_state` in `raft/client/scheduling.rs`.
+//! A [`RaftClientDriver`] queues only the first state poll, and has no polling loop. After that, each task schedules
+//! the work that follows from it; see [`RaftClient::run`].
 //!
 //! The driver checks the client after each task. A fatal error (a [`Fault`]) is reported once and stops the client.
 //! When the client has completed a graceful shutdown, the driver shuts down its executor.
 //!
 //! # Invariants
 //!
-//! A graceful shutdown never interrupts the client. The executor stays open until a leader has resigned and notified
-//! the other nodes, or the shutdown times out. This differs from the proposal that the design follows (KAFKA-19830),
-//! which shuts the executor down immediately and so allows at most one more poll. See `docs/reference/executors.md`.
+//! During a graceful shutdown, the executor stays open until the client has finished or the shutdown times out. A KRaft
+//! leader needs that time to resign and notify the other nodes. This differs from the proposal that the design follows
+//! (KAFKA-19830), which shuts the executor down immediately and so allows at most one more poll. See
+//! `docs/reference/executors.md`.
 
 use super::any::AnyDisk;
 use super::client::{Environment, RaftClient};
@@ -45,6 +46,7 @@ pub trait FaultHandler {
     fn handle_fault(&mut self, failure: Failure);
 }
 
+/// Stores the first failure, and ignores later ones.
 impl FaultHandler for Option<Failure> {
     fn handle_fault(&mut self, failure: Failure) {
         self.get_or_insert(failure);
@@ -58,7 +60,7 @@ pub enum DriverState {
     Running,
     /// The client stopped with a fatal error.
     Failed(Fault),
-    /// The client's graceful shutdown has ended.
+    /// The client's graceful shutdown has completed or timed out.
     Ended(ShutdownOutcome),
 }
 
@@ -84,17 +86,17 @@ pub struct RaftClientDriver<X> {
     /// The number of tasks that ran at `last_task_us`, which detects an infinite loop.
     tasks_at_instant: u32,
     /// The most recent task, which is kept only for display.
-    last_ran: Option<CompletedTask>,
+    last_completed: Option<CompletedTask>,
 }
 
 impl<X: EventExecutor<Task>> RaftClientDriver<X> {
     /// Creates a driver. The client does not poll until [`start`](Self::start) is called.
     #[must_use]
     pub const fn new(client: RaftClient<X>) -> Self {
-        Self { client, state: DriverState::Running, last_task_us: 0, tasks_at_instant: 0, last_ran: None }
+        Self { client, state: DriverState::Running, last_task_us: 0, tasks_at_instant: 0, last_completed: None }
     }
 
-    /// Queues the first poll, without running it. [`RaftClient::run`] schedules all later ones.
+    /// Queues the first state poll, without running it. [`RaftClient::run`] schedules all later ones.
     pub fn start(&mut self, env: &mut Environment<'_>) {
         self.client.queue_poll(env);
     }
@@ -120,7 +122,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         self.state
     }
 
-    /// Whether the client has neither failed nor ended a shutdown.
+    /// Whether the client has neither failed nor finished a shutdown.
     #[must_use]
     pub const fn is_running(&self) -> bool {
         matches!(self.state, DriverState::Running)
@@ -153,7 +155,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         self.after_task(kind, result, env, faults)
     }
 
-    /// Checks for a task loop, a fatal error or a completed shutdown.
+    /// Counts the task, and stops the client after a task loop, a fatal error or a completed shutdown. Returns the
+    /// fatal error if there is one, and otherwise `result`.
     #[inline(always)]
     fn after_task(
         &mut self,
@@ -166,14 +169,15 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         self.tasks_at_instant = if self.last_task_us == now_us { self.tasks_at_instant + 1 } else { 1 };
         self.last_task_us = now_us;
         if self.tasks_at_instant > TASKS_AT_ONCE_MAX || env.effects.fault.is_some() || self.client.ended().is_some() {
-            self.halt(kind, env, faults)?;
+            self.stop_client(kind, env, faults)?;
         }
         result
     }
 
-    /// Stops the client after a task that failed or completed its shutdown.
+    /// Stops the client, and reports its fatal error if it has one. After a completed shutdown, shuts down the executor
+    /// instead.
     #[cold]
-    fn halt(
+    fn stop_client(
         &mut self,
         kind: TaskKind,
         env: &mut Environment<'_>,
@@ -200,7 +204,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
 /// around it without queueing them. Those tasks use reserved numbers, which equal the ones that the queue would have
 /// assigned.
 impl RaftClientDriver<MockEventExecutor<Task>> {
-    /// Runs at most one due task, and returns it.
+    /// Polls the executor: runs at most one due task of any kind, and returns it.
     pub fn poll(
         &mut self,
         time: &MockTime,
@@ -211,13 +215,15 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         self.run_dequeued(dequeued, env, faults)
     }
 
-    /// See [`RaftClient::reserve_for_message`].
+    /// Reserves task numbers so that a message can bypass the queue; see [`RaftClient::reserve_for_message`]. Returns
+    /// `None` if the client has stopped.
     #[inline]
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         if self.is_running() { self.client.reserve_for_message(time) } else { None }
     }
 
-    /// Polls the state without queueing, as task `number`. Also returns whether there was nothing to do.
+    /// Runs a state poll without queueing it, under the reserved task `number`. Returns the completed task, and whether
+    /// the poll found nothing to do.
     #[inline(always)]
     pub fn poll_state_now(
         &mut self,
@@ -225,13 +231,13 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         env: &mut Environment<'_>,
         faults: &mut dyn FaultHandler,
     ) -> (CompletedTask, bool) {
-        let is_quiet = self.client.poll_state_now(env);
+        let is_empty_poll = self.client.poll_state_now(env);
         let completed = self.finish_unqueued_task(number, TaskKind::PollState, 0, Ok(None), env, faults);
-        (completed, is_quiet && completed.result.is_ok())
+        (completed, is_empty_poll && completed.result.is_ok())
     }
 
-    /// Handles a message without queueing, as task `number`. Also returns the number reserved for the state poll that
-    /// must follow.
+    /// Handles a message without queueing it, under the reserved task `number`. Returns the completed task, and the
+    /// number that is reserved for the state poll that must follow.
     #[inline]
     pub fn handle_now(
         &mut self,
@@ -245,12 +251,14 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         (self.finish_unqueued_task(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
     }
 
-    /// Adds a message to the front of the queue, under the task number that was reserved for it.
+    /// Adds a message to the front of the queue, under the task number that was reserved for it. The caller uses this
+    /// if it cannot handle the message directly after all.
     pub fn queue_first(&mut self, number: u64, from: ReplicaId, message: AnyMessage) {
         self.client.executor_mut().put_first(number, Task::Message(from, message));
     }
 
-    /// Runs the first task if it is a due state poll. Also returns whether there was nothing to do.
+    /// Runs the first task if it is a due state poll. Returns the completed task, and whether the poll found nothing to
+    /// do.
     #[inline]
     pub fn poll_state_if_due(
         &mut self,
@@ -261,9 +269,9 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         if !self.is_running() {
             return None;
         }
-        let (number, queued_for_us, is_quiet) = self.client.poll_state_if_due(time, env)?;
+        let (number, queued_for_us, is_empty_poll) = self.client.poll_state_if_due(time, env)?;
         let completed = self.finish_unqueued_task(number, TaskKind::PollState, queued_for_us, Ok(None), env, faults);
-        Some((completed, is_quiet && completed.result.is_ok()))
+        Some((completed, is_empty_poll && completed.result.is_ok()))
     }
 
     /// Finishes a task that the executor does not track: checks for a fatal error or a completed shutdown, and records
@@ -280,7 +288,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
     ) -> CompletedTask {
         let completed =
             CompletedTask { number, kind, queued_for_us, result: self.after_task(kind, result, env, faults) };
-        self.last_ran = Some(completed);
+        self.last_completed = Some(completed);
         completed
     }
 
@@ -303,13 +311,14 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         faults: &mut dyn FaultHandler,
     ) -> Option<CompletedTask> {
         let DequeuedTask { number, task, queued_us, .. } = dequeued;
+        // A cancelled task leaves an entry without a task.
         let task = task?;
         let kind = task.kind();
         let queued_for_us = self.client.executor().now_us().saturating_sub(queued_us);
         let result = self.run(task, env, faults);
         self.client.complete(number, result);
-        self.last_ran = Some(CompletedTask { number, kind, queued_for_us, result });
-        self.last_ran
+        self.last_completed = Some(CompletedTask { number, kind, queued_for_us, result });
+        self.last_completed
     }
 
     /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
@@ -319,9 +328,9 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         self.client.encode(out);
     }
 
-    /// The task that ran last.
+    /// The most recently completed task, for display.
     #[must_use]
     pub const fn last_ran(&self) -> Option<CompletedTask> {
-        self.last_ran
+        self.last_completed
     }
 }

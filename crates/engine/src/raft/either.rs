@@ -65,7 +65,8 @@ impl From<classic::note::Note> for AnyNote {
 }
 
 impl AnyKind {
-    /// The kind under which client requests and responses are drawn, in both protocols.
+    /// The kind under which client requests and responses are drawn. Both protocols use this one value, so its KRaft
+    /// variant has no significance.
     pub const CLIENT: Self = Self::KRaft(kraft::message::MessageKind::Client);
 }
 
@@ -115,7 +116,8 @@ pub enum Ballot {
     HasLeader,
     /// KRaft only: the request is addressed to a disk (a directory id) that the node has since replaced.
     WrongDisk,
-    /// The term is stale or already has a leader, or the node has voted in it. A later term may succeed.
+    /// Any other rejection: the candidate's term is stale or already has a leader, or the node has voted for another
+    /// candidate in it. The candidate may succeed in a later term.
     TermTaken,
 }
 
@@ -157,7 +159,7 @@ impl AnyNote {
         })
     }
 
-    /// The client response that the note records, if any.
+    /// The response to a client that the note records, if any.
     #[doc(hidden)]
     #[must_use]
     pub const fn answer(&self) -> Option<super::ClientResponse> {
@@ -167,7 +169,8 @@ impl AnyNote {
         }
     }
 
-    /// Whether the note records that entries were appended to the log.
+    /// Whether the note records that entries were appended to the log. In the paper's Raft, a leader's configuration
+    /// entry and an append after a truncation have other notes, and do not count.
     #[doc(hidden)]
     #[must_use]
     pub const fn is_append(&self) -> bool {
@@ -203,7 +206,7 @@ impl AnyNote {
         of_each!(self, note => note.summary())
     }
 
-    /// The commit offset (exclusive) that the note records, if any.
+    /// The new commitIndex or high watermark, if the note records that it advanced.
     #[must_use]
     #[inline]
     pub fn commit(&self) -> Option<u64> {

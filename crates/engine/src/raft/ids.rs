@@ -8,8 +8,8 @@ use std::fmt;
 /// The maximum number of replicas in a cluster.
 pub const REPLICAS_MAX: u8 = 25;
 
-/// The id of a node, counted from 0 and displayed from 1 (“node 1”). Clients have ids above those of the replicas, so
-/// that messages can be addressed to them.
+/// The id of a node, counted from 0 and displayed from 1 (“node 1”). The simulated clients of the cluster have ids
+/// above those of the replicas, so that messages can be addressed to them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ReplicaId(pub u8);
 
@@ -79,6 +79,7 @@ impl ReplicaSet {
     #[must_use]
     #[inline]
     pub const fn contains(self, id: ReplicaId) -> bool {
+        // A client's id can be too large for the mask.
         id.0 < 32 && self.0 & (1 << id.0) != 0
     }
 

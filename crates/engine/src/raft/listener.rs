@@ -7,8 +7,9 @@
 //!
 //! # Invariants
 //!
-//! - Each committed record is applied once, in log order.
-//! - The map and the sessions depend only on the log, so all replicas compute the same results.
+//! - Committed records are applied in log order, each at most once. A restart discards the state, which is then rebuilt
+//!   from the snapshot and the log.
+//! - The map and the sessions depend only on the committed entries, so all replicas compute the same results.
 //! - In KRaft, the listener gets at most two leader notifications per epoch (term): first that the leader is unknown,
 //!   then its id.
 //! - A KRaft leader's listener is notified of its leadership only after the first record of the epoch is applied. It
@@ -27,7 +28,7 @@ pub struct Session {
     pub number: u32,
     /// The result of that command, which is returned for a duplicate.
     pub result: u64,
-    /// The index of the last entry that used the session.
+    /// The index of the last entry that used the session. The session with the lowest value is evicted first.
     pub used: u64,
 }
 
@@ -35,9 +36,9 @@ pub struct Session {
 #[derive(Clone, Copy, Debug)]
 pub struct SessionRules {
     /// The maximum number of sessions. Registering another one evicts the least recently used session.
-    pub most: usize,
+    pub sessions_max: usize,
     /// Whether duplicate commands are detected, so that each sequence number is executed once.
-    pub runs_once: bool,
+    pub detects_duplicates: bool,
 }
 
 /// The result of applying a client's entry.
@@ -55,9 +56,11 @@ pub struct Listener {
     next_offset: u64,
     /// Sorted by key.
     map: Vec<(u16, u64)>,
+    /// KRaft: the epoch and the leader of the latest leader notification.
     last_notification: Option<(u32, Option<ReplicaId>)>,
     /// Sorted by id.
     sessions: Vec<Session>,
+    /// Whether a duplicate or outdated command was executed, which happens only if duplicate detection is disabled.
     has_run_twice: bool,
     /// Whether the state was loaded from a snapshot.
     was_loaded: bool,
@@ -88,25 +91,28 @@ impl Listener {
         &self.sessions
     }
 
-    /// Whether a duplicate or outdated command of a session was ever executed.
+    /// Whether a duplicate or outdated command of a session was ever executed. That happens only if the user has
+    /// disabled duplicate detection.
     #[must_use]
     pub const fn has_run_twice(&self) -> bool {
         self.has_run_twice
     }
 
-    /// Whether the state depends on sessions or on a loaded snapshot, and not only on the commands in the current log.
+    /// Whether the listener has client sessions or was loaded from a snapshot. If not, its state follows from the
+    /// commands in the replica's log alone, and the safety checks need not inspect it separately.
     #[must_use]
     pub const fn has_more_than_the_log(&self) -> bool {
         self.was_loaded || !self.sessions.is_empty()
     }
 
-    /// The latest leader notification: the epoch, and its leader if known.
+    /// The latest leader notification in KRaft: the epoch, and its leader if known.
     #[must_use]
     pub const fn heard(&self) -> Option<(u32, Option<ReplicaId>)> {
         self.last_notification
     }
 
-    /// Replaces the state with a snapshot of all records before `end_offset`, unless it is already at that offset.
+    /// Replaces the state with a snapshot of all records before `end_offset`, unless the listener has applied exactly
+    /// those records.
     pub(in crate::raft) fn load(&mut self, end_offset: u64, map: &[(u16, u64)], sessions: &[Session]) {
         if end_offset != self.next_offset {
             self.next_offset = end_offset;
@@ -129,8 +135,9 @@ impl Listener {
         self.next_offset - before
     }
 
-    /// Applies the next entry in the paper's Raft.
+    /// The paper's Raft: applies `entry`, which must be the next one, and returns the result for the client.
     pub(in crate::raft) fn apply(&mut self, entry: Entry, rules: SessionRules) -> Applied {
+        // From here on, `next_offset` equals the index of `entry`.
         self.next_offset += 1;
         match entry.payload {
             Payload::Set { key, value } => {
@@ -138,10 +145,11 @@ impl Listener {
                 Applied::Value(Some(value))
             }
             Payload::Read { key } => Applied::Value(self.value(key)),
-            Payload::Register => Applied::Value(Some(self.register(rules.most))),
+            Payload::Register => Applied::Value(Some(self.register(rules.sessions_max))),
+            // Session 0 means that the command has no session, so its duplicates are not detected.
             Payload::Add { session: 0, key, by, .. } => Applied::Value(Some(self.add(key, by))),
             Payload::Add { session, number, key, by } => {
-                self.execute_in_session(session.into(), number, key, by, rules.runs_once)
+                self.execute_in_session(session.into(), number, key, by, rules.detects_duplicates)
             }
             _ => Applied::Value(None),
         }
@@ -161,8 +169,8 @@ impl Listener {
     }
 
     /// Opens a session, whose id is the index of the entry being applied.
-    fn register(&mut self, max_sessions: usize) -> u64 {
-        while self.sessions.len() >= max_sessions.max(1) {
+    fn register(&mut self, sessions_max: usize) -> u64 {
+        while self.sessions.len() >= sessions_max.max(1) {
             let least_recently_used = self.sessions.iter().enumerate().min_by_key(|(_, session)| session.used);
             let Some((position, _)) = least_recently_used else { break };
             self.sessions.remove(position);
@@ -172,15 +180,16 @@ impl Listener {
         id
     }
 
-    /// Executes a command of a session, or returns the stored result if the command is a duplicate.
-    fn execute_in_session(&mut self, id: u64, number: u32, key: u16, by: u8, runs_once: bool) -> Applied {
+    /// Adds `by` to `key` as the command `number` of the session `id`. A duplicate of the session's last command gets
+    /// the stored result. The result of an earlier command is no longer stored, so its duplicate gets `Expired`.
+    fn execute_in_session(&mut self, id: u64, number: u32, key: u16, by: u8, detects_duplicates: bool) -> Applied {
         let Some(position) = self.sessions.iter().position(|session| session.id == id) else { return Applied::Expired };
         self.sessions[position].used = self.next_offset;
         let Session { number: last, result, .. } = self.sessions[position];
-        if runs_once && number == last {
+        if detects_duplicates && number == last {
             return Applied::Value(Some(result));
         }
-        if runs_once && number < last {
+        if detects_duplicates && number < last {
             return Applied::Expired;
         }
         self.has_run_twice |= number <= last;
@@ -192,7 +201,8 @@ impl Listener {
 
     /// Notifies the listener of the leader of `epoch`. Returns whether the information is new.
     pub(in crate::raft) fn notify_leader(&mut self, epoch: u32, leader: Option<ReplicaId>) -> bool {
-        // Epoch 0 without a leader is the initial state, so it is not reported.
+        // Epoch 0 without a leader is the initial state, so it is not reported. Any other notification is new if it has
+        // a higher epoch, or names the leader that was unknown in the same epoch.
         let is_new = (epoch, leader) != (0, None)
             && self.last_notification.is_none_or(|(last_epoch, last_leader)| {
                 last_epoch < epoch || (last_epoch == epoch && last_leader.is_none())

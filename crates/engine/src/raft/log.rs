@@ -1,9 +1,9 @@
 //! The replicated log, which both protocols use. It has Kafka's terms: an *epoch* is a term, and an *offset* is an
 //! index minus 1.
 //!
-//! The unit of appending, reading and truncating is the *batch*: consecutive entries of one epoch that were appended
-//! together. The *end offset* is one past the last entry. After a committed prefix is discarded with
-//! [`Log::drop_before`], the log has a later *start offset*.
+//! A *batch* consists of consecutive entries of one epoch that were appended together. It is never split by a
+//! truncation or a compaction. In the paper's Raft, every entry is a batch of its own. The *end offset* is one past the
+//! last entry. After a committed prefix is discarded with [`Log::drop_before`], the log has a later *start offset*.
 //!
 //! To support rewinding, a simulation keeps about a thousand clones of a log, so cloning must be cheap. Batches are
 //! stored in segments of at most [`SEGMENT_ENTRIES`] entries, and older segments in groups. Both are shared through
@@ -13,8 +13,9 @@
 //!
 //! - Epochs never decrease along the log.
 //! - A batch never spans two segments.
-//! - The *epoch list* has the start offset of each epoch that has entries. It can end with one more item, for a new
-//!   leader's epoch that has no entries yet.
+//! - The *epoch list* has the start offset of each epoch that has entries. After a compaction, it can begin with the
+//!   epoch of the last discarded entry. It can end with one more item, for a new leader's epoch that has no entries
+//!   yet.
 //! - Entries before the start offset are never read or truncated.
 
 use super::digest::Encoder;
@@ -49,7 +50,8 @@ pub enum Payload {
         changed: ReplicaId,
         /// The directory id of the changed voter, which identifies its disk.
         directory: u16,
-        /// A version number that represents the changed voter's network address.
+        /// A version number that represents the changed voter's network addresses, which Kafka calls its listeners.
+        /// They are unrelated to the state machine.
         listeners: u8,
     },
     /// The first entry of a leader's term in the paper's Raft (§8).
@@ -129,11 +131,12 @@ impl Records {
     }
 }
 
-/// An end offset together with the epoch it belongs to.
+/// A position in a log: an offset, and the epoch of the entry before it. It describes the end of an epoch, the end of a
+/// snapshot, or the start of a compacted log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EpochEnd {
     pub epoch: u32,
-    /// The offset after the last entry of the epoch.
+    /// The offset after that entry.
     pub end_offset: u64,
 }
 
@@ -143,14 +146,15 @@ pub(crate) type SnapshotContents<'a> = (EpochEnd, &'a [(u16, u64)]);
 /// The log of one replica.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
-    /// Groups of segments, each with the offset of its first entry.
+    /// The older segments in groups of `GROUP_SEGMENTS`. Each group has the offset of its first entry.
     older: Vec<(u64, Arc<[Segment]>)>,
-    /// The segments after `older`, at most `2 * GROUP` of them.
+    /// The segments after `older`, at most `2 * GROUP_SEGMENTS` of them.
     segments: Vec<Segment>,
     /// The start offset, and the epoch of the entry before it.
     start: EpochEnd,
+    /// The end offset.
     end: u64,
-    /// The epoch list: (epoch, offset of its first entry), ascending in both.
+    /// The epoch list: (epoch, offset of its first entry), in log order.
     epochs: Vec<(u32, u64)>,
 }
 
@@ -161,13 +165,14 @@ impl Log {
         // Most lookups are in the last segment.
         let segment = match self.segments.last() {
             Some(last @ (base, _)) if *base <= offset => last,
-            _ => self.find_before(offset),
+            _ => self.search_segments(offset),
         };
         let (base, _) = segment;
         (segment, usize::try_from(offset - base).expect("a segment fits in memory"))
     }
 
-    fn find_before(&self, offset: u64) -> &Segment {
+    /// Finds the segment that contains `offset` by binary search.
+    fn search_segments(&self, offset: u64) -> &Segment {
         let segments = match self.segments.first() {
             Some((base, _)) if *base <= offset => &*self.segments,
             _ => &*self.older[self.older.partition_point(|&(base, _)| base <= offset) - 1].1,
@@ -175,7 +180,8 @@ impl Log {
         &segments[segments.partition_point(|&(base, _)| base <= offset) - 1]
     }
 
-    /// The log start offset, and the epoch of the entry before it.
+    /// The log start offset (in `end_offset`), and the epoch of the entry before it. Both are 0 until the log is
+    /// compacted.
     #[must_use]
     #[inline]
     pub const fn start(&self) -> EpochEnd {
@@ -194,6 +200,7 @@ impl Log {
         let is_discarded = |(base, entries): &Segment| base + entries.len() as u64 <= offset;
         self.older.retain(|(_, group)| !group.iter().all(is_discarded));
         self.segments.retain(|segment| !is_discarded(segment));
+        // Keep the epoch of the last discarded entry, which now begins at the new start offset, and all later epochs.
         let kept = self.epochs.partition_point(|&(_, start)| start < offset).saturating_sub(1);
         self.epochs.drain(..kept);
         if let Some((_, first)) = self.epochs.first_mut() {
@@ -231,7 +238,7 @@ impl Log {
     }
 
     /// The end offset of the common prefix with `other`. Entries with the same offset and epoch are assumed to be equal
-    /// (Log Matching).
+    /// (Log Matching), and so are entries that either log has compacted.
     pub(crate) fn common_prefix_end(&self, other: &Self) -> u64 {
         let differs = |&offset: &u64| self.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
         let end = self.end.min(other.end);
@@ -286,7 +293,8 @@ impl Log {
         }
     }
 
-    /// Starts a new segment unless a batch of `len` entries fits into the last one.
+    /// Starts a new segment unless a batch of `len` entries fits into the last one. If `segments` is full, its older
+    /// half first becomes a group.
     #[inline]
     fn reserve_batch(&mut self, len: usize) {
         let is_full = self.segments.last().is_none_or(|(_, last)| last.len() + len > SEGMENT_ENTRIES);
@@ -315,9 +323,10 @@ impl Log {
         self.end += 1;
     }
 
-    /// Records that `epoch` starts at the end offset, before it has an entry.
+    /// Records that `epoch` starts at the end offset, before it has an entry. A new KRaft leader calls this.
     #[inline]
     pub fn start_epoch(&mut self, epoch: u32) {
+        // Discard the items that the new one supersedes: epochs without entries, and epochs that are not lower.
         while self.epochs.last().is_some_and(|&(last_epoch, start)| start >= self.end || last_epoch >= epoch) {
             self.epochs.pop();
         }
@@ -335,6 +344,7 @@ impl Log {
         if end < self.end {
             let end = self.batch_start(end);
             self.end = end;
+            // If the new end is in an older group, move groups back into `segments` until it is there.
             while self.segments.first().is_none_or(|&(base, _)| base > end)
                 && let Some((_, group)) = self.older.pop()
             {
@@ -392,7 +402,8 @@ impl Log {
         Some(Records { base: offset, entries: entries[..entries.len().min(max_entries.into())].into() })
     }
 
-    /// The largest epoch in the log that is at most `epoch`, and its end offset. Follows Kafka's `endOffsetForEpoch`.
+    /// The largest epoch in the log that is at most `epoch`, and its end offset. If the log has no such epoch, returns
+    /// the log start offset and the epoch before it. Follows Kafka's `endOffsetForEpoch`.
     #[must_use]
     #[inline]
     pub fn end_offset_for_epoch(&self, epoch: u32) -> EpochEnd {
@@ -415,29 +426,33 @@ impl Log {
     #[must_use]
     #[inline]
     pub fn diverges(&self, offset: u64, epoch: u32) -> Option<EpochEnd> {
+        // An empty log is a prefix of every log.
         if offset == 0 {
             return None;
         }
-        let known = self.end_offset_for_epoch(epoch);
-        (known.epoch != epoch || known.end_offset < offset).then_some(known)
+        let diverging = self.end_offset_for_epoch(epoch);
+        (diverging.epoch != epoch || diverging.end_offset < offset).then_some(diverging)
     }
 
     /// The offset to which a follower truncates this log after the leader has reported the
-    /// [diverging epoch](Self::diverges) `known`. Follows Kafka's `truncateToEndOffset`.
+    /// [diverging epoch](Self::diverges) `diverging`. Follows Kafka's `truncateToEndOffset`.
     #[must_use]
     #[inline]
-    pub fn truncation_point(&self, known: EpochEnd) -> u64 {
-        if known.epoch == 0 {
-            return known.end_offset.min(self.end);
+    pub fn truncation_point(&self, diverging: EpochEnd) -> u64 {
+        if diverging.epoch == 0 {
+            return diverging.end_offset.min(self.end);
         }
-        let ours = self.end_offset_for_epoch(known.epoch);
-        if ours.epoch == known.epoch { ours.end_offset.min(known.end_offset) } else { ours.end_offset }
+        let ours = self.end_offset_for_epoch(diverging.epoch);
+        // If both logs have the epoch, they agree until the shorter one ends it. Otherwise this log keeps only its
+        // earlier epochs, and the next Fetch checks those.
+        if ours.epoch == diverging.epoch { ours.end_offset.min(diverging.end_offset) } else { ours.end_offset }
     }
 
     /// Encodes the log for a [state digest](Encoder), a hash that verifies a replay.
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.end);
+        // 254 and 255 are field tags. The start is written only after a compaction, so older digests stay valid.
         out.later(254, self.start.end_offset, 0);
         out.later(255, u64::from(self.start.epoch), 0);
         for offset in self.start.end_offset..self.end {

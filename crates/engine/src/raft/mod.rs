@@ -20,10 +20,12 @@
 //! | Listener | The state machine, to which committed entries are applied |
 //! | Raft client | The part of a node that runs its replica. It is not a client of the cluster. |
 //! | State poll | A call that lets a replica do the work that is due, such as starting an election |
+//! | Ticket | The id of a request from a client of the cluster, which the response repeats |
 //! | Run | One simulation, which its settings, its seed and the user's actions determine |
 //! | Shared link | A URL that stores a run. Opening it replays the run, so old links must keep their results. |
 //! | Digest | A hash of a run's state or events, which verifies a replay; see [`Encoder`] |
 //! | Behaviour | A numbered revision of the simulated rules; see [`kraft::Behaviour`] and [`classic::Revision`] |
+//! | Preview | The release before 1.0, whose shared links still replay |
 //! | Note | A record of a replica's decision and its reason, which the user interface turns into a sentence |
 //! | Disabled rule, variant | A deliberate deviation from the protocol, which shows what a rule is for |
 

@@ -9,8 +9,8 @@
 pub enum Probe {
     /// A vote or pre-vote request. `last` is the candidate's lastLogIndex (KRaft: its log end offset).
     Vote { epoch: u32, last_epoch: u32, last: u64, is_pre_vote: bool },
-    /// An AppendEntries request. `prev` is prevLogIndex, and `entries` has the term of each entry. A heartbeat has no
-    /// entries.
+    /// An AppendEntries request. `prev` is prevLogIndex, `commit` is leaderCommit, and `entries` has the term of each
+    /// entry. A heartbeat has no entries.
     Append { epoch: u32, prev_epoch: u32, prev: u64, entries: Vec<u32>, commit: u64 },
     /// A Fetch request, with which a KRaft follower asks the leader for entries. `last` is the offset after the
     /// follower's last entry.

@@ -1,8 +1,8 @@
 //! Protocol-independent views of replicas, messages and notes, as plain data for the simulator's safety checks and for
 //! display. A *note* records a replica's decision and its reason.
 //!
-//! Field names are the identifiers in the protocol's papers and schemas. This module produces no user-facing sentences.
-//! The types use Kafka's terms: an *epoch* is a term, and an *offset* is a log position that starts at 0.
+//! This module contains no display text. The types use Kafka's terms: an *epoch* is a term, and an *offset* is a log
+//! position that starts at 0.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::log::{EpochEnd, Records};
@@ -17,7 +17,8 @@ use serde::{Deserialize, Serialize};
 pub enum RoleKind {
     /// KRaft only: has no leader to fetch from, and is not seeking election.
     Unattached = 0,
-    /// Requests pre-votes, without incrementing the epoch. Called PreCandidate in the paper's Raft.
+    /// Requests pre-votes to find out whether it could win, without incrementing the epoch (dissertation §9.6). The
+    /// name is KRaft's. The `classic` module calls this role PreCandidate, as etcd does.
     Prospective = 1,
     Candidate = 2,
     Leader = 3,
@@ -36,7 +37,8 @@ pub struct Status {
     pub leader: Option<ReplicaId>,
     /// The candidate that received the replica's vote in this epoch (votedFor).
     pub voted: Option<ReplicaId>,
-    /// The high watermark or commitIndex, as an exclusive offset, if known.
+    /// The high watermark or commitIndex, which is the offset after the last committed entry. `None` while a KRaft
+    /// replica does not know it.
     pub committed: Option<u64>,
     /// The offset after the last entry.
     pub end_offset: u64,
@@ -68,7 +70,7 @@ pub enum Verdict {
 /// The data that is needed to draw a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageSummary<K> {
-    /// The protocol's message type, which selects the text in the message catalogue.
+    /// The protocol's message type, from which the user interface chooses the label and the description.
     pub kind: K,
     pub epoch: u32,
     pub verdict: Verdict,
@@ -79,12 +81,13 @@ pub struct MessageSummary<K> {
 impl<K> MessageSummary<K> {
     /// Maps the kind to another type.
     #[inline]
-    pub(super) fn map_kind<L>(self, name: impl Fn(K) -> L) -> MessageSummary<L> {
+    pub(super) fn map_kind<L>(self, convert: impl Fn(K) -> L) -> MessageSummary<L> {
         let Self { kind, epoch, verdict, entries } = self;
-        MessageSummary { kind: name(kind), epoch, verdict, entries }
+        MessageSummary { kind: convert(kind), epoch, verdict, entries }
     }
 }
 
+/// A transition of a replica to the role `to`, with its epoch after the transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleChange {
     /// The previous role; `None` at startup.
@@ -117,7 +120,8 @@ pub enum Value {
     Records(Option<Records>),
 }
 
-/// A callback that receives the name and value of each field.
+/// A callback that receives the name and value of each field. Where the paper or Kafka has an identifier for a field,
+/// that is its name.
 pub type Fields<'a> = dyn FnMut(&'static str, Value) + 'a;
 
 /// A leader's view of one replica's replication progress.
@@ -126,17 +130,18 @@ pub struct PeerView {
     pub id: ReplicaId,
     /// Whether the replica counts towards the commit quorum.
     pub is_voter: bool,
-    /// The exclusive offset up to which the replica's log is known to match the leader's (matchIndex).
+    /// matchIndex: the end offset up to which the replica's log is known to match the leader's.
     pub matched: Option<u64>,
     /// The offset of the next entry to send (nextIndex - 1). `None` in KRaft, where followers fetch.
     pub next: Option<u64>,
     /// When the leader last heard from the replica, in the leader's local microseconds.
     pub heard_us: Option<u64>,
-    /// Whether the leader has heard from the replica in the current CheckQuorum period.
+    /// Whether the leader has heard from the replica in the current period of CheckQuorum, the rule by which a leader
+    /// steps down unless it hears from a majority.
     pub is_counted: bool,
 }
 
-/// A category of messages that can be viewed separately.
+/// A category of messages, by which the user can filter the displayed traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Traffic {
@@ -205,10 +210,11 @@ pub enum NoteCategory {
     Other,
 }
 
-/// The category and importance of a note. If a simulation step has several notes, the most important one provides its
-/// description.
+/// The category and importance of a note. If an event produces several notes, the user interface describes it by the
+/// most important one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoteSummary {
+    /// The category.
     pub theme: NoteCategory,
     /// The importance; 0 is the lowest.
     pub weight: u8,

@@ -19,11 +19,11 @@ use std::fmt::Debug;
 pub struct DiskContents {
     /// The current epoch or term.
     pub epoch: u32,
-    /// The leader of that epoch, if the protocol persists it.
+    /// The leader of that epoch. Only KRaft persists it.
     pub leader: Option<ReplicaId>,
     /// The candidate that received the replica's vote in that epoch (votedFor).
     pub voted: Option<ReplicaId>,
-    /// The known commit offset (exclusive).
+    /// The initial commitIndex or high watermark: the offset after the last committed entry.
     pub committed: Option<u64>,
     pub log: Log,
 }
@@ -35,7 +35,7 @@ pub trait Replica: Clone + Debug {
     /// The persistent state, which survives a crash.
     type Disk;
 
-    /// Starts the replica from the persistent state on `disk`.
+    /// Starts the replica `id` of a cluster with `replicas` nodes, from the persistent state on `disk`.
     fn start(id: ReplicaId, replicas: u8, disk: Self::Disk, cx: &mut Context<'_, Self::Settings>) -> Self;
 
     /// Performs the work that is due, such as starting an election, sending heartbeats or timing out requests. Returns
@@ -45,14 +45,15 @@ pub trait Replica: Clone + Debug {
     /// Handles one incoming message.
     fn handle(&mut self, from: ReplicaId, message: Self::Message, cx: &mut Context<'_, Self::Settings>);
 
-    /// Notifies the listeners of committed entries and leader changes.
+    /// Updates the state machine (the listener): applies the newly committed entries, and reports leader changes.
     fn poll_listeners(&mut self, cx: &mut Context<'_, Self::Settings>);
 
-    /// Handles a timer that expired or was forced to fire. Returns true if `poll_state` must follow immediately.
+    /// Expires `timer`, even before its deadline, and polls the state. Returns true if `poll_state` must follow
+    /// immediately.
     fn fire(&mut self, timer: Timer, cx: &mut Context<'_, Self::Settings>) -> bool;
 
-    /// Accepts a request from the application, which the next poll acts on. For an append, returns the offset of the
-    /// last record.
+    /// Handles a request from the application. The caller must poll the state afterwards, which does the remaining
+    /// work, such as sending the new entries. For an append, returns the offset of the last record.
     ///
     /// # Errors
     /// [`RequestError`] if the request is rejected. The state is then unchanged.
@@ -67,7 +68,7 @@ pub trait Replica: Clone + Debug {
 
     fn timers(&self) -> &TimerTable;
 
-    /// Mutable access to the timers, for commands that move a deadline.
+    /// Mutable access to the timers, with which the simulator moves a deadline at the user's request.
     fn timers_mut(&mut self) -> &mut TimerTable;
 
     /// The timer whose expiry would start the next election or pre-vote, if any.
@@ -87,13 +88,14 @@ pub trait Replica: Clone + Debug {
     /// The state machine.
     fn listener(&self) -> &Listener;
 
-    /// Passes the state that [`Status`] omits to `put`, including role-specific state, under the protocol's names.
+    /// Lists the state that [`Status`] omits, including role-specific state, by calling `put` with the name and value
+    /// of each field.
     fn fields(&self, put: &mut Fields<'_>);
 
     /// A leader's view of each replica, including itself, in order of id. `None` if this replica is not the leader.
     fn peers(&self) -> Option<Vec<PeerView>>;
 
-    /// Whether the replica's own configuration allows it to start an election.
+    /// Whether the membership that the replica knows allows it to start an election.
     fn may_campaign(&self) -> bool {
         true
     }
@@ -103,13 +105,15 @@ pub trait Replica: Clone + Debug {
         0
     }
 
-    /// Whether the replica's configuration lists the node `id`, with the disk that has this directory id, as a voter.
+    /// Whether the membership that the replica knows has the node `id` as a voter. In a KRaft dynamic quorum, the
+    /// voter's directory id must match too.
     fn counts_as_voter(&self, id: ReplicaId, _directory: u16) -> bool {
         self.votes().voters.contains(id)
     }
 
-    /// The offset of the first entry of a leader's epoch. The leader commits by counting replicas only from this
-    /// offset, and earlier entries are committed indirectly (§5.4.2). `None` if this replica is not the leader.
+    /// The offset at which a leader's own epoch starts. The leader commits only entries from this offset onwards by
+    /// counting replicas, and earlier entries are committed along with them (§5.4.2). `None` if this replica is not the
+    /// leader.
     fn commits_from(&self) -> Option<u64>;
 
     /// The leader that this replica believes to be alive, if that belief makes it reject a pre-vote or vote request

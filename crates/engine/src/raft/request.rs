@@ -1,7 +1,8 @@
 //! Requests from the application to a replica, their responses and errors, and a replica's fatal errors.
 //!
 //! The types serve both protocols, and use Kafka's terms: an *epoch* is a term, a *record* is a log entry, and the
-//! *high watermark* is the commit index. The [parent module](super) defines the others.
+//! *high watermark* is the commit index. The [parent module](super) defines the others. A *client* is a client of the
+//! cluster here, and the *application* is the code that owns the replica, such as the simulator.
 
 use super::digest::Encoder;
 use super::ids::{ReplicaId, ReplicaSet};
@@ -25,20 +26,20 @@ pub enum Fault {
         /// The lower value that was received.
         to: u64,
     },
-    /// A peer rejected this replica's request as invalid.
+    /// KRaft: a peer rejected this replica's request as invalid.
     RequestCalledInvalid,
     /// The leader sent a snapshot chunk that was not requested, or a snapshot that does not end after the local log.
     SnapshotMismatch,
     /// More tasks ran at one instant than in any correct run, which indicates an infinite loop.
     TaskLoop,
-    /// The executor rejected a task that the Raft client needs in order to make progress.
+    /// The executor rejected a task that the replica needs in order to make progress.
     ExecutorFull,
 }
 
 /// A request from the application to its replica, as opposed to an RPC between replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UserRequest {
-    /// Resign as the leader of `epoch`.
+    /// KRaft: resign as the leader of `epoch`.
     Resign { epoch: u32 },
     /// Append `count` records as the leader of `epoch`. They set `key` to `value`, `value + 1` and so on.
     Append {
@@ -49,11 +50,12 @@ pub enum UserRequest {
         value: u64,
         count: u8,
     },
-    /// Change the cluster membership. KRaft adds or removes one voter at a time.
+    /// Change the cluster membership: apply the operation `how` to the nodes `who`. KRaft adds or removes one voter at
+    /// a time.
     ChangeMembers { how: MemberChange, who: ReplicaSet },
     /// Transfer leadership to `to`, or to the most up-to-date voter if it is `None`.
     Transfer { to: Option<ReplicaId> },
-    /// Execute a client request and respond with an [`ClientResponse`].
+    /// Execute the client request `ask`, and respond with a [`ClientResponse`]. Only the paper's Raft supports this.
     Ask {
         /// The request id, which matches the response to the request.
         ticket: u32,
@@ -78,9 +80,9 @@ pub enum MemberChange {
     Add = 0,
     /// Remove the nodes from the cluster.
     Remove = 1,
-    /// Add the nodes as learners, which receive the log but do not vote.
+    /// Make the nodes learners, which receive the log but do not vote.
     Learn = 2,
-    /// Replace the voter set with these nodes.
+    /// Replace the voter set with these nodes, through joint consensus.
     Replace = 3,
 }
 
@@ -121,7 +123,7 @@ impl StateMachineRequest {
 pub enum ClientResponse {
     /// The command was applied, or the read was served.
     Done {
-        /// The offset (exclusive) up to which the state machine had applied the log.
+        /// lastApplied when the result was computed: the offset after the last applied entry.
         offset: u64,
         /// The value of the key, if any. For a registration, the session id.
         value: Option<u64>,
@@ -186,6 +188,7 @@ impl UserRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RequestError {
+    /// The append was rejected.
     #[error("it cannot append: {0}")]
     Append(#[from] AppendError),
     /// The membership change was rejected.
@@ -208,7 +211,7 @@ pub enum RequestError {
     /// The target of a leadership transfer must be another voter.
     #[error("leadership can be transferred only to another voter")]
     NotATarget,
-    /// The protocol does not support the request.
+    /// The protocol does not support the request, or a membership change was requested under separate quorum sizes.
     #[error("its protocol has no such request")]
     NoSuchThing,
     /// The replica cannot resign or transfer leadership, because it is not the leader.
@@ -219,7 +222,7 @@ pub enum RequestError {
     },
 }
 
-/// The reason that an append was rejected. Each variant corresponds to a Kafka exception.
+/// The reason that an append was rejected. Each variant names the exception that Kafka throws in that case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendError {
@@ -244,7 +247,7 @@ pub enum AppendError {
         /// The number of records in the request.
         count: u8,
     },
-    /// `IllegalStateException`: ten complete batches are already waiting to be written.
+    /// `IllegalStateException`: a KRaft leader already has ten complete batches waiting to be written.
     #[error("its write buffer is full")]
     Full,
 }
@@ -281,7 +284,8 @@ pub enum ChangeError {
     /// No voter has this node id and directory id (disk), or the voter to remove is the only one.
     #[error("no such voter can be removed")]
     NoSuchVoter,
-    /// The leader could not reach the new voter with ApiVersions, the request that asks for its supported versions.
+    /// The leader could not reach the new voter with ApiVersions, the KRaft request that asks for its supported
+    /// versions.
     #[error("the new voter does not answer")]
     Unreachable,
     /// The new voter has not caught up with the leader's log.
@@ -302,8 +306,8 @@ pub enum ChangeError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ShutdownOutcome {
-    /// The shutdown finished in time. In KRaft, another node is the leader, or this node is an observer or the only
-    /// voter. In the paper's Raft, a shutdown completes immediately.
+    /// The shutdown finished in time. In KRaft, it finishes once another node is the leader, or immediately if this
+    /// node is an observer or the only voter. In the paper's Raft, a shutdown completes immediately.
     Completed,
     /// The shutdown timeout expired first.
     TimedOut,

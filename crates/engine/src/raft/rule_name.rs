@@ -1,10 +1,10 @@
 //! [`RuleName`], which identifies a protocol rule independently of the protocol.
 //!
 //! Each protocol's `rulebook.rs` gives its rules ids such as `raft-one-vote` and `kraft-one-vote`. Both have the name
-//! `OneVote`, so code that explains a decision can match on one enum. A modified rule (a variant) has the name of the
-//! rule that it changes.
+//! `OneVote`, so code that explains a decision can match on one enum. If the user selects a modified form of a rule, it
+//! has the name of the standard rule.
 //!
-//! Each line of the list is an enum variant and the id without its protocol prefix. The rules' texts are in
+//! Each line of the `rule_names!` list has a name and the id without its protocol prefix. The rules' texts are in
 //! `locales/en/rules.ftl`.
 
 macro_rules! rule_names {
@@ -27,6 +27,7 @@ macro_rules! rule_names {
 impl RuleName {
     /// Parses the name from an id such as `raft-one-vote`. In a rulebook, an unknown id fails to compile.
     pub(super) const fn of_id(id: &str) -> Self {
+        // Skip the protocol prefix. Iterators and `==` on strings are not available in a `const fn`.
         let mut start = 1;
         while id.as_bytes()[start - 1] != b'-' {
             start += 1;

@@ -8,7 +8,7 @@ use super::digest::Encoder;
 /// The end of the synced part of a log. By default syncs take no time, and there is no limit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SyncLimit {
-    /// The first offset that is not synced.
+    /// The first offset that is not synced; `u64::MAX` if there is no limit.
     pub end: u64,
     /// Whether the node keeps running during a sync, instead of blocking; `None` if the limit has never been set.
     pub is_background: Option<bool>,
@@ -20,6 +20,7 @@ impl SyncLimit {
     pub const NONE: Self = Self { end: u64::MAX, is_background: None, has_advanced: false };
 
     pub fn encode(self, out: &mut Encoder) {
+        // 200 and 201 are field tags. Nothing is written while syncs take no time, so older digests stay valid.
         out.later(200, self.end, u64::MAX);
         out.later(201, self.has_advanced.into(), 0);
     }

@@ -12,20 +12,22 @@ use crate::executor::Work;
 /// A unit of work on a Raft client's executor.
 #[derive(Clone, Debug)]
 pub enum Task {
-    /// Polls the state, handles one message and updates the listeners. Used only with
+    /// Polls the state, handles one message and updates the listener. Used only with
     /// [`ExecutorMode::OnePoll`](super::ExecutorMode::OnePoll).
     Poll,
-    /// Lets the replica do the work that is due, such as starting an election or sending heartbeats.
+    /// A *state poll*, which lets the replica do the work that is due, such as starting an election or sending
+    /// heartbeats.
     PollState,
     /// Handles a message from the given replica.
     Message(ReplicaId, AnyMessage),
-    /// Passes committed entries and leader changes to the listeners.
+    /// Updates the listener: applies the newly committed entries, and reports leader changes.
     PollListeners,
     /// Handles an expired timer.
     Timer(Timer),
     /// Handles a user request, such as an append or a shutdown.
     Request(UserRequest),
-    /// Passes a message from another thread to [`RaftClient::receive`](super::RaftClient::receive), which queues it.
+    /// Passes a message to [`RaftClient::receive`](super::RaftClient::receive), which queues it for handling. A sender
+    /// on another thread submits this task, because it can reach the executor but not the client.
     Arrival(ReplicaId, AnyMessage),
 }
 

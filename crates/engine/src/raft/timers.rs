@@ -3,15 +3,16 @@
 //! The deadlines are in one densely indexed table, in the replica's local microseconds. The replica only sets them, and
 //! its [`RaftClient`](super::RaftClient) schedules the tasks that fire them.
 //!
-//! Arming a timer increments its number, so each expiry has a unique event name, such as `timer 3 election timeout #4`
-//! on node 3. Stored runs use these names to refer to a timer.
+//! A timer's *number* counts how often it has been armed. It gives each expiry a unique event name, such as `timer 3
+//! election timeout #4` on node 3. Stored runs use these names to refer to a timer.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
 use crate::executor::NEVER;
 
-/// The purpose of a timer. Timers with the same deadline fire in this order. The discriminants are hashed into the
-/// [digests](Encoder) that verify replays, so a new kind must be added at the end.
+/// The purpose of a timer. If several timers have the same deadline, the event is named after the first of them in this
+/// order. The discriminants are hashed into the [digests](Encoder) that verify replays, so a new kind must be added at
+/// the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum TimerKind {
@@ -79,6 +80,7 @@ impl Timer {
     #[inline]
     pub fn encode(self, out: &mut Encoder) {
         if out.is_preview {
+            // The preview wrote the index in its own table, which lacked the `AFTER_PREVIEW` timers.
             let index = self.index() - if self.peer.is_some() { AFTER_PREVIEW.len() } else { 0 };
             return out.u32(u32::try_from(index).unwrap_or(u32::MAX));
         }
@@ -86,7 +88,8 @@ impl Timer {
         out.u8(self.peer.map_or(u8::MAX, |id| id.0));
     }
 
-    /// The timer's index in a table of timers.
+    /// The timer's index in a [`TimerTable`]. The single timers come first, followed by a `Request` and a
+    /// `RetryBackoff` timer for each peer.
     #[must_use]
     #[inline]
     pub const fn index(self) -> usize {
@@ -101,6 +104,8 @@ impl Timer {
             (TimerKind::VoterChange, _) => 9,
             (TimerKind::Transfer, _) => 10,
             (TimerKind::CatchUp, _) => 11,
+            // The first four kinds use their discriminants. The later ones cannot, because the per-peer kinds lie
+            // between.
             (kind, _) => kind as usize,
         }
     }
@@ -138,6 +143,7 @@ impl Timer {
     }
 }
 
+/// The deadline and the number of one timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerState {
     /// The deadline, in local microseconds; [`NEVER`] while disarmed.
@@ -191,7 +197,7 @@ impl TimerTable {
         state.number = state.number.wrapping_add(1);
     }
 
-    /// Brings the deadline of an armed timer forward to `now_us`, and keeps its number.
+    /// Makes an armed timer expire: brings its deadline forward to `now_us`, and keeps its number.
     #[inline]
     pub fn hurry(&mut self, timer: Timer, now_us: u64) {
         let state = &mut self.states[timer.index()];
@@ -210,7 +216,7 @@ impl TimerTable {
         }
     }
 
-    /// Sets the deadline of an armed timer, and keeps its number.
+    /// Moves the deadline of an armed timer to `at_us`. Its start and its number stay the same.
     #[inline]
     pub fn set_deadline(&mut self, timer: Timer, at_us: u64) {
         let state = &mut self.states[timer.index()];
@@ -262,7 +268,7 @@ impl TimerTable {
         }
     }
 
-    /// Continues the numbering of `before`, the table from before a restart, so that no timer number is reused.
+    /// Adds the timer numbers of `before`, the table from before a restart, so that no event name is reused.
     pub fn count_on(&mut self, before: &Self) {
         for (state, old) in self.states.iter_mut().zip(&before.states) {
             state.number = state.number.wrapping_add(old.number);
@@ -285,6 +291,7 @@ impl TimerTable {
             out.u64(state.at_us);
             out.u32(state.number);
         }
+        // This marks the end of the list.
         out.u8(u8::MAX);
     }
 }
@@ -318,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn timers_with_the_same_deadline_fire_in_the_order_of_their_kinds() {
+    fn timers_with_the_same_deadline_are_ordered_by_kind() {
         let mut table = TimerTable::new(3);
         table.arm(Timer::new(TimerKind::LongPoll), 0, 5);
         table.arm(Timer::of(TimerKind::Request, ReplicaId(2)), 0, 5);

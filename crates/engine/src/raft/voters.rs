@@ -12,7 +12,9 @@ use super::ids::{REPLICAS_MAX, ReplicaId, ReplicaSet};
 /// both. Replicas outside both sets only receive the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Voters {
+    /// The only voter set, or C_old during joint consensus.
     current: ReplicaSet,
+    /// C_new during joint consensus.
     next: Option<ReplicaSet>,
     /// The quorum size that replaces a majority, or 0 for none. Only a single set can have one.
     quorum: u8,
@@ -25,7 +27,7 @@ impl Voters {
         Self { current, next: None, quorum: 0 }
     }
 
-    /// A joint configuration, which needs a majority of both sets.
+    /// A joint configuration, which needs a majority of both the old set (`current`) and the new set (`next`).
     #[must_use]
     pub const fn joint(current: ReplicaSet, next: ReplicaSet) -> Self {
         Self { current, next: Some(next), quorum: 0 }
@@ -45,7 +47,7 @@ impl Voters {
         if self.has_quorum_size() { self.quorum as u32 } else { set.len() / 2 + 1 }
     }
 
-    /// The old and the new set during joint consensus.
+    /// The old and the new set during joint consensus; otherwise `None`.
     #[must_use]
     pub fn both(self) -> Option<[ReplicaSet; 2]> {
         self.next.map(|next| [self.current, next])
@@ -55,7 +57,7 @@ impl Voters {
         std::iter::once(self.current).chain(self.next)
     }
 
-    /// The voters of both sets.
+    /// All voters, which during joint consensus are those of both sets.
     #[must_use]
     pub const fn all(self) -> ReplicaSet {
         match self.next {
@@ -91,36 +93,38 @@ impl Voters {
         self.sets().map(|set| self.quorum_size(set)).max().unwrap_or(0)
     }
 
-    /// The first set in which `nodes` lacks a majority, if any.
+    /// The voter set in which `nodes` is not a majority; `None` if `nodes` is a quorum. If `nodes` falls short in both
+    /// sets of a joint configuration, returns the old one.
     #[must_use]
     pub fn lacking(self, nodes: ReplicaSet) -> Option<Self> {
         self.sets().map(|set| Self::new(set).with_quorum(self.quorum)).find(|set| !set.is_majority(nodes))
     }
 
-    /// The size of the smallest quorum that includes the voters in `nodes`. Returns [`majority`](Self::majority) if
-    /// there is only one set, or if `nodes` is already a quorum.
+    /// How many voters a quorum needs in total, given that it already has `nodes`. During joint consensus, this is the
+    /// size of the smallest quorum that includes the voters in `nodes`. With a single set, or if `nodes` is already a
+    /// quorum, it is [`majority`](Self::majority).
     #[must_use]
     pub fn needed_with(self, nodes: ReplicaSet) -> u32 {
         let Some([old, new]) = self.both().filter(|_| !self.is_majority(nodes)) else { return self.majority() };
-        let [for_old, for_new] =
+        let [missing_old, missing_new] =
             [old, new].map(|set| Self::new(set).majority().saturating_sub(set.intersection(nodes).len()));
         // A voter of both sets counts towards both majorities.
-        let shared = old.intersection(new).without(nodes).len().min(for_old).min(for_new);
-        self.all().intersection(nodes).len() + for_old + for_new - shared
+        let shared = old.intersection(new).without(nodes).len().min(missing_old).min(missing_new);
+        self.all().intersection(nodes).len() + missing_old + missing_new - shared
     }
 
-    /// The largest value that a majority of each set has reached, where `reached(id)` is a voter's value, such as its
-    /// matchIndex.
+    /// The quorum value: the largest value that a majority of each set has reached, where `reached(id)` is a voter's
+    /// value. For matchIndex, this is the highest index that a majority stores, which Figure 2 calls N.
     #[must_use]
     #[inline]
     pub fn agreed(self, reached: impl Fn(ReplicaId) -> u64) -> u64 {
-        let agreed_in = |set: ReplicaSet| {
-            let mut ends = [0; REPLICAS_MAX as usize];
-            let ends = &mut ends[..set.len() as usize];
-            ends.iter_mut().zip(set.iter()).for_each(|(end, id)| *end = reached(id));
-            quorum_value(self.quorum_size(set), ends)
+        let quorum_value_in = |set: ReplicaSet| {
+            let mut values = [0; REPLICAS_MAX as usize];
+            let values = &mut values[..set.len() as usize];
+            values.iter_mut().zip(set.iter()).for_each(|(value, id)| *value = reached(id));
+            quorum_value(self.quorum_size(set), values)
         };
-        self.sets().map(agreed_in).min().unwrap_or(0)
+        self.sets().map(quorum_value_in).min().unwrap_or(0)
     }
 
     /// Encodes the voters for a [digest](Encoder), a hash that verifies a replay. The second set is written only during
@@ -132,10 +136,10 @@ impl Voters {
     }
 }
 
-/// The largest value that at least `quorum` of `ends` have reached; 0 if there are too few. Sorts `ends`.
-pub fn quorum_value(quorum: u32, ends: &mut [u64]) -> u64 {
-    ends.sort_unstable();
-    ends.len().checked_sub(quorum as usize).and_then(|first| ends.get(first)).copied().unwrap_or(0)
+/// The largest value that at least `quorum` of `values` have reached; 0 if there are too few. Sorts `values`.
+pub fn quorum_value(quorum: u32, values: &mut [u64]) -> u64 {
+    values.sort_unstable();
+    values.len().checked_sub(quorum as usize).and_then(|first| values.get(first)).copied().unwrap_or(0)
 }
 
 #[cfg(test)]

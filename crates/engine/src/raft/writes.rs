@@ -19,7 +19,7 @@ use crate::executor::MICROS_PER_MILLI;
 /// A summary of everything that a replica has written to its disk and its state machine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Writes {
-    /// The persistent epoch, vote and leader.
+    /// The persistent election state: (epoch, vote, leader). Only KRaft persists the leader.
     pub election: (u32, Option<ReplicaId>, Option<ReplicaId>),
     /// The last epoch and the end of the log.
     pub log: (u32, u64),
@@ -50,8 +50,8 @@ impl AnyReplica {
         }
     }
 
-    /// Sets the first offset that is not synced. Returns true if a leader may now be able to commit more, so that the
-    /// caller must queue a state poll.
+    /// Sets `end` as the first offset that is not synced, and whether the node keeps running during a sync. Returns
+    /// true if a leader may now be able to commit more, in which case the caller must queue a state poll.
     pub(crate) fn set_sync_limit(&mut self, end: u64, is_background: bool) -> bool {
         let status = self.status();
         let limit = of_each!(self, replica => &mut replica.sync_limit);
@@ -63,8 +63,8 @@ impl AnyReplica {
 }
 
 impl AnyDisk {
-    /// Deletes the entry at `offset`, the rest of its batch and all later entries. Returns false if the log has no such
-    /// entry after its latest snapshot.
+    /// Deletes the entry at `offset`, the rest of its batch and all later entries. Returns false, and deletes nothing,
+    /// if the log has no such entry or the latest snapshot covers any of its batch.
     pub(crate) fn truncate_at(&mut self, offset: u64) -> bool {
         let snapshot_end = self.latest_snapshot().map_or(0, |(id, _)| id.end_offset);
         if self.log().get(offset).is_none() || self.log().batch_start(offset) < snapshot_end {
@@ -106,6 +106,7 @@ impl AnyMessage {
         match &mut message {
             Self::KRaft(KRaftMessage { body: Body::FetchRequest { offset, last_epoch, .. }, .. }) => {
                 let start = log.start();
+                // A Fetch request also has the epoch of the last entry that it acknowledges.
                 let epoch = if end == start.end_offset { start.epoch } else { log.get(end.checked_sub(1)?)?.epoch };
                 (*offset, *last_epoch) = (end.try_into().ok()?, epoch.try_into().ok()?);
             }

@@ -28,7 +28,9 @@ struct Shared<T: Work> {
     is_message_pending: Cell<bool>,
     /// The earliest deadline in microseconds, and its timer.
     timer: RefCell<Option<(u64, Timeout)>>,
+    /// The handler of the messages that `sender` posts.
     listener: RefCell<Option<EventListener>>,
+    /// The browser's clock at the executor's creation, in milliseconds.
     start_ms: f64,
 }
 
@@ -109,17 +111,18 @@ impl<T: Work + 'static> Shared<T> {
         let Some(mut worker) = worker else { return };
         let outcome = worker(task).map_or_else(Outcome::Error, Outcome::Value);
         let mut worker_slot = self.worker.borrow_mut();
+        // If the task called `serve`, keep the worker that it installed.
         if worker_slot.is_none() {
             *worker_slot = Some(worker);
         }
         drop(worker_slot);
         self.tasks.borrow_mut().complete(dequeued.number, outcome);
-        self.release();
+        self.release_if_finished();
     }
 
     /// Drops the worker once the executor has finished. The worker may hold a clone of the executor, which would be a
     /// reference cycle.
-    fn release(&self) {
+    fn release_if_finished(&self) {
         if self.tasks.borrow().phase() == Phase::Finished {
             let worker = self.worker.borrow_mut().take();
             let listener = self.listener.borrow_mut().take();
@@ -152,6 +155,8 @@ impl<T: Work + 'static> Shared<T> {
         let weak = Rc::downgrade(self);
         let timeout = Timeout::new(u32::try_from(delay_ms).unwrap_or(u32::MAX), move || {
             if let Some(shared) = weak.upgrade() {
+                // Clear the slot, so that `wake` can set a new timer. The expired timer owns this closure, so it is
+                // dropped last.
                 let expired = shared.timer.borrow_mut().take();
                 shared.wake();
                 drop(expired);
@@ -178,9 +183,9 @@ impl<T: Work + 'static> EventExecutor<T> for DefaultEventExecutor<T> {
     }
 
     fn cancel(&mut self, id: TaskId) -> bool {
-        let was_waiting = self.shared.tasks.borrow_mut().cancel(id);
+        let was_pending = self.shared.tasks.borrow_mut().cancel(id);
         self.shared.wake();
-        was_waiting
+        was_pending
     }
 
     fn outcome(&self, id: TaskId) -> OutcomeOf<T> {
@@ -190,7 +195,7 @@ impl<T: Work + 'static> EventExecutor<T> for DefaultEventExecutor<T> {
     fn shutdown(&mut self) {
         let now_us = self.shared.now_us();
         self.shared.tasks.borrow_mut().shutdown(now_us);
-        self.shared.release();
+        self.shared.release_if_finished();
         self.shared.wake();
     }
 

@@ -13,6 +13,7 @@ struct Shared<T: Work> {
     tasks: Mutex<TaskQueue<T>>,
     /// Notified when a task is added, is cancelled or ends, and when the executor is shut down.
     changed: Condvar,
+    /// The creation time, from which the executor's clock counts.
     start: Start,
 }
 
@@ -86,12 +87,15 @@ impl<T: Work> Shared<T> {
         u64::try_from(self.start.elapsed().as_micros()).unwrap_or(NEVER - 1)
     }
 
+    /// The body of the executor's thread. It runs due tasks, and otherwise sleeps until the next deadline or a change
+    /// of the queue.
     fn run(&self, mut worker: impl FnMut(T) -> Result<T::Value, T::Error>) {
         let mut tasks = self.lock();
         while tasks.phase() != Phase::Finished {
             let now_us = self.now_us();
             if let Some(dequeued) = tasks.take_due(now_us) {
                 let Some(task) = dequeued.task else { continue };
+                // Unlock while the task runs, because it may call back into the executor.
                 drop(tasks);
                 let outcome = match catch_unwind(AssertUnwindSafe(|| worker(task))) {
                     Ok(ended) => ended.map_or_else(Outcome::Error, Outcome::Value),
@@ -117,7 +121,8 @@ impl<T: Work> Shared<T> {
         self.changed.notify_all();
     }
 
-    fn change<R>(&self, change: impl FnOnce(&mut TaskQueue<T>, u64) -> R) -> R {
+    /// Calls `change` with the locked queue and the current time, and then wakes all waiting threads.
+    fn modify_queue<R>(&self, change: impl FnOnce(&mut TaskQueue<T>, u64) -> R) -> R {
         let mut tasks = self.lock();
         let result = change(&mut tasks, self.now_us());
         self.changed.notify_all();
@@ -131,15 +136,15 @@ impl<T: Work> EventExecutor<T> for DefaultEventExecutor<T> {
     }
 
     fn submit(&mut self, task: T) -> Result<TaskId, Rejected> {
-        self.shared.change(|tasks, now_us| tasks.add(task, now_us, now_us))
+        self.shared.modify_queue(|tasks, now_us| tasks.add(task, now_us, now_us))
     }
 
     fn schedule(&mut self, task: T, delay_us: u64) -> Result<TaskId, Rejected> {
-        self.shared.change(|tasks, now_us| tasks.add(task, now_us, now_us.saturating_add(delay_us)))
+        self.shared.modify_queue(|tasks, now_us| tasks.add(task, now_us, now_us.saturating_add(delay_us)))
     }
 
     fn cancel(&mut self, id: TaskId) -> bool {
-        self.shared.change(|tasks, _| tasks.cancel(id))
+        self.shared.modify_queue(|tasks, _| tasks.cancel(id))
     }
 
     fn outcome(&self, id: TaskId) -> OutcomeOf<T> {
@@ -147,7 +152,7 @@ impl<T: Work> EventExecutor<T> for DefaultEventExecutor<T> {
     }
 
     fn shutdown(&mut self) {
-        self.shared.change(TaskQueue::shutdown);
+        self.shared.modify_queue(TaskQueue::shutdown);
     }
 
     fn phase(&self) -> Phase {

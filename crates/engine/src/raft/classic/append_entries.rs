@@ -59,6 +59,7 @@ impl ClassicReplica {
 
     /// Step 1: whether to process a request from the leader of `term`, or to reject it.
     pub(super) fn check_leader_term(&self, term: u32, from: ReplicaId, cx: &mut Cx<'_>) -> bool {
+        // A leader rejects a stale request even if the rule is disabled, because it never overwrites its own log.
         if !check!(rulebook::LEADER_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
             && (self.options.enforces(Rule::RefuseOldTerm) || self.is_leader())
         {
@@ -74,6 +75,8 @@ impl ClassicReplica {
         true
     }
 
+    /// Accepts the sender as the leader of `term`: becomes its follower, records the contact and resets the election
+    /// timer.
     pub(super) fn follow_leader(&mut self, term: u32, leader_id: ReplicaId, cx: &mut Cx<'_>) {
         if term < self.current_term {
             // A stale request gets this far only if the user has disabled the rule of step 1.
@@ -96,8 +99,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Resets the election timer under the variant that does so only for an accepted request. In Figure 2,
-    /// [`follow_leader`](Self::follow_leader) has already reset it, before the consistency check.
+    /// Resets the election timer after a request was accepted, but only under [`Variant::NoResetOnRejectedAppend`]. In
+    /// Figure 2, [`follow_leader`](Self::follow_leader) has already reset it, before the consistency check.
     pub(super) fn reset_timer_on_acceptance(&mut self, term: u32, cx: &mut Cx<'_>) {
         if self.options.has_variant(Variant::NoResetOnRejectedAppend) && term == self.current_term {
             self.reset_election_timer(cx);
@@ -128,6 +131,7 @@ impl ClassicReplica {
         })
     }
 
+    /// The entries of a request, without those that this node has already compacted into its snapshot.
     fn entries_after_snapshot<'a>(&self, request: AppendEntries<'a>) -> Suffix<'a> {
         let (prev_index, start) = (request.prev_log.index, self.log_start_index());
         let replaced = usize::try_from(start.saturating_sub(prev_index)).unwrap_or(usize::MAX);
@@ -146,7 +150,8 @@ impl ClassicReplica {
         Suffix { prev_index: prev_index + stored as u64, entries: &entries[stored..] }
     }
 
-    /// Step 3: deletes the conflicting entries, and returns their number. If one of them is committed, the node stops
+    /// Step 3: `new` starts at the first entry that the log lacks, so any entry at that index conflicts with it.
+    /// Deletes that entry and all later ones, and returns their number. If one of them is committed, the node stops
     /// with a fault and this returns `None`. That can happen only after a disk loss or with a changed rule.
     fn delete_conflicting_entries(&mut self, new: Suffix<'_>, cx: &mut Cx<'_>) -> Option<u64> {
         let Some(first) = new.entries.first() else {
@@ -188,6 +193,8 @@ impl ClassicReplica {
         }
     }
 
+    /// Step 4: appends and persists the entries, and adopts the latest configuration among them. `deleted` is the
+    /// number of entries that step 3 removed, which only the note needs.
     fn append_new_entries(&mut self, new: Suffix<'_>, deleted: u64, cx: &mut Cx<'_>) {
         if new.entries.is_empty() {
             return cx.note(Note::InStep { last: self.last_index() });
@@ -197,14 +204,14 @@ impl ClassicReplica {
         }
         let first_index = new.prev_index + 1;
         applied!(rulebook::APPEND, ["index" = first_index], ["entries" = new.entries.len() as u64]);
-        let members = self.members.latest();
+        let previous_configuration = self.members.latest();
         for entry in new.entries {
             self.log.append_batch(entry.epoch, &[entry.payload]);
             if let Some(configuration) = Configuration::in_entry(entry.payload) {
                 self.members.push(self.last_index(), configuration);
             }
         }
-        if self.members.latest() != members {
+        if self.members.latest() != previous_configuration {
             applied!(rulebook::LATEST_CONFIGURATION, ["voters" = self.members.latest_configuration().voters]);
             self.apply_configuration(cx);
         }
@@ -212,10 +219,11 @@ impl ClassicReplica {
         let count = u8::try_from(new.entries.len()).unwrap_or(u8::MAX);
         cx.note(match deleted {
             0 => Note::Appended { count, last: self.last_index() },
-            cut => Note::Overwrote { from: first_index, cut, count },
+            _ => Note::Overwrote { from: first_index, cut: deleted, count },
         });
     }
 
+    /// Step 5: sets commitIndex to min(leaderCommit, index of the last new entry), if that is higher.
     fn follow_leader_commit(&mut self, leader_commit: u64, last_new_index: u64, cx: &mut Cx<'_>) {
         let limit = if self.options.has_variant(Variant::CommitToLogEnd) { u64::MAX } else { last_new_index };
         let new = leader_commit.min(limit).min(self.last_index());
@@ -239,8 +247,10 @@ impl ClassicReplica {
         }
     }
 
+    /// Responds with success, and with the index up to which the log is now known to match the leader's.
     fn acknowledge(&mut self, request: AppendEntries<'_>, last_new_index: u64, cx: &mut Cx<'_>) {
         self.reset_timer_on_acceptance(request.term, cx);
+        // Compacted entries are committed, so they match even if the request ends before them.
         let index = last_new_index.max(self.log_start_index());
         applied!(rulebook::ACKNOWLEDGE, ["index" = index]);
         self.respond_to_append(request, AppendOutcome::Matches { index }, cx);
@@ -249,7 +259,8 @@ impl ClassicReplica {
     fn reject_mismatch(&mut self, request: AppendEntries<'_>, cx: &mut Cx<'_>) {
         let prev_log = request.prev_log;
         if prev_log.index < self.log_start_index() {
-            // The request contradicts the snapshot, so no retry could succeed.
+            // The compacted entries always match, so only `check_term_order` can have failed: the request contradicts
+            // the snapshot. No retry could succeed, so the node does not respond.
             return;
         }
         self.commit_despite_mismatch(request.leader_commit, cx);
@@ -278,8 +289,9 @@ impl ClassicReplica {
         match backtracking {
             Backtracking::OneByOne => EntryId { term: 0, index: prev_log.index.saturating_sub(1) },
             Backtracking::TermHint => match self.term_at(prev_log.index) {
+                // The log is too short, so the leader continues after its last entry.
                 None => EntryId { term: 0, index: self.last_index() },
-                // The first index of the conflicting term.
+                // The first index of the conflicting term, which follows the end of the earlier terms.
                 Some(term) => EntryId { term, index: self.log.end_offset_for_epoch(term - 1).end_offset + 1 },
             },
             Backtracking::TwoSidedHint => self.last_entry_within(prev_log),

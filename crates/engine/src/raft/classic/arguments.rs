@@ -24,7 +24,8 @@ pub(super) struct RequestVote {
     pub candidate_id: ReplicaId,
     /// lastLogTerm and lastLogIndex.
     pub last_log: EntryId,
-    /// Whether the leader has sent the candidate TimeoutNow (dissertation §4.2.3).
+    /// Whether the election is part of a leadership transfer. Voters then consider the request although they have
+    /// recently heard from a leader (dissertation §4.2.3).
     pub is_transfer: bool,
 }
 
@@ -45,6 +46,7 @@ pub(super) struct RequestVoteResponse {
     pub requested_term: u32,
 }
 
+/// The arguments of AppendEntries, as the follower receives them.
 #[derive(Clone, Copy)]
 pub(super) struct AppendEntries<'a> {
     pub term: u32,
@@ -92,6 +94,7 @@ pub(super) struct AppendEntriesResponse {
     pub round: Round,
 }
 
+/// The arguments of InstallSnapshot. The chunk numbers replace the paper's `offset` and `done`.
 #[derive(Clone, Copy)]
 pub(super) struct InstallSnapshot<'a> {
     pub term: u32,
@@ -100,6 +103,7 @@ pub(super) struct InstallSnapshot<'a> {
     /// The number of this chunk, from 0, and the number of all chunks.
     pub chunk: u8,
     pub chunks: u8,
+    /// The heartbeat number that the response repeats, as in [`AppendEntries`].
     pub round: u32,
 }
 

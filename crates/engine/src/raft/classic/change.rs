@@ -1,8 +1,9 @@
 //! The leader's handling of membership changes: one voter at a time, or any set of voters through joint consensus (§6;
 //! dissertation §4).
 //!
-//! A new voter first catches up with the log, and the leader then appends the new configuration. A leader starts no
-//! change before it has committed an entry from its own term. Ongaro added that rule in 2015, because the
+//! A new voter, called a *joiner*, first catches up with the log, and the leader then appends the new configuration. It
+//! catches up in *rounds*, each of which replicates the entries that the leader had when the round began. A leader
+//! starts no change before it has committed an entry from its own term. Ongaro added that rule in 2015, because the
 //! dissertation's single-server changes are unsafe without it.
 //!
 //! `self.options.enforces` is true unless the user has disabled that [`Rule`] to see what breaks.
@@ -23,9 +24,9 @@ use crate::raft::request::{ChangeError, MemberChange, RequestError};
 use crate::raft::voters::Voters;
 
 /// The configuration that results from applying a change to `current`.
-fn changed_configuration(current: Configuration, how: MemberChange, nodes: ReplicaSet) -> Configuration {
+fn changed_configuration(current: Configuration, operation: MemberChange, nodes: ReplicaSet) -> Configuration {
     let Configuration { voters, learners, .. } = current;
-    match how {
+    match operation {
         MemberChange::Add => {
             Configuration { voters: voters.union(nodes), learners: learners.without(nodes), ..Configuration::default() }
         }
@@ -42,12 +43,14 @@ fn changed_configuration(current: Configuration, how: MemberChange, nodes: Repli
 }
 
 impl ClassicReplica {
+    /// The configuration in effect: the latest one in the log. If [`Rule::ConfigFromLog`] is disabled, the latest
+    /// committed one.
     fn current_configuration(&self) -> Configuration {
         let (_, latest) = self.members.latest();
         if self.options.enforces(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit_index).1 }
     }
 
-    /// The new members that are catching up.
+    /// The new voters that are catching up.
     fn joining(&self) -> ReplicaSet {
         match &self.extensions.change {
             Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
@@ -62,16 +65,18 @@ impl ClassicReplica {
         let voters = if self.options.enforces(Rule::BothMajorities) {
             configuration.deciders()
         } else {
+            // One majority of all voters together wrongly replaces the majorities of C_old and C_new.
             Voters::new(configuration.with_a_vote())
         };
         self.voters = self.options.with_election_quorum(voters);
         let own_id = ReplicaSet::only(self.id);
+        // The two configurations differ only if `Rule::ConfigFromLog` is disabled.
         self.receivers =
             configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
         let next_index = self.last_index() + 1;
         let Role::Leader { progress, .. } = &mut self.role else { return };
-        let new = Progress::unknown(next_index);
-        let entry = |id| (id, progress.get(id).cloned().unwrap_or_else(|| new.clone()));
+        let initial = Progress::unknown(next_index);
+        let entry = |id| (id, progress.get(id).cloned().unwrap_or_else(|| initial.clone()));
         *progress = self.receivers.union(own_id).iter().map(entry).collect();
         self.ensure_quorum_timer(cx);
     }
@@ -91,23 +96,28 @@ impl ClassicReplica {
     /// Starts a requested membership change.
     pub(super) fn change_members(
         &mut self,
-        how: MemberChange,
+        operation: MemberChange,
         nodes: ReplicaSet,
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
+        // This call only records the check for display.
         self.check_is_leader();
         let Some(LeaderState { first_index, .. }) = self.leader_state() else {
             return Err(ChangeError::NotLeader.into());
         };
+        // Explicit quorum sizes are valid for only one cluster size, so they rule out membership changes.
         if let Some(quorum) = self.options.quorum() {
             check!(FIXED_MEMBERSHIP, false, ["election" = quorum.election], ["commit" = quorum.commit]);
             return Err(RequestError::NoSuchThing);
         }
         let (index, current) = self.members.latest();
-        let next = changed_configuration(current, how, nodes);
+        let next = changed_configuration(current, operation, nodes);
+        // A leadership transfer blocks the change, unless the change removes the vote of the transfer's target.
         if let Some(to) = self.blocking_transfer(|to| next.with_a_vote().contains(to)) {
             return Err(RequestError::Transferring { to });
         }
+        // Only one change can be in progress: the latest configuration must be committed and not joint, and no joiner
+        // may be catching up.
         let is_settled = check!(
             rulebook::ONE_CHANGE,
             index <= self.commit_index && !current.is_joint(),
@@ -120,6 +130,7 @@ impl ClassicReplica {
         {
             return Err(ChangeError::Busy.into());
         }
+        // The leader must have committed an entry from its own term.
         if !check!(
             rulebook::CHANGE_AFTER_COMMIT,
             self.commit_index >= first_index,
@@ -128,40 +139,44 @@ impl ClassicReplica {
         {
             return Err(ChangeError::NothingCommitted.into());
         }
-        let changes = next.voters.without(current.voters).union(current.voters.without(next.voters));
+        // The change must alter something and leave a voter. Without joint consensus, it can affect at most one voter.
+        let changed_voters = next.voters.without(current.voters).union(current.voters.without(next.voters));
         let is_same = (next.voters, next.learners) == (current.voters, current.learners);
-        let is_joint = how == MemberChange::Replace;
+        let is_joint = operation == MemberChange::Replace;
         if !check!(
             rulebook::VALID_CHANGE,
-            !is_same && !next.voters.is_empty() && (is_joint || changes.len() <= 1),
+            !is_same && !next.voters.is_empty() && (is_joint || changed_voters.len() <= 1),
             ["voters" = current.voters, "newVoters" = next.voters],
             ["learners" = current.learners, "newLearners" = next.learners],
             ["joint" = is_joint]
         ) {
             return Err(ChangeError::Invalid.into());
         }
+        // A transfer that did not block the change has a target that is about to lose its vote.
         if self.extensions.transfer.is_some() {
             self.abort_transfer(cx);
         }
-        let new = next.voters.without(current.voters);
-        if new.is_empty() || !self.options.enforces(Rule::CatchUp) {
+        let new_voters = next.voters.without(current.voters);
+        if new_voters.is_empty() || !self.options.enforces(Rule::CatchUp) {
             self.append_change(next, cx);
             return Ok(None);
         }
         let joiner = CatchUpProgress {
             slow_rounds: 0,
-            goal: self.last_index(),
+            target_index: self.last_index(),
             round_start_us: cx.now_us,
             last_progress_us: cx.now_us,
             is_caught_up: false,
         };
-        self.extensions.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new, &joiner) });
-        applied!(rulebook::CATCH_UP, ["new" = new], ["index" = joiner.goal]);
-        cx.note(Note::CatchingUp { whom: new, goal: joiner.goal });
+        self.extensions.change = Some(Change::CatchingUp { next, joiners: ById::of_each(new_voters, &joiner) });
+        applied!(rulebook::CATCH_UP, ["new" = new_voters], ["index" = joiner.target_index]);
+        cx.note(Note::CatchingUp { whom: new_voters, goal: joiner.target_index });
         self.apply_configuration(cx);
+        // Start replicating to the joiners at the next state poll.
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         cx.arm(&mut self.timers, CATCH_UP, u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI);
-        for id in new.iter() {
+        // A joiner that was a learner may have all entries already.
+        for id in new_voters.iter() {
             self.end_catch_up_rounds(id, cx);
         }
         Ok(None)
@@ -184,17 +199,18 @@ impl ClassicReplica {
         applied!(rulebook::LATEST_CONFIGURATION, ["voters" = configuration.voters]);
         cx.note(Note::Members { index, configuration });
         self.apply_configuration(cx);
+        // Send the entry at the next state poll. A sole voter can commit it at once.
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         self.advance_commit(cx);
     }
 
-    /// Records that a new voter which is catching up has acknowledged an entry or a snapshot chunk, and extends its
-    /// timeout.
+    /// Records that a new voter which is catching up has acknowledged an entry or a snapshot chunk. The catch-up timer
+    /// expires when any joiner has made no progress for the minimum election timeout.
     pub(super) fn on_joiner_progress(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let Some(Change::CatchingUp { joiners, .. }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         joiner.last_progress_us = cx.now_us;
-        applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.goal]);
+        applied!(rulebook::CATCH_UP, ["new" = ReplicaSet::only(id)], ["index" = joiner.target_index]);
         let progress_times_us =
             joiners.iter().filter(|(_, joiner)| !joiner.is_caught_up).map(|(_, joiner)| joiner.last_progress_us);
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
@@ -203,8 +219,9 @@ impl ClassicReplica {
         self.end_catch_up_rounds(id, cx);
     }
 
-    /// Ends each catch-up round whose goal the node has reached. The node has caught up once a round takes less than
-    /// the minimum election timeout (dissertation §4.2.1).
+    /// Ends each catch-up round whose target index the joiner has reached. It has caught up once a round takes less
+    /// than the minimum election timeout (dissertation §4.2.1). Too many slower rounds abort the change. When all
+    /// joiners have caught up, the leader appends the configuration.
     fn end_catch_up_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let last = self.last_index();
         let Some(leader) = self.leader_state() else { return };
@@ -212,7 +229,7 @@ impl ClassicReplica {
         let Some(Change::CatchingUp { next, joiners }) = &mut self.extensions.change else { return };
         let Some(joiner) = joiners.get_mut(id) else { return };
         let timeout_us = u64::from(cx.settings.election_min_ms) * MICROS_PER_MILLI;
-        while match_index >= joiner.goal && !joiner.is_caught_up {
+        while match_index >= joiner.target_index && !joiner.is_caught_up {
             if cx.now_us - joiner.round_start_us < timeout_us {
                 joiner.is_caught_up = true;
                 continue;
@@ -222,7 +239,7 @@ impl ClassicReplica {
                 self.abort_change(cx);
                 return;
             }
-            (joiner.goal, joiner.round_start_us) = (last, cx.now_us);
+            (joiner.target_index, joiner.round_start_us) = (last, cx.now_us);
             cx.note(Note::CatchingUp { whom: ReplicaSet::only(id), goal: last });
         }
         let next = *next;
@@ -245,10 +262,12 @@ impl ClassicReplica {
     pub(super) fn continue_change(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
         let (index, latest) = self.members.latest();
+        // A leader that inherited the change must first commit an entry from its own term.
         if index > self.commit_index || self.commit_index < leader.first_index {
             return;
         }
         if latest.is_joint() {
+            // A leader appends nothing during a transfer. `abort_transfer` calls this function again.
             if self.extensions.transfer.is_none() {
                 applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
                 self.append_configuration(Configuration { old: ReplicaSet::default(), ..latest }, cx);

@@ -34,11 +34,14 @@ impl ClassicReplica {
                 self.request_votes(Phase::Vote, self.current_term, Cause::Edited, cx);
             }
             StateEdit::Leader => {
+                // The prepared log may already have entries of this term, so the term starts where the earlier terms
+                // end.
                 let first_index = self.log.end_offset_for_epoch(self.current_term.saturating_sub(1)).end_offset + 1;
                 self.enter_leader_role(first_index, Cause::Edited, cx);
             }
             StateEdit::Progress { follower, next_index, match_index } => {
                 if let Some(progress) = self.role.progress_mut(follower) {
+                    // The leader knows where the logs match if nextIndex directly follows matchIndex.
                     let is_streaming = next_index == match_index + 1;
                     *progress =
                         Progress { matched: match_index.into(), is_streaming, ..Progress::unknown(next_index.into()) };

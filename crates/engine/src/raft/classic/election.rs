@@ -17,7 +17,8 @@ use crate::raft::log::Payload;
 use crate::raft::projection::RoleKind;
 
 impl ClassicReplica {
-    /// A follower or candidate starts an election when its election timeout elapses.
+    /// A follower or candidate starts an election when its election timeout elapses. With PreVote, it first asks
+    /// whether it could win.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
         if !self.members.may_campaign(self.id, self.commit_index) {
             self.skip_election(cx);
@@ -39,10 +40,12 @@ impl ClassicReplica {
 
         self.reset_election_timer(cx);
         self.note_role(Some(old_role), cause, cx);
+        // Pending client requests depended on the leader of the previous term.
         self.abort_requests(cx);
 
         // Send RequestVote to the other voters, unless the candidate's own vote is a majority.
         if self.wins_alone() {
+            // This call only records the check for display.
             check_votes(
                 self.options.displayed_rule(&rulebook::MAJORITY_VOTES),
                 [tally.granted, tally.refused],
@@ -54,7 +57,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Sends RequestVote or PreVote for `term` to the other voters.
+    /// Sends RequestVote or PreVote for `term` to the other voters. [`Cause::Told`] means that the node received
+    /// TimeoutNow, so the request is marked as part of a leadership transfer.
     pub(super) fn request_votes(&self, phase: Phase, term: u32, cause: Cause, cx: &mut Cx<'_>) {
         let request =
             RequestVote { term, candidate_id: self.id, last_log: self.last_entry(), is_transfer: cause == Cause::Told };
@@ -84,10 +88,12 @@ impl ClassicReplica {
         if cx.settings.rules.no_op {
             self.append_no_op(cx);
         }
+        // A sole voter commits its no-op without any response.
         self.advance_commit(cx);
     }
 
-    /// Initialises nextIndex and matchIndex. `first_index` is the first index of this term.
+    /// Becomes the leader, and initialises nextIndex and matchIndex. `first_index` is the index that the first entry of
+    /// this term has or will have.
     pub(super) fn enter_leader_role(&mut self, first_index: u64, cause: Cause, cx: &mut Cx<'_>) {
         let (old_role, next_index) = (self.role.kind(), self.last_index() + 1);
         applied!(rulebook::BECOME_LEADER, ["nextIndex" = next_index]);
@@ -100,7 +106,7 @@ impl ClassicReplica {
         self.note_role(Some(old_role), cause, cx);
     }
 
-    /// Appends a no-op entry at the start of the term. Committing it also commits those of earlier terms (§8).
+    /// Appends a no-op entry at the start of the term. Committing it also commits the entries of earlier terms (§8).
     fn append_no_op(&mut self, cx: &mut Cx<'_>) {
         self.log.append_batch(self.current_term, &[Payload::NoOp]);
         cx.persist();
@@ -115,6 +121,7 @@ impl ClassicReplica {
         self.reset_election_timer(cx);
     }
 
+    /// Whether the node's own vote is a quorum.
     fn wins_alone(&self) -> bool {
         self.voters.is_majority(ReplicaSet::only(self.id))
     }
@@ -134,6 +141,7 @@ impl ClassicReplica {
         is_in_progress
     }
 
+    /// Checks that a response belongs to a vote request for the current term.
     pub(super) fn check_current_election(&self, term: u32) -> bool {
         check!(
             rulebook::CURRENT_ELECTION,
@@ -157,7 +165,8 @@ impl ClassicReplica {
         counts
     }
 
-    /// Adds a response to the tally. Returns whether the node now has a majority.
+    /// Adds a response to the tally. Returns whether the node now has a majority. If this response makes a majority
+    /// impossible, calls [`on_election_lost`](Self::on_election_lost).
     pub(super) fn count_vote(&mut self, response: RequestVoteResponse, phase: Phase, cx: &mut Cx<'_>) -> bool {
         let (Role::PreCandidate(tally) | Role::Candidate(tally)) = &mut self.role else { return false };
         let (from, granted, pre_vote) = (response.voter_id, response.vote_granted, phase == Phase::PreVote);
@@ -170,6 +179,8 @@ impl ClassicReplica {
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
         let has_won = check_votes(self.options.displayed_rule(rule), [tally.granted, tally.refused], voters);
         let votes = tally.granted.intersection(voters.all()).len();
+        // The note shows "`votes` of `needed`". A joint configuration has no single majority size, so a winner is shown
+        // as having exactly enough.
         let needed = if has_won && voters.both().is_some() { votes } else { voters.needed_with(tally.granted) };
         cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(votes), need: saturating_u8(needed) });
         if !has_won && could_win && !tally.can_win(voters) {
@@ -178,6 +189,7 @@ impl ClassicReplica {
         has_won
     }
 
+    /// Reacts once so many voters have rejected the node that it cannot win.
     fn on_election_lost(&mut self, cx: &mut Cx<'_>) {
         match cx.settings.refused {
             WhenRefused::Waits => cx.note(Note::Lost { term: self.current_term }),

@@ -8,13 +8,14 @@ use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId};
 
 /// The progress of a new voter, which catches up with the log before it joins the configuration (dissertation §4.2.1).
+/// Each *catch-up round* replicates the entries that the leader had when the round began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CatchUpProgress {
-    /// The number of rounds that took at least the minimum election timeout.
+    /// The number of catch-up rounds that took at least the minimum election timeout.
     pub slow_rounds: u8,
-    /// The current round ends when the node's matchIndex reaches this index.
-    pub goal: u64,
-    /// When the current round began, in local microseconds.
+    /// The current catch-up round ends when the node's matchIndex reaches this index.
+    pub target_index: u64,
+    /// When the current catch-up round began, in local microseconds.
     pub round_start_us: u64,
     /// When the node last acknowledged an entry or a chunk, in local microseconds.
     pub last_progress_us: u64,
@@ -41,14 +42,16 @@ pub struct Transfer {
     pub is_timeout_now_sent: bool,
 }
 
+/// A leader's state beyond Figure 2. It has its default value in every other role.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderExtensions {
-    /// The number of the latest heartbeat that was sent to confirm leadership for reads, called a *round*; 0 before the
-    /// first. See `reads.rs`.
+    /// The number of the latest heartbeat that was sent to confirm leadership for reads, called a *heartbeat round*; 0
+    /// before the first. See `reads.rs`.
     pub round: u32,
-    /// With leases, each round and the time at which it was sent, in local microseconds. It holds the latest round that
-    /// a majority has confirmed, and all later ones.
+    /// With leases, each heartbeat round and the time at which it was sent, in local microseconds. Rounds before the
+    /// latest one that a majority has confirmed are discarded from time to time.
     pub round_times_us: Vec<(u32, u64)>,
+    /// The reads that are waiting for the leader to confirm its leadership.
     pub reads: Vec<Read>,
     pub change: Option<Change>,
     pub transfer: Option<Transfer>,
@@ -82,7 +85,7 @@ impl LeaderExtensions {
                 for (id, joiner) in joiners.iter() {
                     out.u8(id.0);
                     out.u8(joiner.slow_rounds);
-                    out.u64(joiner.goal);
+                    out.u64(joiner.target_index);
                     out.u64(joiner.round_start_us);
                     out.u64(joiner.last_progress_us);
                     out.bool(joiner.is_caught_up);

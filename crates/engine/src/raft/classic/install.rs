@@ -25,11 +25,15 @@ impl ClassicReplica {
     }
 
     /// Takes a snapshot of the state machine, and discards the entries that it covers, except the last `snapshot_keep`.
+    /// Returns the offset of the last entry that it covers.
     pub(super) fn take_snapshot(&mut self, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         let index = self.listener.next_offset();
-        let last = self.snapshot_index();
-        let is_new =
-            check!(rulebook::SNAPSHOT_PROGRESS, index > last, ["lastApplied" = index, "lastIncludedIndex" = last]);
+        let previous_index = self.snapshot_index();
+        let is_new = check!(
+            rulebook::SNAPSHOT_PROGRESS,
+            index > previous_index,
+            ["lastApplied" = index, "lastIncludedIndex" = previous_index]
+        );
         let Some(term) = self.term_at(index).filter(|_| is_new) else {
             return Err(RequestError::NothingNew);
         };
@@ -40,11 +44,12 @@ impl ClassicReplica {
             map: self.listener.map().to_vec(),
             sessions: sessions.to_vec(),
         }));
-        let base = index.saturating_sub(cx.settings.snapshot_keep.into());
-        if base > self.log.start().end_offset {
+        let last_discarded = index.saturating_sub(cx.settings.snapshot_keep.into());
+        if last_discarded > self.log.start().end_offset {
+            // The simulator's safety checks still need the entries that are about to be discarded.
             cx.forget(&self.log);
-            self.log.drop_before(base);
-            self.members.drop_before(base);
+            self.log.drop_before(last_discarded);
+            self.members.drop_before(last_discarded);
         }
         cx.persist();
         applied!(rulebook::TAKE_SNAPSHOT, ["lastIncludedIndex" = index], ["lastIncludedTerm" = term]);
@@ -58,6 +63,7 @@ impl ClassicReplica {
         let (Some(progress), Some(latest)) = (self.role.progress_mut(follower), &self.snapshot) else { return };
         let SnapshotTransfer { snapshot, chunk } =
             progress.sending.get_or_insert_with(|| SnapshotTransfer { snapshot: Arc::clone(latest), chunk: 0 }).clone();
+        // Send this follower no entries until the transfer has ended.
         (progress.is_streaming, progress.is_waiting) = (false, true);
         applied!(
             rulebook::SEND_SNAPSHOT,
@@ -89,7 +95,10 @@ impl ClassicReplica {
     /// The receiver of InstallSnapshot (Figure 13).
     pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot<'_>, cx: &mut Cx<'_>) {
         let InstallSnapshot { term, leader_id, snapshot, chunk, chunks, round } = request;
+        // Except while chunks are missing, the node responds as to AppendEntries, so that the leader updates
+        // matchIndex.
         let response = |term, outcome| ClassicMessage::Appended { term, count: 0, outcome, round };
+        // 1. term must be at least currentTerm.
         if !self.check_leader_term(term, leader_id, cx) {
             return cx.send(leader_id, response(self.current_term, AppendOutcome::Stale));
         }
@@ -97,6 +106,7 @@ impl ClassicReplica {
         self.reset_timer_on_acceptance(term, cx);
         let last = snapshot.last_included();
         if self.check_new_snapshot(last) {
+            // 2 to 4. Store the chunk, and wait for more unless the snapshot is complete.
             let stored = self.store_chunk(request);
             if stored < chunks {
                 applied!(rulebook::STORE_CHUNK, ["stored" = stored, "chunks" = chunks]);
@@ -104,8 +114,11 @@ impl ClassicReplica {
                 let (term, last) = (self.current_term, snapshot.last);
                 return cx.send(leader_id, ClassicMessage::Stored { term, round, last, chunk, stored });
             }
+            // 5, 7 and 8. Save the snapshot, discard the whole log, and reset the state machine.
             self.install(snapshot, cx);
         } else {
+            // 6. The node already has the entries that the snapshot covers, so it keeps its log. Unlike in the paper,
+            // it does not fetch the remaining chunks, and only learns that those entries are committed.
             self.incoming_snapshot = None;
             applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.index]);
             cx.note(Note::SnapshotKnown { last: last.index });
@@ -115,7 +128,7 @@ impl ClassicReplica {
         cx.send(leader_id, response(self.current_term, AppendOutcome::Matches { index }));
     }
 
-    /// Whether the snapshot must be installed, because the log lacks its last entry.
+    /// Whether the snapshot must be installed, because its last entry is neither committed on this node nor in its log.
     fn check_new_snapshot(&self, last: EntryId) -> bool {
         check!(
             rulebook::NEW_SNAPSHOT,
@@ -125,7 +138,8 @@ impl ClassicReplica {
         ) || !self.options.enforces(Rule::KeepKnown)
     }
 
-    /// Stores a chunk if it is the next one. Returns the number of stored chunks of its snapshot.
+    /// Stores a chunk if it is the next one. Chunk 0 of a different snapshot, or from a different leader, starts a new
+    /// transfer. Returns the number of stored chunks of the request's snapshot, which is also the next chunk to send.
     fn store_chunk(&mut self, request: InstallSnapshot<'_>) -> u8 {
         let (from, last) = (request.leader_id, request.snapshot.last_included());
         let is_same = |incoming: &IncomingSnapshot| (incoming.from, incoming.last) == (from, last);
@@ -138,6 +152,7 @@ impl ClassicReplica {
         })
     }
 
+    /// Replaces the log, the state machine and the configurations with those of the snapshot.
     fn install(&mut self, snapshot: &Arc<Snapshot>, cx: &mut Cx<'_>) {
         let EntryId { term: epoch, index: end_offset } = snapshot.last_included();
         applied!(rulebook::INSTALL_SNAPSHOT, ["lastIncludedIndex" = end_offset], ["lastIncludedTerm" = epoch]);

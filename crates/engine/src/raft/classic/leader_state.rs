@@ -10,7 +10,7 @@ pub(super) struct LeaderState<'a> {
     id: ReplicaId,
     /// The index of the last entry that the leader has synced to disk. The leader does not send later entries, or count
     /// its own copy of them.
-    last_index: u64,
+    last_synced_index: u64,
     progress: &'a ById<Progress>,
     /// The first index of the leader's term.
     pub first_index: u64,
@@ -19,9 +19,9 @@ pub(super) struct LeaderState<'a> {
 impl<'a> LeaderState<'a> {
     /// The state of node `id`, if it is a leader.
     #[inline]
-    pub fn of(id: ReplicaId, role: &'a Role, last_index: u64) -> Option<Self> {
+    pub fn of(id: ReplicaId, role: &'a Role, last_synced_index: u64) -> Option<Self> {
         let Role::Leader { progress, first, .. } = role else { return None };
-        Some(Self { id, last_index, progress, first_index: *first })
+        Some(Self { id, last_synced_index, progress, first_index: *first })
     }
 
     #[inline]
@@ -32,18 +32,19 @@ impl<'a> LeaderState<'a> {
     /// matchIndex, which for the leader itself is the index of its last synced entry.
     #[inline]
     pub fn match_index(self, id: ReplicaId) -> u64 {
-        if id == self.id { self.last_index } else { self.progress(id).map_or(0, |progress| progress.matched) }
+        if id == self.id { self.last_synced_index } else { self.progress(id).map_or(0, |progress| progress.matched) }
     }
 
-    /// Whether every node in the leader's configuration is known to store the entry at `index`.
+    /// Whether the leader and every node to which it replicates are known to store the entry at `index`.
     pub fn is_stored_on_all(self, index: u64) -> bool {
         self.progress.iter().all(|(id, _)| self.match_index(id) >= index)
     }
 
-    /// The nodes for which the leader has entries to send, because their nextIndex is within its log.
+    /// The nodes whose nextIndex is within the synced part of the leader's log, so that there are entries to send to
+    /// them. The result can include the leader itself, whose nextIndex is not maintained.
     #[inline]
     pub fn lagging(self) -> ReplicaSet {
-        self.progress.iter().filter(|(_, progress)| progress.next <= self.last_index).map(|(id, _)| id).collect()
+        self.progress.iter().filter(|(_, progress)| progress.next <= self.last_synced_index).map(|(id, _)| id).collect()
     }
 
     /// The nodes that have confirmed this leader for a read: those that responded to the heartbeat with the number

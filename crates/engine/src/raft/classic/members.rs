@@ -13,6 +13,7 @@ use serde::Serialize;
 /// The voters and learners of a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Configuration {
+    /// The voting members. During joint consensus, those of C_new.
     pub voters: ReplicaSet,
     /// During joint consensus, the voters of C_old, of which a majority is also required. Otherwise empty.
     pub old: ReplicaSet,
@@ -77,7 +78,7 @@ impl Configuration {
 /// A configuration with the index of its entry; 0 for the initial one.
 pub type IndexedConfiguration = (u64, Configuration);
 
-/// The configurations that a node knows, in log order. A running node has at least one.
+/// The configuration history: the configurations that a node knows, in log order. A running node has at least one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Members(Vec<IndexedConfiguration>);
 
@@ -117,7 +118,8 @@ impl Members {
     }
 
     /// Whether a node may start an election: it must be a voter in the latest committed configuration or in a later one
-    /// (dissertation §4.2.2).
+    /// (dissertation §4.2.2). `commit` is its commitIndex. A removed node may still be needed as the leader that
+    /// commits its removal.
     #[must_use]
     pub fn may_campaign(&self, id: ReplicaId, commit: u64) -> bool {
         let (committed, _) = self.as_of(commit);

@@ -1,7 +1,7 @@
 //! The messages that Raft nodes exchange (Figures 2 and 13 of the paper), and their encoding and display.
 //!
-//! Indexes are those of the paper: the first entry has index 1, and 0 precedes it. A response repeats what identifies
-//! its request, so that the sender does not have to remember requests.
+//! Indexes are those of the paper: the first entry has index 1, and 0 precedes it. A response repeats the values that
+//! identify its request, such as prevLogIndex, so that a node does not have to remember the requests that it sent.
 
 use super::snapshot::{LogPosition, Snapshot};
 use crate::raft::digest::Encoder;
@@ -12,6 +12,7 @@ use crate::raft::projection::{Fields, Traffic, Value};
 use crate::raft::projection::{MessageSummary, Verdict};
 use std::sync::Arc;
 
+/// A request or response between the nodes of the paper's Raft.
 #[derive(Clone, Debug)]
 pub enum ClassicMessage {
     /// RequestVote (§5.2).
@@ -43,12 +44,14 @@ pub enum ClassicMessage {
         /// prevLogTerm and prevLogIndex: the entry before the new ones.
         prev_term: u32,
         prev_index: u64,
+        /// entries[]; `None` in a heartbeat.
         records: Option<Records>,
         /// leaderCommit.
         commit: u64,
-        /// The number of the latest heartbeat that was sent to confirm leadership for reads (dissertation §6.4); 0
-        /// before the first. Except under [`Revision::Original`](super::Revision::Original), the highest bit is set if
-        /// the follower has already acknowledged `prev_index`.
+        /// The *heartbeat round*: the number of the latest heartbeat that was sent to confirm leadership for reads
+        /// (dissertation §6.4), or 0 before the first. The highest bit is not part of the number. It is set if the
+        /// follower has already acknowledged `prev_index`, which lets the leader detect lost entries.
+        /// [`Revision::Original`](super::Revision::Original) never sets it.
         round: u32,
     },
     /// The response to AppendEntries.
@@ -58,13 +61,14 @@ pub enum ClassicMessage {
         /// The number of entries in the request.
         count: u8,
         outcome: AppendOutcome,
-        /// The round of the request.
+        /// The `round` field of the request, unchanged.
         round: u32,
     },
     /// InstallSnapshot (§7), with one chunk. The data is not really split: each message points to the whole snapshot,
     /// and the chunk numbers simulate the progress of the transfer.
     InstallSnapshot {
         term: u32,
+        /// The heartbeat round, as in AppendEntries.
         round: u32,
         snapshot: Arc<Snapshot>,
         /// The number of this chunk, from 0.
@@ -75,6 +79,7 @@ pub enum ClassicMessage {
     /// The response to InstallSnapshot while chunks are missing. The response to the last chunk is [`Self::Appended`].
     Stored {
         term: u32,
+        /// The `round` field of the request.
         round: u32,
         /// lastIncludedTerm and lastIncludedIndex.
         last: LogPosition,
@@ -105,9 +110,12 @@ pub enum ClassicMessage {
 
 /// The two values that are packed into the `round` field of AppendEntries, which the response repeats.
 ///
-/// In the paper, a leader knows which request a response belongs to. Here it learns about the request only from the
-/// response. The public message type cannot gain a field without breaking compatibility, so the flag is stored in the
-/// highest bit of `round`. Only `number` is displayed and hashed into digests.
+/// A rejection can be late, or it can come from a follower that has lost entries. To tell these apart, the leader must
+/// know whether the follower had acknowledged prevLogIndex when the request was sent. The leader does not remember its
+/// requests, so this flag travels with the request and returns in the response.
+///
+/// The public message type cannot gain a field without breaking compatibility, so the flag is the highest bit of
+/// `round`. Only `number` is displayed and hashed into digests.
 #[derive(Clone, Copy)]
 pub(super) struct Round {
     /// The heartbeat number that confirms leadership for reads.
@@ -149,8 +157,8 @@ pub enum AppendOutcome {
     Refused {
         /// prevLogIndex of the request.
         prev: u64,
-        /// The term and index from which the leader chooses its next attempt. Their meaning depends on the backtracking
-        /// setting.
+        /// The term and index from which the leader chooses its next attempt. [`Backtracking`](super::Backtracking)
+        /// describes their meaning under each setting.
         hint: LogPosition,
     },
     /// The request's term is stale, or the receiver is itself the leader of that term.
@@ -346,7 +354,8 @@ impl ClassicMessage {
         }
     }
 
-    /// Lists the fields under the paper's names. Responses also have fields that Figure 2 lacks.
+    /// Calls `put` with the name and value of each field, for display. The fields of Figures 2 and 13 have the paper's
+    /// names.
     pub fn fields(&self, put: &mut Fields<'_>) {
         match self {
             Self::RequestVote { term, last: (last_term, last_index), pre_vote, transfer } => {

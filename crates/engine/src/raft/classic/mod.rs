@@ -25,11 +25,12 @@
 //! | Reads, and pending client requests | `reads`, `waiting` |
 //! | A leader's state for changes, transfers and reads | `extensions` |
 //! | Settings, disabled rules and variants | `settings`, `options`, `rule`, `variant` |
-//! | Reason codes, and the rules that are displayed | `note`, `rulebook` |
+//! | Notes, and the rules that are displayed | `note`, `rulebook` |
 //! | Edits of the state | `edit` |
 //!
 //! The shared log counts offsets from 0, so the entry with index `i` has offset `i - 1`. The last index and commitIndex
-//! are therefore exclusive end offsets. Every entry is a batch of its own.
+//! are therefore exclusive end offsets. The shared log also groups entries into batches, as KRaft needs, but here every
+//! entry is a batch of its own.
 //!
 //! Three mechanisms that are not part of Raft appear in most files:
 //!

@@ -65,7 +65,8 @@ pub enum Refusal {
     VotedFor(ReplicaId),
     /// The candidate's log is less up-to-date than the voter's (§5.4.1).
     LogBehind,
-    /// The voter has heard from a leader within the minimum election timeout (leader stickiness).
+    /// PreVote only: the voter is the leader, or has heard from one within the minimum election timeout (leader
+    /// stickiness).
     LeaderLives,
 }
 
@@ -176,13 +177,14 @@ pub enum Note {
         /// The new matchIndex.
         index: u64,
     },
-    /// A leader decremented a follower's nextIndex after a rejection (backtracking).
+    /// A leader lowered a follower's nextIndex after a rejection (backtracking).
     Back {
         by: ReplicaId,
         /// The new nextIndex.
         next: u64,
     },
-    /// A follower rejected a prevLogIndex that it had acknowledged. The response is late, or the follower lost entries.
+    /// A leader ignored a rejection of a prevLogIndex that the follower has acknowledged. Either the rejection is older
+    /// than the acknowledgement, or the follower has lost entries.
     Contradicts {
         by: ReplicaId,
         /// The follower's matchIndex, which does not change.
@@ -203,7 +205,7 @@ pub enum Note {
         /// The leader's term.
         current: u32,
     },
-    /// A leader sent heartbeats to `told` followers.
+    /// A leader sent heartbeats. `told` is the number of followers that were sent one.
     Heartbeats { told: u8 },
     /// CheckQuorum passed: a leader has heard from a majority.
     QuorumHeard {
@@ -236,7 +238,7 @@ pub enum Note {
         /// The index of the last entry that compaction has discarded.
         base: u64,
     },
-    /// A leader sent a chunk of its snapshot.
+    /// A leader sent a chunk of its snapshot. Here and in the next three notes, `last` is lastIncludedIndex.
     ChunkSent { to: ReplicaId, last: u64, chunk: u8, chunks: u8 },
     /// A follower has stored some of a snapshot's chunks.
     ChunkStored { last: u64, stored: u8, chunks: u8 },
@@ -244,13 +246,13 @@ pub enum Note {
     SnapshotKnown { last: u64 },
     /// A follower replaced its whole log with a snapshot.
     SnapshotInstalled { last: u64 },
-    /// A leader started a leadership transfer.
+    /// A leader started a leadership transfer to the node `to`.
     HandsOver {
         to: ReplicaId,
         /// Whether the target lacks entries.
         is_behind: bool,
     },
-    /// A leader sent TimeoutNow.
+    /// A leader sent TimeoutNow, which tells the target of its transfer to start an election.
     ToldToStand { to: ReplicaId },
     /// A leader aborted a leadership transfer.
     KeepsLeading { to: ReplicaId },
@@ -286,7 +288,7 @@ impl Note {
     /// The note's category and importance.
     #[must_use]
     pub const fn summary(&self) -> NoteSummary {
-        let (theme, weight) = match self {
+        let (category, weight) = match self {
             Self::Became { cause: Cause::Told | Cause::Edited, .. } => (NoteCategory::Request, 9),
             Self::Became { .. } => (NoteCategory::Role, 9),
             Self::Lost { .. } => (NoteCategory::Other, 8),
@@ -316,6 +318,6 @@ impl Note {
                 (NoteCategory::Other, 1)
             }
         };
-        NoteSummary { theme, weight }
+        NoteSummary { theme: category, weight }
     }
 }

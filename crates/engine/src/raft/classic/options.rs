@@ -21,8 +21,8 @@ pub enum Revision {
     Original,
     /// `behaviour` 3: a leader resends the entries that a follower has lost.
     Repairing,
-    /// The scenario file has no `behaviour`. The run follows `Repairing`, and is saved under the oldest revision that
-    /// gives the same result.
+    /// The scenario file has no `behaviour`. The run follows `Repairing`. It is saved as `Original` if that gives the
+    /// same result, so that earlier releases can open it.
     Unspecified,
 }
 
@@ -94,7 +94,8 @@ impl RuleOptions {
         self.revision
     }
 
-    /// Sets the revision. Options with a variant or with separate quorum sizes always use the latest one instead.
+    /// Sets the revision. Options with a variant or with separate quorum sizes use [`Revision::Repairing`] regardless
+    /// of the argument.
     pub const fn set_revision(&mut self, revision: Revision) {
         self.revision = if self.variants != 0 || self.quorum.is_some() { Revision::Repairing } else { revision };
     }
@@ -107,6 +108,7 @@ impl RuleOptions {
 
     pub const fn set_variant(&mut self, variant: Variant, is_used: bool) {
         self.variants = self.variants & !(1 << variant as u8) | (is_used as u32) << variant as u8;
+        // Switch to `Repairing` if the options now require it.
         self.set_revision(self.revision);
     }
 
@@ -114,6 +116,7 @@ impl RuleOptions {
         Variant::ALL.iter().copied().filter(move |&variant| self.has_variant(variant))
     }
 
+    /// The separate sizes of the election and commit quorums; `None` if both are majorities.
     #[must_use]
     #[inline]
     pub const fn quorum(self) -> Option<Quorum> {
@@ -122,6 +125,7 @@ impl RuleOptions {
 
     pub const fn set_quorum(&mut self, quorum: Option<Quorum>) {
         self.quorum = quorum;
+        // Switch to `Repairing` if the options now require it.
         self.set_revision(self.revision);
     }
 

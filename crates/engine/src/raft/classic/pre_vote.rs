@@ -12,12 +12,13 @@ use super::state::{Role, Tally};
 use crate::raft::checks::{applied, check};
 
 impl ClassicReplica {
+    /// Asks the other voters whether they would vote for this node in the next term.
     pub(super) fn start_pre_vote(&mut self, cx: &mut Cx<'_>) {
-        let (from, term) = (self.role.kind(), self.current_term + 1);
+        let (old_role, term) = (self.role.kind(), self.current_term + 1);
         applied!(rulebook::PRE_VOTE, ["term" = term]);
         self.role = Role::PreCandidate(Tally::own_vote(self.id));
         self.reset_election_timer(cx);
-        self.note_role(Some(from), Cause::ElectionTimeout, cx);
+        self.note_role(Some(old_role), Cause::ElectionTimeout, cx);
         self.request_votes(Phase::PreVote, term, Cause::ElectionTimeout, cx);
     }
 
@@ -36,6 +37,8 @@ impl ClassicReplica {
         cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: refusal.is_none(), pre_vote: true });
     }
 
+    /// The reason to reject a PreVote; `None` if it is granted. These are the checks of RequestVote, and one for recent
+    /// contact with a leader.
     fn pre_vote_refusal(&self, request: RequestVote, cx: &Cx<'_>) -> Option<Refusal> {
         if !self.check_term(request.term) {
             return Some(Refusal::OldTerm);
@@ -65,10 +68,12 @@ impl ClassicReplica {
         }
         // The response is late if this node has already won the PreVote and started the election that it was for.
         if requested_term == self.current_term && matches!(self.role, Role::Candidate(_) | Role::Leader { .. }) {
+            // This call only records the check for display.
             self.check_current_election(requested_term);
             applied!(rulebook::ALREADY_WON);
             return cx.note(Note::Late { from: response.voter_id });
         }
+        // A PreVote for any term but the next one was sent before this node's term changed.
         if !check!(
             rulebook::CURRENT_ELECTION,
             requested_term == next_term,
@@ -76,6 +81,8 @@ impl ClassicReplica {
         ) {
             return cx.note(Note::Late { from: response.voter_id });
         }
+        // The node may have stopped collecting pre-votes, for example because it heard from a leader. A granted
+        // pre-vote counts only if it carries the next term.
         if !matches!(self.role, Role::PreCandidate(_)) || vote_granted && !is_granted_for_next_term {
             applied!(rulebook::LEFT_ELECTION);
             return cx.note(Note::Late { from: response.voter_id });

@@ -1,9 +1,11 @@
-//! Client requests, and reads that need no log entry (§8; dissertation §6.4).
+//! The handling of client requests. Commands go through the log, and reads normally do not (§8; dissertation §6.4).
 //!
-//! A leader may have been deposed without knowing it. It therefore records its commitIndex as the read index, and
-//! serves the read only after a majority has responded to a later heartbeat. Those responses prove that no newer leader
-//! had committed anything when the read arrived. Such a heartbeat has a number, its *round*, which the responses
-//! repeat. A leader that holds a lease serves reads immediately, because no other leader can have been elected.
+//! A leader may have been deposed without knowing it. When a read arrives, it therefore records its commitIndex as the
+//! *read index*, and serves the read only after a majority has responded to a later heartbeat. Those responses prove
+//! that no newer leader had committed anything when the read arrived. Such a heartbeat has a number, its *round*, which
+//! the responses repeat. A leader that holds a lease skips the heartbeat, because no other leader can have been
+//! elected. In both cases, the read is served once lastApplied has reached the read index. A follower asks the leader
+//! for a read index, and then serves the read itself.
 
 use super::message::ClassicMessage;
 use super::note::Note;
@@ -27,8 +29,8 @@ fn lease_us(settings: &ClassicSettings) -> u64 {
 impl ClassicReplica {
     /// Handles a client request. `ticket` is the request's id, which the response repeats. The response may come in a
     /// later task.
-    pub(super) fn on_client_request(&mut self, ticket: u32, ask: StateMachineRequest, cx: &mut Cx<'_>) {
-        let payload = match ask {
+    pub(super) fn on_client_request(&mut self, ticket: u32, request: StateMachineRequest, cx: &mut Cx<'_>) {
+        let payload = match request {
             StateMachineRequest::Read { key } if cx.settings.reads != Reads::Log => {
                 self.on_read(ticket, key, cx);
                 return;
@@ -38,11 +40,12 @@ impl ClassicReplica {
             StateMachineRequest::Add { session, number, key, by } => Payload::Add { session, number, key, by },
         };
         if !self.check_is_leader() {
-            self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
+            self.respond_to_client(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
             return;
         }
+        // A leader appends no command during a leadership transfer, so that the target can catch up.
         if let Some(to) = self.blocking_transfer(|_| true) {
-            self.answer(ticket, ClientResponse::Transferring { to }, cx);
+            self.respond_to_client(ticket, ClientResponse::Transferring { to }, cx);
             return;
         }
         let until = WaitCondition::Entry { index: self.last_index() + 1 };
@@ -50,16 +53,17 @@ impl ClassicReplica {
         self.append_commands([payload], cx);
     }
 
-    pub(super) fn answer(&self, ticket: u32, answer: ClientResponse, cx: &mut Cx<'_>) {
-        match answer {
+    fn respond_to_client(&self, ticket: u32, response: ClientResponse, cx: &mut Cx<'_>) {
+        match response {
             ClientResponse::Done { offset, .. } => applied!(rulebook::RESPOND, ["index" = offset]),
             ClientResponse::Expired => applied!(rulebook::SESSION_EXPIRED),
             ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. } | ClientResponse::Unknown => {}
         }
-        cx.note(Note::Answered { answer });
-        cx.answer(ticket, answer);
+        cx.note(Note::Answered { answer: response });
+        cx.answer(ticket, response);
     }
 
+    /// Handles a read that does not go through the log.
     fn on_read(&mut self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
         if cx.settings.reads == Reads::Local {
             applied!(rulebook::LOCAL_READ);
@@ -67,6 +71,7 @@ impl ClassicReplica {
         } else if self.is_leader() {
             self.extensions.reads.push(Read { reader: Reader::Client { ticket, key }, index_and_round: None });
             self.serve_reads(cx);
+            // A read gets no read index until the leader has committed an entry from its own term.
             if self.extensions.reads.iter().any(|read| read.index_and_round.is_none()) {
                 cx.note(Note::ReadWaits);
             }
@@ -76,15 +81,16 @@ impl ClassicReplica {
             cx.note(Note::AsksForReadIndex { to: leader });
             cx.send(leader, ClassicMessage::ReadIndex { ticket });
         } else {
-            self.answer(ticket, ClientResponse::NotLeader { leader: None }, cx);
+            self.respond_to_client(ticket, ClientResponse::NotLeader { leader: None }, cx);
         }
     }
 
     fn respond_to_read(&self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
-        let answer = ClientResponse::Done { offset: self.listener.next_offset(), value: self.listener.value(key) };
-        self.answer(ticket, answer, cx);
+        let response = ClientResponse::Done { offset: self.listener.next_offset(), value: self.listener.value(key) };
+        self.respond_to_client(ticket, response, cx);
     }
 
+    /// The nodes that have responded to the heartbeat `round` or a later one, including the leader.
     fn confirming(&self, round: u32) -> ReplicaSet {
         self.leader_state().map_or_else(ReplicaSet::default, |leader| leader.confirming(round))
     }
@@ -105,12 +111,14 @@ impl ClassicReplica {
         check!(rulebook::LEASE, remaining_us > 0, ["remainingMs" = remaining_us.div_ceil(MICROS_PER_MILLI)])
     }
 
+    /// Whether leases are enabled, and the leader has not given up its lease by sending TimeoutNow.
     fn may_hold_lease(&self, settings: &ClassicSettings) -> bool {
         settings.reads == Reads::Lease
             && !(self.extensions.has_sent_timeout_now && self.options.enforces(Rule::LeaseAndTransfer))
     }
 
-    /// When a leader's read lease ends, in local microseconds. `None` if it has none.
+    /// When a leader's latest read lease ends or ended, in local microseconds. `None` if it has not obtained one, or
+    /// has given it up.
     pub(crate) fn lease_end_us(&self, settings: &ClassicSettings) -> Option<u64> {
         let &(_, sent_us) = self.extensions.round_times_us.iter().rfind(|&&(round, _)| self.is_confirmed(round))?;
         self.may_hold_lease(settings).then(|| sent_us + lease_us(settings))
@@ -126,6 +134,7 @@ impl ClassicReplica {
     /// Serves the reads for which leadership is confirmed, and schedules a heartbeat for new reads that need one.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
+        // A new leader's commitIndex may be out of date until it has committed an entry from its own term.
         if self.extensions.reads.is_empty()
             || !check!(
                 rulebook::READ_AFTER_COMMIT,
@@ -138,9 +147,12 @@ impl ClassicReplica {
         let needs_round = self.options.enforces(Rule::RoundForReads);
         let has_lease = needs_round && self.has_lease(cx);
         let mut reads = std::mem::take(&mut self.extensions.reads);
+        // The closure returns true for a read that must keep waiting.
         reads.retain_mut(|read| {
+            // A new read gets its read index, and the next round, whose heartbeat has not been sent yet.
             let is_new = read.index_and_round.is_none();
             let (index, round) = *read.index_and_round.get_or_insert((self.commit_index, self.extensions.round + 1));
+            // The lease covers only new reads. A read that is already waiting for its round keeps waiting.
             let is_ready = has_lease && is_new
                 || check_quorum(
                     self.options.displayed_rule(&rulebook::READ_QUORUM),
@@ -157,7 +169,7 @@ impl ClassicReplica {
             }
             match read.reader {
                 Reader::Client { ticket, key } => self.wait_for_applied(ticket, index, key, cx),
-                Reader::Server { id, ticket } => {
+                Reader::Follower { id, ticket } => {
                     applied!(rulebook::SEND_READ_INDEX, ["follower" = id], ["readIndex" = index]);
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: Some(index) });
                 }
@@ -170,16 +182,19 @@ impl ClassicReplica {
     /// Begins a new round with the next heartbeat, if a read is waiting for one or leases are enabled.
     pub(super) fn begin_round(&mut self, cx: &Cx<'_>) {
         let has_leases = cx.settings.reads == Reads::Lease;
-        let is_wanted = |read: &Read| read.index_and_round.is_some_and(|(_, round)| round > self.extensions.round);
-        if has_leases || self.extensions.reads.iter().any(is_wanted) {
+        let awaits_new_round =
+            |read: &Read| read.index_and_round.is_some_and(|(_, round)| round > self.extensions.round);
+        if has_leases || self.extensions.reads.iter().any(awaits_new_round) {
             self.extensions.round += 1;
             if has_leases {
+                // This call only discards the rounds that no lease depends on.
                 self.latest_confirmed_us();
                 self.extensions.round_times_us.push((self.extensions.round, cx.now_us));
             }
         }
     }
 
+    /// Serves a read once lastApplied has reached its read index, which may be immediately.
     fn wait_for_applied(&mut self, ticket: u32, index: u64, key: u16, cx: &mut Cx<'_>) {
         if self.listener.next_offset() >= index {
             self.respond_to_read(ticket, key, cx);
@@ -192,7 +207,7 @@ impl ClassicReplica {
     /// Handles a follower's request for a read index.
     pub(super) fn on_read_index(&mut self, from: ReplicaId, ticket: u32, cx: &mut Cx<'_>) {
         if self.check_is_leader() {
-            self.extensions.reads.push(Read { reader: Reader::Server { id: from, ticket }, index_and_round: None });
+            self.extensions.reads.push(Read { reader: Reader::Follower { id: from, ticket }, index_and_round: None });
             self.serve_reads(cx);
         } else {
             cx.send(from, ClassicMessage::ReadIndexAnswer { ticket, index: None });
@@ -213,7 +228,7 @@ impl ClassicReplica {
             Some(index) => self.wait_for_applied(ticket, index, key, cx),
             None => {
                 applied!(rulebook::ABORT_REQUESTS);
-                self.answer(ticket, ClientResponse::NotLeader { leader: None }, cx);
+                self.respond_to_client(ticket, ClientResponse::NotLeader { leader: None }, cx);
             }
         }
     }
@@ -225,11 +240,11 @@ impl ClassicReplica {
         for request in pending {
             match request.until {
                 WaitCondition::Entry { index } if index == last_applied => {
-                    let answer = match applied {
+                    let response = match applied {
                         Applied::Value(value) => ClientResponse::Done { offset: index, value },
                         Applied::Expired => ClientResponse::Expired,
                     };
-                    self.answer(request.ticket, answer, cx);
+                    self.respond_to_client(request.ticket, response, cx);
                 }
                 WaitCondition::Applied { index, key } if index <= last_applied => {
                     self.respond_to_read(request.ticket, key, cx);
@@ -239,7 +254,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Fails the requests that depend on the previous leader or term. Reads that only wait for lastApplied remain.
+    /// Fails the pending requests after the term, the role or the leader has changed. A read that only waits for
+    /// lastApplied remains, because its read index was already confirmed.
     pub(super) fn abort_requests(&mut self, cx: &mut Cx<'_>) {
         let reads = std::mem::take(&mut self.extensions.reads);
         if !reads.is_empty()
@@ -250,9 +266,9 @@ impl ClassicReplica {
         for read in reads {
             match read.reader {
                 Reader::Client { ticket, .. } => {
-                    self.answer(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
+                    self.respond_to_client(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx)
                 }
-                Reader::Server { id, ticket } => {
+                Reader::Follower { id, ticket } => {
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: None });
                 }
             }
@@ -260,9 +276,10 @@ impl ClassicReplica {
         let pending = std::mem::take(&mut self.pending_requests);
         for request in pending {
             match request.until {
-                WaitCondition::Entry { .. } => self.answer(request.ticket, ClientResponse::Unknown, cx),
+                // The entry is in the log, so a later leader may still commit it.
+                WaitCondition::Entry { .. } => self.respond_to_client(request.ticket, ClientResponse::Unknown, cx),
                 WaitCondition::ReadIndex { .. } => {
-                    self.answer(request.ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
+                    self.respond_to_client(request.ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
                 }
                 WaitCondition::Applied { .. } => self.pending_requests.push(request),
             }

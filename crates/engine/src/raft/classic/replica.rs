@@ -7,7 +7,7 @@
 //!
 //! - currentTerm, votedFor and the log are persisted before any message that depends on them is sent.
 //! - commitIndex is at most the last index.
-//! - A follower's matchIndex is less than its nextIndex.
+//! - On a leader, each follower's matchIndex is less than its nextIndex.
 //! - A leader only appends to its log.
 //! - Election timeouts are whole milliseconds in [minimum, maximum), or the minimum if the two are equal.
 
@@ -52,16 +52,19 @@ const CHECK_QUORUM: Timer = Timer::new(TimerKind::CheckQuorum);
 pub(super) const TRANSFER: Timer = Timer::new(TimerKind::Transfer);
 pub(super) const CATCH_UP: Timer = Timer::new(TimerKind::CatchUp);
 
+/// One node of the paper's Raft, with the state of Figure 2 and of its extensions.
 #[derive(Clone, Debug)]
 pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// The voters of the current configuration, with the quorum that elects a leader.
     pub(super) voters: Voters,
-    /// The disabled rules and the variants. They are copied from the settings at the start of each call, so a caller
-    /// can pass other settings to find out what the node would do under other rules.
+    /// The disabled rules and the variants. They are copied from `ClassicSettings::off` at the start of each call, so a
+    /// caller can pass other settings to find out what the node would do under other rules.
     pub(super) options: RuleOptions,
-    /// The nodes to which it replicates as a leader.
+    /// The other nodes to which this node replicates while it is the leader: voters, learners and new voters that are
+    /// catching up.
     pub(super) receivers: ReplicaSet,
+    /// The configuration history.
     pub(super) members: Members,
     pub(super) role: Role,
     pub(super) current_term: u32,
@@ -70,8 +73,8 @@ pub struct ClassicReplica {
     pub(super) commit_index: u64,
     /// When the node last heard from a leader, in local microseconds.
     pub(super) leader_contact_us: Option<u64>,
-    /// Whether `leader_contact_us` is the time of a restart, at which the node assumes a contact in order to protect
-    /// leases. This is used only for display.
+    /// Whether `leader_contact_us` is the time of a restart, and not of a message. With leases, a restarted node
+    /// assumes that it has just heard from a leader. This flag is used only for display.
     pub(super) is_contact_assumed: bool,
     pub(super) snapshot: Option<Arc<Snapshot>>,
     pub(super) incoming_snapshot: Option<IncomingSnapshot>,
@@ -82,9 +85,11 @@ pub struct ClassicReplica {
     pub(super) timers: TimerTable,
     /// Whether votedFor has not been persisted. That requires [`Rule::VoteOnDisk`] to be disabled.
     pub(super) is_vote_unsaved: bool,
-    /// The index after which entries have not been persisted. That requires [`Rule::EntriesOnDisk`] to be disabled.
+    /// The index after which a crash discards the log. It is set only if [`Rule::EntriesOnDisk`] is disabled, and then
+    /// precedes the entries that the follower appended most recently.
     pub(super) unsaved_from: Option<u64>,
     pub(in crate::raft) sync_limit: SyncLimit,
+    /// Whether the node was asked to shut down.
     has_ended: bool,
 }
 
@@ -93,7 +98,8 @@ pub(super) fn saturating_u8(count: u32) -> u8 {
 }
 
 impl ClassicReplica {
-    /// Switches a running node to other options, which must not have separate quorum sizes.
+    /// Switches a running node to other options, which must not have separate quorum sizes. Its quorums become
+    /// majorities.
     pub(crate) const fn adopt_options(&mut self, options: RuleOptions) {
         (self.options, self.voters) = (options, self.voters.with_quorum(0));
     }
@@ -121,7 +127,8 @@ impl ClassicReplica {
         self.voted_for.filter(|_| !self.is_vote_unsaved)
     }
 
-    /// Whether the entries that it appends are persisted before anything depends on them.
+    /// Whether the entries that the node appends are persisted before anything depends on them. Disabling the rule
+    /// affects only followers.
     pub(in crate::raft) const fn persists_entries(&self) -> bool {
         self.is_leader() || self.options.enforces(Rule::EntriesOnDisk)
     }
@@ -225,8 +232,9 @@ impl ClassicReplica {
         check!(rulebook::ONLY_LEADER, self.is_leader(), ["state" = state])
     }
 
-    /// Whether this node is the leader, or has heard from one within the minimum election timeout. If the candidate is
-    /// that leader, it has since restarted or stepped down, so the contact does not count.
+    /// Whether this node is the leader, or has heard from one within the minimum election timeout. If that leader is
+    /// itself the `candidate` that is asking for a vote, it has since restarted or stepped down, so the contact does
+    /// not count.
     pub(super) fn has_recent_leader_contact(
         &self,
         candidate: ReplicaId,
@@ -253,7 +261,8 @@ impl ClassicReplica {
         cx.arm(&mut self.timers, CHECK_QUORUM, window_us);
     }
 
-    /// Starts the CheckQuorum timer, unless the leader is a quorum by itself.
+    /// Starts a leader's CheckQuorum timer if CheckQuorum is enabled, unless the timer is running or the leader is a
+    /// quorum by itself.
     pub(super) fn ensure_quorum_timer(&mut self, cx: &mut Cx<'_>) {
         let is_armed = self.timers.deadline_us(CHECK_QUORUM) != NEVER;
         if cx.settings.rules.check_quorum && !is_armed && !self.commit_quorum().is_majority(ReplicaSet::only(self.id)) {
@@ -267,7 +276,7 @@ impl ClassicReplica {
         matches!(cx.settings.reads, Reads::Lease) && self.options.enforces(Rule::LeaseAndTerms)
     }
 
-    /// Persists a higher term and the vote in it.
+    /// Moves to a higher term with `voted` as votedFor, and persists both. A partly received snapshot is discarded.
     pub(super) fn enter_term(&mut self, term: u32, voted: Option<ReplicaId>, cx: &mut Cx<'_>) {
         (self.current_term, self.voted_for, self.incoming_snapshot) = (term, voted, None);
         if !self.remembers_leader(cx) {
@@ -288,7 +297,8 @@ impl ClassicReplica {
         }
     }
 
-    /// The part of its state that survives a crash: currentTerm, votedFor and the log.
+    /// The state that survives a crash: currentTerm, votedFor, the log and the snapshot. The variants remove one of the
+    /// first three, or add commitIndex.
     fn into_disk(mut self) -> Disk {
         let options = self.options;
         let uses = |variant| options.has_variant(variant);
@@ -318,32 +328,36 @@ impl ClassicReplica {
         }
     }
 
-    pub(super) fn note_role(&self, from: Option<RoleKind>, cause: Cause, cx: &mut Cx<'_>) {
+    /// Records a note about the transition from `old_role` to the current role, and requests a listener update.
+    pub(super) fn note_role(&self, old_role: Option<RoleKind>, cause: Cause, cx: &mut Cx<'_>) {
         let (to, term, leader) = (self.role.kind(), self.current_term, self.leader());
-        cx.note(Note::Became { from, to, term, cause, leader });
+        cx.note(Note::Became { from: old_role, to, term, cause, leader });
         cx.notify();
     }
 
     /// Becomes a follower in `term`, whose leader may not be known yet. A leader steps down.
     pub(super) fn become_follower(&mut self, term: u32, leader: Option<ReplicaId>, cause: Cause, cx: &mut Cx<'_>) {
         assert!(term >= self.current_term, "term {term} after {}", self.current_term);
-        let (from, old_leader) = (self.role.kind(), self.leader());
+        let (old_role, old_leader) = (self.role.kind(), self.leader());
         if term > self.current_term {
             self.adopt_term(term, cx);
         }
         self.role = Role::Follower { leader };
-        if from != RoleKind::Follower || old_leader != leader || cause == Cause::HigherTerm {
-            self.note_role(Some(from), cause, cx);
+        if old_role != RoleKind::Follower || old_leader != leader || cause == Cause::HigherTerm {
+            self.note_role(Some(old_role), cause, cx);
             self.abort_requests(cx);
         }
-        if from == RoleKind::Leader {
+        if old_role == RoleKind::Leader {
             applied!(rulebook::STEP_DOWN, ["currentTerm" = self.current_term]);
             self.stop_leader_work(cx);
             self.extensions = LeaderExtensions::default();
+            // A leader has no election timer running, so it must start one.
             self.reset_election_timer(cx);
         }
     }
 
+    /// CheckQuorum: steps down unless a majority has responded since the last check, and otherwise starts the next
+    /// period (dissertation §6.2). Returns whether the leader stepped down.
     fn check_quorum(&mut self, cx: &mut Cx<'_>) -> bool {
         let (voters, need) = (self.commit_quorum(), saturating_u8(self.commit_quorum().majority()));
         let Role::Leader { heard, .. } = &mut self.role else { return false };
@@ -370,8 +384,10 @@ impl Replica for ClassicReplica {
         let members = if members.is_empty() { Members::since((0, cx.settings.initial(replicas))) } else { members };
         // The entries that a snapshot covers are committed.
         let snapshot_index = snapshot.as_ref().map_or(0, |snapshot| snapshot.last_included().index);
-        // Before it restarted, the node may have acknowledged a heartbeat on which a lease still depends.
-        let may_have_heard = cx.settings.reads == Reads::Lease && options.enforces(Rule::LeaseAndRestart) && term > 0;
+        // Before it restarted, the node may have acknowledged a heartbeat on which a lease still depends. In term 0 it
+        // has never heard from a leader.
+        let assumes_leader_contact =
+            cx.settings.reads == Reads::Lease && options.enforces(Rule::LeaseAndRestart) && term > 0;
         let mut replica = Self {
             id,
             voters: Voters::default(),
@@ -379,13 +395,14 @@ impl Replica for ClassicReplica {
             receivers: ReplicaSet::default(),
             members,
             role: Role::Follower { leader: None },
-            // An entry proves that its term was reached, even if the persisted term is lower.
+            // An entry proves that its term was reached, even if the persisted term is lower. The persisted vote then
+            // belongs to an earlier term, and is dropped.
             current_term: term.max(log.last_epoch()),
             voted_for: voted.filter(|_| term >= log.last_epoch()),
             commit_index: commit.max(snapshot_index).min(log.end_offset()),
             log,
-            leader_contact_us: may_have_heard.then_some(cx.now_us),
-            is_contact_assumed: may_have_heard,
+            leader_contact_us: assumes_leader_contact.then_some(cx.now_us),
+            is_contact_assumed: assumes_leader_contact,
             snapshot,
             incoming_snapshot: None,
             extensions: LeaderExtensions::default(),
@@ -414,6 +431,7 @@ impl Replica for ClassicReplica {
 
     fn poll_state(&mut self, cx: &mut Cx<'_>) -> bool {
         self.options = cx.settings.off;
+        // After a possible change of role, return true, so that another poll does the work of the new role.
         if self.timers.is_expired(ELECTION, cx.now_us) && !self.is_leader() {
             self.on_election_timeout(cx);
             return true;
@@ -427,6 +445,7 @@ impl Replica for ClassicReplica {
         if self.timers.is_expired(CATCH_UP, cx.now_us) {
             self.abort_change(cx);
         }
+        // The leader's own copy of an entry counts only once it is synced, so a finished sync can commit entries.
         if self.sync_limit.has_advanced {
             self.sync_limit.has_advanced = false;
             self.advance_commit(cx);
@@ -485,9 +504,11 @@ impl Replica for ClassicReplica {
     fn poll_listeners(&mut self, cx: &mut Cx<'_>) {
         self.options = cx.settings.off;
         let before = self.listener.next_offset();
-        let rules =
-            SessionRules { most: cx.settings.sessions_max.into(), runs_once: self.options.enforces(Rule::RunOnce) };
-        let every = u64::from(cx.settings.snapshot_every);
+        let rules = SessionRules {
+            sessions_max: cx.settings.sessions_max.into(),
+            detects_duplicates: self.options.enforces(Rule::RunOnce),
+        };
+        let snapshot_interval = u64::from(cx.settings.snapshot_every);
         if before < self.commit_index {
             applied!(rulebook::APPLY, ["commitIndex" = self.commit_index, "lastApplied" = before]);
         }
@@ -498,7 +519,7 @@ impl Replica for ClassicReplica {
             if !self.pending_requests.is_empty() {
                 self.respond_to_applied(applied, cx);
             }
-            if every > 0 && self.listener.next_offset() - self.snapshot_index() >= every {
+            if snapshot_interval > 0 && self.listener.next_offset() - self.snapshot_index() >= snapshot_interval {
                 // This cannot fail, because entries have been applied since the last snapshot.
                 let _ = self.take_snapshot(cx);
             }
@@ -509,6 +530,7 @@ impl Replica for ClassicReplica {
     }
 
     fn fire(&mut self, timer: Timer, cx: &mut Cx<'_>) -> bool {
+        // The timer may be fired before its deadline, so make sure that the poll finds it expired.
         self.timers.hurry(timer, cx.now_us);
         self.poll_state(cx)
     }
@@ -579,6 +601,7 @@ impl Replica for ClassicReplica {
     }
 
     fn stop(mut self, keep_unflushed: bool) -> Disk {
+        // A vote or entries can be unsaved only if the user has disabled the rule that persists them.
         self.voted_for = self.voted_for.filter(|_| keep_unflushed || !self.is_vote_unsaved);
         if let Some(last) = self.unsaved_from.filter(|_| !keep_unflushed) {
             self.log.truncate(last.max(self.log.start().end_offset));
@@ -611,6 +634,7 @@ impl Replica for ClassicReplica {
     }
 
     fn fields(&self, put: &mut Fields<'_>) {
+        // These names are keys that the package exposes and the user interface translates, so they must not change.
         put("lastApplied", Value::Number(self.listener.next_offset()));
         put("state machine", Value::Map(self.listener.map().to_vec()));
         if let Some(snapshot) = &self.snapshot {
@@ -618,6 +642,8 @@ impl Replica for ClassicReplica {
             put("log after", Value::Number(self.log.start().end_offset));
         }
         let (index, members) = self.members.latest();
+        // List the configuration once it is no longer the initial one, or if the node replicates to more nodes than
+        // there are voters.
         if index > 0 || members.voters.len() < self.receivers.len() {
             put("voters", Value::Nodes(members.voters));
             if members.is_joint() {
@@ -704,6 +730,7 @@ impl Replica for ClassicReplica {
         for request in &self.pending_requests {
             request.encode(out);
         }
+        // 1 and 2 are field tags.
         out.later(1, u64::from(self.is_vote_unsaved), 0);
         out.later(2, self.unsaved_from.map_or(0, |last| last + 1), 0);
         self.sync_limit.encode(out);

@@ -4,8 +4,16 @@
 //! also contain the deviations that a user can select to see what breaks: a disabled [`Rule`] or a [`Variant`]. Both
 //! are off by default.
 //!
-//! The leader has one request with entries in flight per follower, and repeats it with each heartbeat. With pipelining,
-//! it sends further entries without waiting once it knows where the logs match.
+//! # Flow control
+//!
+//! Without pipelining, the leader has at most one request with entries in flight per follower. It sets
+//! `Progress::is_waiting`, repeats the request with each heartbeat, and advances nextIndex on the response.
+//!
+//! With pipelining, the leader first *probes*: it sends one request at a time, until a success shows where the logs
+//! match. It then *streams* (`Progress::is_streaming`): it sends entries without waiting, and advances nextIndex as it
+//! sends them. A rejection returns it to probing.
+//!
+//! In [`Progress`], `next` is nextIndex, `matched` is matchIndex, and `sending` is a snapshot transfer in progress.
 
 use super::arguments::{AppendEntriesResponse, OutgoingAppendEntries};
 use super::entry_id::EntryId;
@@ -25,7 +33,7 @@ use crate::raft::ids::ReplicaId;
 use crate::raft::log::Payload;
 use crate::raft::voters::quorum_value;
 
-/// With pipelining, the most unacknowledged AppendEntries with entries per follower.
+/// With pipelining, a follower's unacknowledged entries are limited to about this many full AppendEntries requests.
 const IN_FLIGHT_REQUESTS_MAX: u64 = 16;
 
 /// A response to an AppendEntries that failed the consistency check.
@@ -50,6 +58,7 @@ impl ClassicReplica {
         cx.persist();
         applied!(rulebook::CLIENT_COMMAND, ["index" = self.last_index()], ["term" = self.current_term]);
         cx.note(Note::Took { index: self.last_index(), count });
+        // A sole voter commits without any response.
         self.advance_commit(cx);
     }
 
@@ -59,7 +68,7 @@ impl ClassicReplica {
         if self.timers.is_expired(HEARTBEAT, cx.now_us) {
             return self.send_heartbeats(cx);
         }
-        // Usually no follower lacks an entry.
+        // `lagging` is usually empty, so an idle leader's poll is cheap.
         for follower in self.receivers.intersection(leader.lagging()).iter() {
             self.send_new_entries(follower, cx);
         }
@@ -71,6 +80,9 @@ impl ClassicReplica {
         self.begin_round(cx);
         let mut heartbeats = 0;
         for follower in self.receivers.iter() {
+            // The follower gets a request even if flow control allows no new entries. It is empty if there is nothing
+            // to send from nextIndex. Otherwise it has those entries, or the current snapshot chunk, and so also
+            // retries a lost request.
             if !self.send_new_entries(follower, cx) {
                 self.send_append_entries(follower, cx);
                 heartbeats += 1;
@@ -91,14 +103,17 @@ impl ClassicReplica {
             return self.send_chunk(follower, cx);
         }
 
-        let synced = u8::try_from(self.sync_limit.end.saturating_sub(prev_log_index)).unwrap_or(u8::MAX);
-        let entries = self.log.read_at_most(prev_log_index, cx.settings.batch.min(synced));
+        // Only entries that the leader has synced are sent. The entry at nextIndex has the offset `prev_log_index`.
+        let synced_count = u8::try_from(self.sync_limit.end.saturating_sub(prev_log_index)).unwrap_or(u8::MAX);
+        let entries = self.log.read_at_most(prev_log_index, cx.settings.batch.min(synced_count));
         let count = entries.as_ref().map_or(0, |records| records.entries().len() as u64);
         if count > 0 {
             applied!(rulebook::SEND_ENTRIES, ["follower" = follower], ["nextIndex" = next_index]);
         }
         mark_in_flight(progress, follower, count, self.options);
 
+        // The response repeats this flag. If it is set, a rejection proves that the follower has lost entries.
+        // `Revision::Original` does not repair such a loss.
         let is_acknowledged = prev_log_index <= match_index && self.options.revision() != Revision::Original;
         let request = OutgoingAppendEntries {
             term: self.current_term,
@@ -143,11 +158,12 @@ impl ClassicReplica {
         cx.note(Note::Matched { by: follower, index: match_index });
 
         self.advance_commit(cx);
+        // A membership change or a leadership transfer may be waiting for this follower to catch up.
         self.on_joiner_progress(follower, cx);
         self.send_timeout_now(cx);
     }
 
-    /// Decrements nextIndex and retries (§5.3).
+    /// Lowers nextIndex and retries (§5.3).
     fn on_append_failure(&mut self, rejection: Rejection, cx: &mut Cx<'_>) {
         let follower = rejection.follower;
         let hinted_index = self.hinted_prev_index(rejection.hint, cx.settings.backtracking);
@@ -188,6 +204,7 @@ impl ClassicReplica {
         self.serve_reads(cx);
     }
 
+    /// N in Figure 2: the highest index that a majority of the voters stores.
     fn majority_match_index(&self, leader: LeaderState<'_>) -> u64 {
         if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
             return self.commit_quorum().agreed(|id| leader.match_index(id));
@@ -198,7 +215,8 @@ impl ClassicReplica {
         quorum_value(self.voters.majority(), &mut indexes)
     }
 
-    /// Whether an entry may be committed by counting its replicas.
+    /// Whether an entry may be committed by counting its replicas, which requires that it is from the current term
+    /// (§5.4.2).
     fn check_own_term(&self, leader: LeaderState<'_>, entry: EntryId) -> bool {
         check!(
             rulebook::OWN_TERM,
@@ -208,8 +226,8 @@ impl ClassicReplica {
             || self.commits_because_on_all(leader, entry.index)
     }
 
-    /// Whether the entries of earlier terms are committed because every node stores them all. That requires
-    /// [`Variant::CommitIfOnAll`]; Figure 2 has no such rule.
+    /// Whether `index` is committed because it is the last entry of the earlier terms, every node stores it, and no
+    /// configuration is uncommitted. That requires [`Variant::CommitIfOnAll`]; Figure 2 has no such rule.
     fn commits_because_on_all(&self, leader: LeaderState<'_>, index: u64) -> bool {
         let (configuration_index, _) = self.members.latest();
         let commits = self.options.has_variant(Variant::CommitIfOnAll)
@@ -222,10 +240,11 @@ impl ClassicReplica {
         commits
     }
 
-    /// The prevLogIndex of the next attempt, given a follower's hint.
+    /// The prevLogIndex that a follower's hint suggests for the next attempt. [`retry_prev_index`] then limits it.
     fn hinted_prev_index(&self, hint: EntryId, backtracking: Backtracking) -> u64 {
         match backtracking {
             _ if self.options.has_variant(Variant::NextIndexFromStart) => 0,
+            // The hint is the first index of the conflicting term, so retry just before it.
             Backtracking::TermHint if hint.term > 0 => hint.index.saturating_sub(1),
             Backtracking::OneByOne | Backtracking::TermHint => hint.index,
             Backtracking::TwoSidedHint => self.last_entry_within(hint).index,
@@ -252,8 +271,8 @@ impl ClassicReplica {
             && if is_pipelined(progress, self.options) { next_index - match_index <= window } else { !is_waiting }
     }
 
-    /// Handles the parts that all responses from a follower share: the term, and the heartbeat number (`round`) that
-    /// confirms leadership for reads. Returns false if the rest must be ignored.
+    /// Handles the parts that all responses from a follower share: the term, the contact that CheckQuorum counts, and
+    /// the heartbeat number (`round`) that confirms leadership for reads. Returns false if the rest must be ignored.
     pub(super) fn accept_response(&mut self, follower: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
         // All servers: adopt a higher term, as a follower (§5.1).
         if term > self.current_term {
@@ -261,6 +280,7 @@ impl ClassicReplica {
             return false;
         }
         let Role::Leader { progress, heard, .. } = &mut self.role else {
+            // This call only records the failed check for display.
             self.check_is_leader();
             cx.note(Note::Late { from: follower });
             return false;
@@ -289,11 +309,13 @@ fn check_response_term(term: u32, current_term: u32, options: RuleOptions) -> bo
     check!(rulebook::CURRENT_TERM, term >= current_term, ["term" = term, "currentTerm" = current_term])
 }
 
+/// Whether the leader is streaming to this follower, and so sends entries without waiting for responses.
 const fn is_pipelined(progress: &Progress, options: RuleOptions) -> bool {
     progress.is_streaming && options.has_pipelining()
 }
 
-/// Records that a request with `count` entries is being sent. With pipelining, nextIndex advances past them.
+/// Records that a request with `count` entries is being sent. While the leader is streaming, nextIndex advances past
+/// them.
 fn mark_in_flight(progress: &mut Progress, follower: ReplicaId, count: u64, options: RuleOptions) {
     if is_pipelined(progress, options) {
         let next_index = progress.next + count;
@@ -302,12 +324,14 @@ fn mark_in_flight(progress: &mut Progress, follower: ReplicaId, count: u64, opti
         }
         progress.next = next_index;
     } else {
-        // In Figure 2, a heartbeat in flight does not delay a new entry.
+        // Without pipelining, the leader waits only for a request with entries, so that a heartbeat in flight does not
+        // delay a new entry. With pipelining, this request is a probe, and the leader waits even if it is empty.
         progress.is_waiting = count > 0 || options.has_pipelining();
     }
 }
 
-/// The new matchIndex, if an acknowledgement of `index` raises it. Any other acknowledgement is fully handled here.
+/// The new matchIndex, if an acknowledgement of `index` raises it. For any other acknowledgement, this function updates
+/// flow control, records the note and returns `None`.
 fn higher_match_index(
     progress: &mut Progress,
     follower: ReplicaId,
@@ -332,6 +356,8 @@ fn higher_match_index(
         cx.note(Note::Matched { by: follower, index });
         return None;
     }
+    // The acknowledgement has no new entries, but it answers a probe. If nextIndex directly follows matchIndex, the
+    // leader knows where the logs match and can stream.
     if options.has_pipelining() && progress.sending.is_none() {
         progress.is_waiting = false;
         progress.is_streaming |= match_index + 1 == next_index;
@@ -345,7 +371,9 @@ fn higher_match_index(
 /// It must be called before nextIndex is updated.
 fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u64, options: RuleOptions) {
     // Without pipelining, a response to an earlier heartbeat does not end the wait for the request with entries.
-    let is_awaited = options.has_pipelining() || match_index >= progress.next;
+    let ends_wait = options.has_pipelining() || match_index >= progress.next;
+    // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next have
+    // been compacted.
     let needs_snapshot = progress
         .sending
         .as_ref()
@@ -353,11 +381,12 @@ fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u6
     if !needs_snapshot {
         progress.sending = None;
         progress.is_streaming = true;
-        progress.is_waiting &= !is_awaited;
+        progress.is_waiting &= !ends_wait;
     }
 }
 
-/// The prevLogIndex with which to retry after a rejection. A rejection that needs no retry is fully handled here.
+/// The prevLogIndex with which to retry after a rejection. If no retry is needed, this function records the note and
+/// returns `None`.
 fn retry_prev_index(
     progress: &mut Progress,
     rejection: Rejection,
@@ -372,9 +401,12 @@ fn retry_prev_index(
         ignore_response(follower, cx);
         None
     } else if prev_log_index > match_index {
+        // The usual case: the follower has not acknowledged the rejected index.
         if is_pipelined(progress, options) {
+            // A streamed request was lost or overtaken, so resend everything after matchIndex.
             Some(match_index)
         } else if prev_log_index + 1 == next_index {
+            // The rejection belongs to the current attempt. Go back by at least one entry, but not past matchIndex.
             Some(hinted_index.min(prev_log_index - 1).max(match_index))
         } else {
             // The response belongs to an earlier attempt.
@@ -382,7 +414,8 @@ fn retry_prev_index(
             None
         }
     } else if is_acknowledged {
-        // The follower has lost entries that it had acknowledged.
+        // The follower had acknowledged this index before the request was sent, so it has lost entries. The leader no
+        // longer knows how much of its log matches.
         applied!(
             rulebook::LOST_ENTRIES,
             ["follower" = follower],
@@ -391,7 +424,8 @@ fn retry_prev_index(
         progress.matched = 0;
         Some(hinted_index.min(prev_log_index.saturating_sub(1)))
     } else {
-        // The follower has acknowledged this index, but possibly after it sent the rejection, so nextIndex stays.
+        // The follower has acknowledged this index, but possibly after it sent the rejection, so nextIndex stays. With
+        // pipelining, the response still ends the wait for a probe.
         progress.is_waiting &= !options.has_pipelining();
         applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
         cx.note(Note::Contradicts { by: follower, matched: match_index });

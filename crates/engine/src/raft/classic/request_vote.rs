@@ -57,6 +57,8 @@ impl ClassicReplica {
             && self.options.enforces(Rule::LeaseNeedsVotes)
     }
 
+    /// Checks that the node has not heard from a leader within the minimum election timeout, and records the result
+    /// under `rule`. The times are computed only for display.
     pub(super) fn check_no_leader_contact(
         &self,
         rule: &'static ProtocolRule,
@@ -84,6 +86,8 @@ impl ClassicReplica {
         other.filter(|_| self.options.enforces(Rule::OneVote))
     }
 
+    /// Whether a candidate whose last entry is `last_log` has a log at least as up-to-date as this one. Entry ids
+    /// compare by term and then by index (§5.4.1).
     pub(super) fn check_up_to_date(&self, last_log: EntryId) -> bool {
         let own = self.last_entry();
         let is_up_to_date = if self.options.has_variant(Variant::LongestLogWins) {
@@ -111,6 +115,7 @@ impl ClassicReplica {
             cx.persist();
         }
         applied!(*self.options.displayed_rule(&rulebook::GRANT_VOTE), ["votedFor" = self.voted_for]);
+        // A leader has no election timer. It grants a second vote only if `Rule::OneVote` is disabled.
         if !self.options.has_variant(Variant::NoResetOnVote) && !self.is_leader() {
             self.reset_election_timer(cx);
         }

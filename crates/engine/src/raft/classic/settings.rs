@@ -11,13 +11,13 @@ use crate::raft::ids::ReplicaSet;
 /// How a leader finds the last index at which a follower's log matches its own (§5.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Backtracking {
-    /// The leader decrements nextIndex by one after each rejection.
+    /// The follower returns prevLogIndex - 1, so the leader decrements nextIndex by one after each rejection.
     #[default]
     OneByOne,
     /// The follower returns the conflicting term and its first index, or its last index if its log is too short.
     TermHint,
     /// The follower returns its last entry whose term and index are at most prevLogTerm and prevLogIndex. The leader
-    /// then searches its own log in the same way.
+    /// then continues after its own last entry whose term and index are at most those of the follower's.
     TwoSidedHint,
 }
 
@@ -45,7 +45,8 @@ pub enum Reads {
     Local,
 }
 
-/// Optional extensions to Figure 2.
+/// Optional extensions to Figure 2. They are unrelated to [`Rule`], which lists the required rules that a user can
+/// disable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rules {
     /// PreVote: a node asks whether it could win before it increments its term (dissertation §9.6). A voter that has
@@ -72,6 +73,7 @@ pub struct ClassicSettings {
     pub backtracking: Backtracking,
     /// What a candidate does once it has too many rejections to win.
     pub refused: WhenRefused,
+    /// The optional extensions: PreVote, CheckQuorum and the no-op entry. All are off by default.
     pub rules: Rules,
     /// The nodes that are not in the initial configuration, and join only through a membership change.
     pub newcomers: ReplicaSet,
@@ -81,7 +83,8 @@ pub struct ClassicSettings {
     pub snapshot_keep: u32,
     /// The number of chunks in which a snapshot is sent.
     pub snapshot_chunks: u8,
-    /// The number of slow catch-up rounds after which the leader aborts a membership change.
+    /// A new voter catches up with the log in rounds. The leader aborts the membership change after this many rounds
+    /// that each took at least the minimum election timeout (dissertation §4.2.1).
     pub catch_up_rounds: u8,
     pub reads: Reads,
     /// The assumed bound on clock drift. A lease lasts the minimum election timeout divided by
@@ -89,7 +92,8 @@ pub struct ClassicSettings {
     pub lease_drift_percent: u8,
     /// The maximum number of client sessions.
     pub sessions_max: u8,
-    /// The deviations from the standard rules, such as disabled rules and variants, and the choice of pipelining.
+    /// The rule options: disabled rules, variants, quorum sizes, pipelining and the revision of the rules. The field is
+    /// named after the rules that are switched off.
     pub off: RuleOptions,
 }
 

@@ -33,9 +33,11 @@ pub struct Progress {
     pub next: u64,
     /// matchIndex: the highest index that is known to match the leader's log; 0 while unknown.
     pub matched: u64,
-    /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting.
+    /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting for
+    /// responses. Until then it *probes*, with one request at a time.
     pub is_streaming: bool,
-    /// Whether the leader awaits a response before it sends more entries.
+    /// Whether the leader awaits a response before it sends more entries. It has no effect while the leader is
+    /// pipelining entries to this follower.
     pub is_waiting: bool,
     /// When the follower last responded, in local microseconds.
     pub heard_us: Option<u64>,
@@ -46,7 +48,8 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// The initial progress of a follower, with `next` as its nextIndex.
+    /// The initial progress of a follower whose log the leader knows nothing about: nextIndex is `next`, and matchIndex
+    /// is 0.
     #[must_use]
     pub const fn unknown(next: u64) -> Self {
         // Every log matches at index 0, so no probing is needed.
@@ -75,7 +78,8 @@ impl Tally {
     }
 }
 
-/// A role, with the state that is specific to it. Its timers are in the timer table.
+/// A role, with the state that is specific to it. The timers of all roles are in the replica's
+/// [`TimerTable`](crate::raft::TimerTable).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
     Follower {
@@ -86,11 +90,12 @@ pub enum Role {
     PreCandidate(Tally),
     Candidate(Tally),
     Leader {
-        /// The progress of each follower. The leader has an entry too, which replication does not use.
+        /// The progress of each follower. The map also has an item for the leader, which replication does not use.
         progress: ById<Progress>,
         /// The nodes that have responded since the last CheckQuorum, including the leader.
         heard: ReplicaSet,
-        /// The first index of the leader's term. It commits no earlier entry by counting replicas (§5.4.2).
+        /// The index of the first entry of the leader's term, even if that entry does not exist yet. The leader commits
+        /// no earlier entry by counting replicas (§5.4.2).
         first: u64,
     },
 }
@@ -156,8 +161,8 @@ pub struct Disk {
     pub voted: Option<ReplicaId>,
     /// The log entries.
     pub log: Log,
-    /// The initial commitIndex. It is volatile in Figure 2, so it is 0 after a crash. Only a run with a prepared
-    /// initial state, or the `PersistentCommit` variant, sets it.
+    /// The commitIndex with which the node starts. In Figure 2 commitIndex is volatile, so this is normally 0. Only a
+    /// run with a prepared initial state, or the `PersistentCommit` variant, sets it.
     pub commit: u64,
     /// The configurations in the log and in the snapshot.
     pub members: Members,

@@ -16,10 +16,10 @@ use crate::raft::request::RequestError;
 use std::cmp::Reverse;
 
 impl ClassicReplica {
-    /// The target of the transfer in progress, if the transfer blocks a request. `is_affected` receives the target, and
-    /// returns whether it does.
-    pub(super) fn blocking_transfer(&self, is_affected: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
-        let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| is_affected(to))?;
+    /// The target of the leadership transfer in progress, if that transfer must block the caller's request.
+    /// `blocks_request` decides this, given the target.
+    pub(super) fn blocking_transfer(&self, blocks_request: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
+        let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| blocks_request(to))?;
         check!(rulebook::NO_TRANSFER, false, ["target" = target]);
         Some(target)
     }
@@ -37,34 +37,35 @@ impl ClassicReplica {
         cx: &mut Cx<'_>,
     ) -> Result<Option<u64>, RequestError> {
         let Some(leader) = self.leader_state() else {
-            let Some(leader) = self.known_leader() else {
+            let Some(leader_id) = self.known_leader() else {
                 return Err(RequestError::NotLeader { epoch: self.current_term });
             };
             applied!(rulebook::FORWARD_TRANSFER, ["target" = to]);
-            cx.note(Note::PassedOn { to: leader });
-            cx.send(leader, ClassicMessage::Transfer { to });
+            cx.note(Note::PassedOn { to: leader_id });
+            cx.send(leader_id, ClassicMessage::Transfer { to });
             return Ok(None);
         };
         let (_, members) = self.members.latest();
         let others = members.voters.iter().filter(|&id| id != self.id);
         // The lowest id breaks a tie.
-        let best = || others.min_by_key(|&id| (Reverse(leader.match_index(id)), id));
-        let (target, pending) = (to.or_else(best), self.extensions.transfer.map(|transfer| transfer.to));
+        let most_up_to_date = || others.min_by_key(|&id| (Reverse(leader.match_index(id)), id));
+        let (target, current_target) =
+            (to.or_else(most_up_to_date), self.extensions.transfer.map(|transfer| transfer.to));
         // A transfer to the leader itself aborts the one in progress.
-        if target == Some(self.id) && members.voters.contains(self.id) && pending.is_some() {
+        if target == Some(self.id) && members.voters.contains(self.id) && current_target.is_some() {
             self.abort_transfer(cx);
             return Ok(None);
         }
-        let valid = target.filter(|&to| to != self.id && members.voters.contains(to));
+        let valid_target = target.filter(|&to| to != self.id && members.voters.contains(to));
         check!(
             rulebook::TRANSFER_TARGET,
-            valid.is_some(),
+            valid_target.is_some(),
             ["target" = target],
             ["leaderId" = self.id],
             ["voters" = members.voters]
         );
-        let to = valid.ok_or(RequestError::NotATarget)?;
-        if pending == Some(to) {
+        let to = valid_target.ok_or(RequestError::NotATarget)?;
+        if current_target == Some(to) {
             return Ok(None);
         }
         let is_behind = leader.match_index(to) < self.last_index();
@@ -73,6 +74,7 @@ impl ClassicReplica {
         applied!(rulebook::START_TRANSFER, ["target" = to]);
         cx.note(Note::HandsOver { to, is_behind });
         if is_behind {
+            // Send the missing entries at the next state poll.
             cx.arm(&mut self.timers, HEARTBEAT, 0);
         }
         self.send_timeout_now(cx);
@@ -103,11 +105,13 @@ impl ClassicReplica {
         if let Some(Transfer { to, .. }) = self.extensions.transfer.take() {
             applied!(rulebook::ABORT_TRANSFER, ["target" = to]);
             cx.note(Note::KeepsLeading { to });
+            // The transfer may have delayed the end of joint consensus.
             self.continue_change(cx);
         }
     }
 
-    /// Starts an election without waiting for the election timeout.
+    /// Handles TimeoutNow: starts an election without waiting for the election timeout, and without a PreVote. A stale
+    /// message is ignored, and so is one that reaches a leader or a non-voter.
     pub(super) fn on_timeout_now(&mut self, from: ReplicaId, term: u32, cx: &mut Cx<'_>) {
         if term > self.current_term {
             self.become_follower(term, None, Cause::HigherTerm, cx);

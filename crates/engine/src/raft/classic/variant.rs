@@ -12,11 +12,13 @@ use crate::raft::checks::{ProtocolRule, RuleName};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Impact {
+    /// The variant preserves safety and progress.
     Safe,
     /// The variant is safe, but delays progress.
     Slower,
+    /// The variant can violate a safety property.
     Unsafe,
-    /// The variant is safe, but a connected majority can fail to commit forever.
+    /// The variant is safe, but a connected majority may never commit another entry.
     NoProgress,
 }
 
@@ -34,7 +36,8 @@ impl Quorum {
         Self { election, commit }
     }
 
-    /// Whether every election quorum intersects every other one, and every commit quorum.
+    /// Whether the sizes are safe in a cluster with this many voters: any two election quorums must intersect, and so
+    /// must any election quorum and any commit quorum.
     #[must_use]
     pub const fn intersects(self, voters: u8) -> bool {
         self.election > voters / 2 && self.election.saturating_add(self.commit) > voters
@@ -42,12 +45,12 @@ impl Quorum {
 }
 
 macro_rules! variants {
-    ($($variant:ident = $name:literal, $impact:ident, $how:ident $standard:ident;)*) => {
+    ($($(#[$doc:meta])* $variant:ident = $name:literal, $impact:ident, $how:ident $standard:ident;)*) => {
         /// A change to one of Raft's rules. Stored runs identify a variant by its position, so new variants go at the
         /// end.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
-        pub enum Variant { $($variant,)* }
+        pub enum Variant { $($(#[$doc])* $variant,)* }
 
         static RULES: &[ProtocolRule] = &[$(
             ProtocolRule {
@@ -88,29 +91,52 @@ macro_rules! variants {
     (@ extends) => { false };
 }
 
-// Each line has the variant, its name in files, its impact, and the standard rule that it replaces or extends.
+// Each line has the variant, its name in files, its impact, and the standard rule that it changes. The variant's text
+// is displayed in place of that rule (`replaces`) or in addition to it (`extends`).
 variants! {
+    /// currentTerm is not persisted.
     VolatileTerm = "volatile_term", Unsafe, replaces RESTART;
+    /// votedFor is not persisted.
     VolatileVote = "volatile_vote", Unsafe, replaces RESTART;
+    /// The log is not persisted.
     VolatileLog = "volatile_log", Unsafe, replaces RESTART;
+    /// commitIndex is persisted.
     PersistentCommit = "persistent_commit", Safe, replaces RESTART;
+    /// Voters compare logs only by length.
     LongestLogWins = "longest_log_wins", Unsafe, replaces UP_TO_DATE;
+    /// Voters compare logs only by last term.
     LastTermOnly = "last_term_only", Unsafe, replaces UP_TO_DATE;
+    /// Voters require a strictly more up-to-date log.
     StrictlyNewerLog = "strictly_newer_log", NoProgress, replaces UP_TO_DATE;
+    /// Every RequestVote resets the election timer.
     ResetOnAnyVoteRequest = "reset_on_any_vote_request", Slower, extends GRANT_VOTE;
+    /// Granting a vote does not reset the election timer.
     NoResetOnVote = "no_reset_on_vote", Slower, replaces GRANT_VOTE;
+    /// A higher term resets the election timer.
     ResetOnHigherTerm = "reset_on_higher_term", Slower, replaces HIGHER_TERM;
+    /// votedFor is not cleared in a new term.
     KeepVoteAcrossTerms = "keep_vote_across_terms", NoProgress, replaces HIGHER_TERM;
+    /// Every AppendEntries clears votedFor.
     ClearVoteOnAppend = "clear_vote_on_append", Unsafe, replaces FOLLOW_LEADER;
+    /// A follower caps leaderCommit at the end of its log.
     CommitToLogEnd = "commit_to_log_end", Unsafe, replaces FOLLOWER_COMMIT;
+    /// A follower adopts leaderCommit despite a failed consistency check.
     CommitBeforeCheck = "commit_before_check", Unsafe, extends FOLLOWER_COMMIT;
+    /// A leader commits older entries that every node in its configuration stores.
     CommitIfOnAll = "commit_if_on_all", Unsafe, extends OWN_TERM;
+    /// A success sets matchIndex to the leader's last index.
     MatchFromLogEnd = "match_from_log_end", Unsafe, replaces MATCH_INDEX;
+    /// A late response can lower matchIndex.
     MatchCanDecrease = "match_can_decrease", Safe, extends MATCH_INDEX;
+    /// A rejection resets nextIndex to matchIndex + 1.
     NextIndexFromStart = "next_index_from_start", Safe, replaces NEXT_INDEX;
+    /// Votes from earlier elections count.
     CountStaleVotes = "count_stale_votes", Unsafe, extends CURRENT_ELECTION;
+    /// A leader uses responses from earlier terms.
     UseStaleResponses = "use_stale_responses", Unsafe, extends CURRENT_TERM;
+    /// AppendEntries does not reset the election timer.
     NoResetOnAppend = "no_reset_on_append", NoProgress, replaces FOLLOW_LEADER;
+    /// A rejected AppendEntries does not reset the election timer.
     NoResetOnRejectedAppend = "no_reset_on_rejected_append", NoProgress, replaces FOLLOW_LEADER;
 }
 

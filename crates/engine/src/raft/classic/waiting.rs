@@ -13,7 +13,7 @@ pub enum Reader {
     /// A client of this node.
     Client { ticket: u32, key: u16 },
     /// A follower that sent ReadIndex, and responds to its client itself.
-    Server { id: ReplicaId, ticket: u32 },
+    Follower { id: ReplicaId, ticket: u32 },
 }
 
 /// A read that is waiting for the leader to confirm its leadership.
@@ -33,7 +33,7 @@ impl Read {
                 out.u32(ticket);
                 out.u32(key.into());
             }
-            Reader::Server { id, ticket } => {
+            Reader::Follower { id, ticket } => {
                 out.u8(1);
                 out.u8(id.0);
                 out.u32(ticket);

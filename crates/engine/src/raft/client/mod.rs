@@ -4,17 +4,19 @@
 //! own tasks, on a mock executor or in real time. A *state poll* lets the replica do the work that is due, such as
 //! starting an election or sending a heartbeat. A *listener update* applies committed entries to the state machine.
 //!
-//! There are two [modes](Form) of dividing this work into tasks:
+//! There are two [modes](ExecutorMode) of dividing this work into tasks, which Kafka calls events. With *separate
+//! events*, each piece of work is a task. With *one poll event*, a single recurring task, *the poll*, does all of it.
 //!
 //! | Work | Separate events | One poll event |
 //! | --- | --- | --- |
-//! | Inbound message | One task | Is queued, and makes the poll due |
+//! | Inbound message | One task | Waits in the inbox, and makes the poll due at once |
 //! | Timer | One task, scheduled for the deadline | The poll is scheduled for the earliest deadline |
 //! | State poll | A task before a message and after each change | Starts each poll |
 //! | Listener update | A task after each change | Ends each poll |
 //!
-//! Both modes poll the state before and after a message, so they take the same actions at the same times. The replica
-//! sees only its node's local time, which can drift from the executor's global time. The client converts between them.
+//! Both modes poll the state before and after a message, so they take the same actions at the same times, as long as
+//! tasks take no simulated time. The replica sees only its node's local time, which can drift from the executor's
+//! global time. The client converts between them.
 //!
 //! A comment that starts with the name of a mode applies only to that mode.
 
@@ -50,7 +52,7 @@ pub enum ExecutorMode {
 pub struct ClientSettings {
     /// The executor mode.
     pub form: ExecutorMode,
-    /// With separate events, the state is polled before a message if the last state poll is older than this.
+    /// Separate events: the state is polled before a message if the last state poll is older than this.
     pub poll_state_max_age_ms: u32,
 }
 
@@ -65,8 +67,9 @@ pub struct Environment<'a> {
 }
 
 impl Environment<'_> {
+    /// The context for a call to the replica at its local time `now_us`.
     #[inline]
-    fn at(&mut self, now_us: u64) -> Context<'_, ProtocolSettings> {
+    fn context_at(&mut self, now_us: u64) -> Context<'_, ProtocolSettings> {
         Context { now_us, settings: self.settings, random: &mut *self.random, effects: &mut *self.effects }
     }
 }
@@ -81,20 +84,23 @@ pub struct RaftClient<X> {
     clock: LocalClock,
     /// The time of the last state poll, in local microseconds.
     polled_at_us: Option<u64>,
+    /// The number of state polls that found nothing to do.
     empty_polls: u64,
     /// Separate events: whether a message has been handled since the last state poll.
     needs_poll: bool,
     /// Separate events: the task of each armed timer, by [`Timer::index`].
     timer_tasks: Vec<Option<TaskId>>,
-    /// Separate events: the pending state poll and the pending listener update.
-    poll_state: Option<TaskId>,
-    poll_listeners: Option<TaskId>,
+    /// Separate events: the pending state poll.
+    state_poll_task: Option<TaskId>,
+    /// Separate events: the pending listener update.
+    listener_task: Option<TaskId>,
     /// One poll event: the pending poll and its due time, in global microseconds.
-    poll: Option<(TaskId, u64)>,
+    poll_task: Option<(TaskId, u64)>,
+    /// One poll event: the messages that no poll has handled yet.
     inbox: VecDeque<(ReplicaId, AnyMessage)>,
     /// One poll event: timers that were forced to expire. Each poll fires one of them.
     forced_timers: Vec<Timer>,
-    /// One poll event: whether the next poll must update the listeners, even if that poll changes nothing.
+    /// One poll event: whether the replica requested a listener update outside a poll. The next poll performs it.
     must_notify: bool,
 }
 
@@ -112,7 +118,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         env: &mut Environment<'_>,
     ) -> Self {
         let now_us = clock.local_us(executor.now_us());
-        let replica = AnyReplica::start(id, replicas, disk, &mut env.at(now_us));
+        let replica = AnyReplica::start(id, replicas, disk, &mut env.context_at(now_us));
         let mut client = Self {
             id,
             replica,
@@ -123,13 +129,15 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             empty_polls: 0,
             needs_poll: false,
             timer_tasks: vec![None; Timer::table_len(replicas)],
-            poll_state: None,
-            poll_listeners: None,
-            poll: None,
+            state_poll_task: None,
+            listener_task: None,
+            poll_task: None,
             inbox: VecDeque::new(),
             forced_timers: Vec::new(),
             must_notify: false,
         };
+        // With one poll event, the timers need no tasks yet: the first poll schedules its successor for the earliest
+        // deadline.
         if settings.form == ExecutorMode::SeparateEvents {
             client.schedule_effects(env);
         }
@@ -148,7 +156,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         &self.replica
     }
 
-    /// The replica and its local time in microseconds, for queries that also discard expired state.
+    /// The replica, and its local time in microseconds. Changes that are made through this reference schedule no tasks.
     #[inline]
     pub fn replica_mut(&mut self) -> (&mut AnyReplica, u64) {
         let now_us = self.clock.local_us(self.executor.now_us());

@@ -1,12 +1,13 @@
 //! Schedules, cancels and runs the tasks of a [`RaftClient`], the part of a node that runs the protocol.
 //!
 //! The driver queues only the first poll, and each task then schedules the work that follows from it. A *state poll*
-//! lets the replica do whatever is due, such as starting an election. The client's [mode](Form) decides what a task is:
+//! lets the replica do whatever is due, such as starting an election. The client's [mode](ExecutorMode) decides what a
+//! task is:
 //!
 //! - With *separate events*, each message, timer, state poll and update of the state machine (the listener) is a task.
-//!   Each armed timer has exactly one task.
-//! - With *one poll event*, a single recurring task does all of these, and `poll_at` resubmits it. At most one poll is
-//!   pending, and it is due no later than the earliest deadline.
+//!   Each armed timer has exactly one task, unless an injected fault has dropped it.
+//! - With *one poll event*, a single recurring task, *the poll*, does all of these, and `poll_at` resubmits it. At most
+//!   one poll is pending, and it is due no later than the earliest deadline.
 //!
 //! A comment that starts with the name of a mode applies only to that mode.
 
@@ -21,7 +22,7 @@ use crate::raft::task::{Task, TaskError};
 use crate::raft::timers::{Timer, TimerTable};
 
 impl<X: EventExecutor<Task>> RaftClient<X> {
-    /// Queues a state poll.
+    /// Queues a state poll. With one poll event, makes the poll due at once.
     #[inline]
     pub fn queue_poll(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
@@ -57,7 +58,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.executor.submit(Task::Request(request))
     }
 
-    /// Forces an armed timer to expire now.
+    /// Forces an armed timer to expire now, by queueing the task that fires it.
     #[inline]
     pub fn hurry(&mut self, timer: Timer, env: &mut Environment<'_>) {
         match self.settings.form {
@@ -87,27 +88,32 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.reschedule_timers(env);
     }
 
+    /// Edits the replica's state directly, and schedules the work that follows from the edit.
     pub(crate) fn edit(&mut self, edit: crate::raft::edit::StateEdit, env: &mut Environment<'_>) {
         let (replica, now_us) = self.replica_mut();
-        replica.edit(edit, &mut env.at(now_us));
+        replica.edit(edit, &mut env.context_at(now_us));
         self.schedule_effects(env);
     }
 
-    /// Reschedules the tasks of all armed timers.
+    /// Reschedules the tasks of all armed timers, after their deadlines or the clock have changed.
     fn reschedule_timers(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            // A timer whose task was dropped by an injected fault (see `lose`) is not rescheduled.
             ExecutorMode::SeparateEvents => {
+                // Mark the timers as changed, so that `schedule_effects` replaces their tasks. A timer whose task was
+                // dropped by an injected fault (see `lose`) does not get a new one.
                 let armed = self.replica.timers().armed().map(|(timer, _)| timer);
                 env.effects.timers.extend(armed.filter(|timer| self.timer_tasks[timer.index()].is_some()));
             }
             ExecutorMode::OnePoll => {
-                // Keep a poll that is due already: it may be there for queued messages, not only for timers.
+                // Cancel the pending poll, so that `schedule_effects` schedules it for the new earliest deadline. The
+                // exception is a poll that is due now and may have work other than a deadline: a message, a forced
+                // timer, or the continuation of a poll that ran at this same instant. It stays queued. If no poll is
+                // pending, it was dropped by an injected fault or no timer is armed, and none is scheduled.
                 let now_us = self.executor.now_us();
-                let is_busy = !self.inbox.is_empty()
+                let may_have_other_work = !self.inbox.is_empty()
                     || !self.forced_timers.is_empty()
                     || self.polled_at_us == Some(self.clock.local_us(now_us));
-                match self.poll.take_if(|(_, due_us)| *due_us > now_us || !is_busy) {
+                match self.poll_task.take_if(|(_, due_us)| *due_us > now_us || !may_have_other_work) {
                     Some((task, _)) => {
                         self.executor.cancel(task);
                     }
@@ -118,8 +124,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.schedule_effects(env);
     }
 
-    /// Simulates an executor fault by dropping a pending task, which the client does not replace. Returns whether the
-    /// task was pending.
+    /// Drops a pending task to simulate an executor fault. The client does not replace the task. Returns whether it was
+    /// pending.
     #[inline]
     pub fn lose(&mut self, id: TaskId) -> bool {
         if !self.executor.cancel(id) {
@@ -132,18 +138,18 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     /// Clears the client's handle to a task that was dequeued or cancelled.
     #[inline]
     pub(super) fn clear_task_handle(&mut self, number: u64) {
-        if self.poll.is_some_and(|(task, _)| task.number == number) {
-            self.poll = None;
+        if self.poll_task.is_some_and(|(task, _)| task.number == number) {
+            self.poll_task = None;
         }
-        for slot in self.timer_tasks.iter_mut().chain([&mut self.poll_state, &mut self.poll_listeners]) {
+        for slot in self.timer_tasks.iter_mut().chain([&mut self.state_poll_task, &mut self.listener_task]) {
             if slot.is_some_and(|task| task.number == number) {
                 *slot = None;
             }
         }
     }
 
-    /// Cancels the timer tasks and the recurring poll, and clears the inbox, after a fatal error. Other tasks stay
-    /// queued.
+    /// Stops the client's recurring work after a fatal error: cancels the timer tasks and the recurring poll, and
+    /// clears the inbox. Other tasks stay queued, and the driver rejects them when they are dequeued.
     #[inline]
     pub fn give_up(&mut self) {
         for slot in &mut self.timer_tasks {
@@ -151,14 +157,15 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 self.executor.cancel(task);
             }
         }
-        if let Some((task, _)) = self.poll.take() {
+        if let Some((task, _)) = self.poll_task.take() {
             self.executor.cancel(task);
         }
         self.inbox.clear();
         self.forced_timers.clear();
     }
 
-    /// Runs a task that was dequeued from the client's executor.
+    /// Runs a task that was dequeued from the client's executor, and schedules the work that follows from it. For an
+    /// append, returns the offset of the last record.
     ///
     /// # Errors
     /// [`TaskError::Refused`] if the replica rejects a request. A fatal error is left in `env.effects.fault` instead.
@@ -169,32 +176,33 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         match task {
             Task::Poll => self.run_poll(now_us, env),
             Task::PollState => {
-                self.do_poll_state(now_us, env);
+                self.run_state_poll(now_us, env);
             }
             Task::Message(from, message) => {
-                // If two messages were queued together, finish the work that the first caused before handling the
-                // second.
+                // If two messages were queued together, the state poll for the first is behind the second in the queue.
+                // Do its work now, so that the state is polled between any two messages.
                 if self.needs_poll {
-                    while self.replica.poll_state(&mut env.at(now_us)) {}
+                    while self.replica.poll_state(&mut env.context_at(now_us)) {}
                 }
-                self.replica.handle(from, message, &mut env.at(now_us));
+                self.replica.handle(from, message, &mut env.context_at(now_us));
                 self.needs_poll = true;
                 self.queue_poll_state(env);
             }
             Task::PollListeners => {
-                self.poll_listeners = None;
-                self.replica.poll_listeners(&mut env.at(now_us));
+                self.listener_task = None;
+                self.replica.poll_listeners(&mut env.context_at(now_us));
             }
             Task::Timer(timer) => {
                 self.timer_tasks[timer.index()] = None;
+                // `fire` polls the state, so this task counts as a state poll.
                 self.polled_at_us = Some(now_us);
                 self.needs_poll = false;
-                if self.replica.fire(timer, &mut env.at(now_us)) {
+                if self.replica.fire(timer, &mut env.context_at(now_us)) {
                     self.queue_poll_state(env);
                 }
             }
             Task::Request(request) => {
-                offset = self.replica.request(request, &mut env.at(now_us))?;
+                offset = self.replica.request(request, &mut env.context_at(now_us))?;
                 self.queue_poll(env);
             }
             Task::Arrival(from, message) => self.receive(from, message, env),
@@ -203,19 +211,20 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         Ok(offset)
     }
 
-    /// Separate events: polls the state. Returns whether there was nothing to do.
+    /// Separate events: polls the state, and queues another state poll if the replica asks for one. Returns whether the
+    /// poll found nothing to do.
     #[inline(always)]
-    pub(super) fn do_poll_state(&mut self, now_us: u64, env: &mut Environment<'_>) -> bool {
-        self.poll_state = None;
+    pub(super) fn run_state_poll(&mut self, now_us: u64, env: &mut Environment<'_>) -> bool {
+        self.state_poll_task = None;
         self.polled_at_us = Some(now_us);
         self.needs_poll = false;
-        let again = self.replica.poll_state(&mut env.at(now_us));
-        let is_quiet = !again && env.effects.is_empty();
-        if again {
+        let must_poll_again = self.replica.poll_state(&mut env.context_at(now_us));
+        let is_empty_poll = !must_poll_again && env.effects.is_empty();
+        if must_poll_again {
             self.queue_poll_state(env);
         }
-        self.empty_polls += u64::from(is_quiet);
-        is_quiet
+        self.empty_polls += u64::from(is_empty_poll);
+        is_empty_poll
     }
 
     /// Separate events: whether the last state poll is recent enough to handle a message without another.
@@ -226,29 +235,32 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.polled_at_us.is_some_and(|at_us| now_us.saturating_sub(at_us) <= max_age_us)
     }
 
-    /// One poll event: polls the state, handles one message and updates the listeners. Queues another poll if work
-    /// remains.
+    /// One poll event: polls the state, handles at most one message and updates the listener. Queues another poll if
+    /// work remains.
     #[inline]
     fn run_poll(&mut self, now_us: u64, env: &mut Environment<'_>) {
-        self.poll = None;
+        self.poll_task = None;
         self.polled_at_us = Some(now_us);
-        let mut again = if self.forced_timers.is_empty() {
-            self.replica.poll_state(&mut env.at(now_us))
+        // Firing a forced timer includes a state poll.
+        let mut must_poll_again = if self.forced_timers.is_empty() {
+            self.replica.poll_state(&mut env.context_at(now_us))
         } else {
             let timer = self.forced_timers.remove(0);
-            self.replica.fire(timer, &mut env.at(now_us))
+            self.replica.fire(timer, &mut env.context_at(now_us))
         };
-        let was_empty = !again && env.effects.is_empty();
+        let is_empty_poll = !must_poll_again && env.effects.is_empty();
         if let Some((from, message)) = self.inbox.pop_front() {
-            self.replica.handle(from, message, &mut env.at(now_us));
-            again = true;
+            self.replica.handle(from, message, &mut env.context_at(now_us));
+            // The state must be polled after each message.
+            must_poll_again = true;
         } else {
-            self.empty_polls += u64::from(was_empty);
+            self.empty_polls += u64::from(is_empty_poll);
         }
+        // `|` does not short-circuit, so both flags are cleared.
         if std::mem::take(&mut env.effects.notify) | std::mem::take(&mut self.must_notify) {
-            self.replica.poll_listeners(&mut env.at(now_us));
+            self.replica.poll_listeners(&mut env.context_at(now_us));
         }
-        if again || !self.inbox.is_empty() || !self.forced_timers.is_empty() {
+        if must_poll_again || !self.inbox.is_empty() || !self.forced_timers.is_empty() {
             self.poll_at(self.executor.now_us(), env);
         }
     }
@@ -257,7 +269,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
     #[inline]
     pub(super) fn schedule_effects(&mut self, env: &mut Environment<'_>) {
         match self.settings.form {
-            ExecutorMode::SeparateEvents => self.schedule_separate(env),
+            ExecutorMode::SeparateEvents => self.schedule_separate_events(env),
             ExecutorMode::OnePoll => {
                 env.effects.timers.clear();
                 self.must_notify |= std::mem::take(&mut env.effects.notify);
@@ -269,8 +281,10 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         }
     }
 
+    /// Separate events: schedules, moves or cancels the task of each timer that has changed, and queues a listener
+    /// update if the replica requested one.
     #[inline]
-    fn schedule_separate(&mut self, env: &mut Environment<'_>) {
+    fn schedule_separate_events(&mut self, env: &mut Environment<'_>) {
         for index in 0..env.effects.timers.len() {
             let timer = env.effects.timers[index];
             let at_us = self.replica.timers().deadline_us(timer);
@@ -289,35 +303,36 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             self.timer_tasks[timer.index()] = fault_if_full(submitted, env);
         }
         env.effects.timers.clear();
-        if std::mem::take(&mut env.effects.notify) && self.poll_listeners.is_none() {
+        if std::mem::take(&mut env.effects.notify) && self.listener_task.is_none() {
             let submitted = self.executor.submit(Task::PollListeners);
-            self.poll_listeners = fault_if_full(submitted, env);
+            self.listener_task = fault_if_full(submitted, env);
         }
     }
 
+    /// Separate events: queues a state poll, unless one is pending.
     #[inline]
     fn queue_poll_state(&mut self, env: &mut Environment<'_>) {
-        if self.poll_state.is_none() {
+        if self.state_poll_task.is_none() {
             let submitted = self.executor.submit(Task::PollState);
-            self.poll_state = fault_if_full(submitted, env);
+            self.state_poll_task = fault_if_full(submitted, env);
         }
     }
 
-    /// Ensures that a poll is due no later than `at_us`, in global microseconds.
+    /// One poll event: ensures that a poll is due no later than `at_us`, in global microseconds.
     #[inline]
     fn poll_at(&mut self, at_us: u64, env: &mut Environment<'_>) {
         let delay_us = at_us.saturating_sub(self.executor.now_us());
-        let submitted = match self.poll {
+        let submitted = match self.poll_task {
             Some((_, due_us)) if due_us <= at_us => return,
             Some((task, _)) => self.executor.reschedule(task, Task::Poll, delay_us),
             None => self.executor.schedule(Task::Poll, delay_us),
         };
-        self.poll = fault_if_full(submitted, env).map(|task| (task, at_us));
+        self.poll_task = fault_if_full(submitted, env).map(|task| (task, at_us));
     }
 }
 
-/// Reports a full executor as a fatal error, because the client could wait forever for the rejected task. A rejection
-/// after a shutdown is expected, and is ignored.
+/// Returns the id of a task that the executor accepted. Reports a full executor as a fatal error, because the client
+/// could wait forever for the rejected task. A rejection after a shutdown is expected, and is ignored.
 fn fault_if_full(submitted: Result<TaskId, Rejected>, env: &mut Environment<'_>) -> Option<TaskId> {
     if matches!(submitted, Err(Rejected::Capacity(_))) {
         env.effects.fault = Some(Fault::ExecutorFull);

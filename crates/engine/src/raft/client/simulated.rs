@@ -32,22 +32,24 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.executor.next_due_us()
     }
 
-    /// The armed timers that will wake the client, with their states. Excludes timers whose task was
-    /// [dropped](Self::lose).
+    /// The armed timers that have a task to fire them, with their states. Excludes timers whose task was
+    /// [dropped](Self::lose) by an injected fault.
     #[inline]
     pub fn waking(&self) -> impl Iterator<Item = (Timer, TimerState)> {
         let has_task = |timer: Timer| match self.settings.form {
             ExecutorMode::SeparateEvents => self.timer_tasks[timer.index()].is_some(),
-            ExecutorMode::OnePoll => self.poll.is_some(),
+            ExecutorMode::OnePoll => self.poll_task.is_some(),
         };
         self.replica.timers().armed().filter(move |(timer, _)| has_task(*timer))
     }
 
-    /// The due time of the earliest task in global microseconds, and its cause.
+    /// The client's next work: the due time of the earliest task in global microseconds, and the cause after which its
+    /// event is named.
     #[must_use]
     #[inline]
     pub fn upcoming(&self) -> Option<(u64, NextWork)> {
         let (due_us, number, task) = self.executor.first()?;
+        // With one poll event, a timer can be the cause only if the poll has no message or forced timer to handle.
         let is_for_timer = match task {
             Task::Timer(_) => true,
             Task::Poll => self.inbox.is_empty() && self.forced_timers.is_empty(),
@@ -62,6 +64,7 @@ impl RaftClient<MockEventExecutor<Task>> {
                 }
             }
         }
+        // A task that is due before the earliest deadline was not caused by that deadline.
         let timer = timer.filter(|(_, state)| self.clock.global_us(state.at_us) <= due_us);
         let upcoming =
             timer.map_or(NextWork::Task(number, task.kind()), |(timer, state)| NextWork::Timer(timer, state));
@@ -100,13 +103,13 @@ impl RaftClient<MockEventExecutor<Task>> {
         Some(dequeued)
     }
 
-    /// Runs the first task if it is a due state poll. Returns the task's number, the time that it was queued for in
-    /// microseconds, and whether there was nothing to do.
+    /// Runs the first task if it is a due state poll. Returns the task's number, how long it was queued in
+    /// microseconds, and whether the poll found nothing to do.
     #[inline]
     pub fn poll_state_if_due(&mut self, time: &MockTime, env: &mut Environment<'_>) -> Option<(u64, u64, bool)> {
         let (number, queued_us) = self.executor.take_due_if(time, |task| matches!(task, Task::PollState))?;
-        let is_quiet = self.poll_state_now(env);
-        Some((number, self.executor.now_us().saturating_sub(queued_us), is_quiet))
+        let is_empty_poll = self.poll_state_now(env);
+        Some((number, self.executor.now_us().saturating_sub(queued_us), is_empty_poll))
     }
 
     /// Reserves task numbers so that a message can bypass the queue. Returns whether a state poll must precede the
@@ -116,7 +119,7 @@ impl RaftClient<MockEventExecutor<Task>> {
     #[inline]
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         self.executor.see(time);
-        let is_busy = self.poll_state.is_some() || self.executor.next_due_us() <= self.executor.now_us();
+        let is_busy = self.state_poll_task.is_some() || self.executor.next_due_us() <= self.executor.now_us();
         if is_busy || self.settings.form != ExecutorMode::SeparateEvents {
             return None;
         }
@@ -133,22 +136,23 @@ impl RaftClient<MockEventExecutor<Task>> {
     #[inline]
     pub fn handle_now(&mut self, from: ReplicaId, message: AnyMessage, env: &mut Environment<'_>) -> u64 {
         let now_us = self.clock.local_us(self.executor.now_us());
-        self.replica.handle(from, message, &mut env.at(now_us));
-        // Reserve the poll's number before the message's effects are scheduled, as if the poll had been queued.
+        self.replica.handle(from, message, &mut env.context_at(now_us));
+        // Reserve the poll's number before the message's effects are scheduled, as if the poll had been queued. This
+        // cannot fail after `reserve_for_message` has succeeded.
         let next = self.executor.reserve(1).unwrap_or_default();
         self.schedule_effects(env);
         next
     }
 
-    /// Polls the state without queueing a task. Returns whether there was nothing to do.
+    /// Polls the state without queueing a task. Returns whether the poll found nothing to do.
     #[inline(always)]
     pub fn poll_state_now(&mut self, env: &mut Environment<'_>) -> bool {
         let now_us = self.clock.local_us(self.executor.now_us());
-        let is_quiet = self.do_poll_state(now_us, env);
-        if !is_quiet {
+        let is_empty_poll = self.run_state_poll(now_us, env);
+        if !is_empty_poll {
             self.schedule_effects(env);
         }
-        is_quiet
+        is_empty_poll
     }
 
     /// Records the result of a dequeued task.
@@ -171,6 +175,8 @@ impl RaftClient<MockEventExecutor<Task>> {
             out.u8(from.0);
             message.encode(out);
         }
+        // The tags 7 and 8 follow those of the task kinds below. The preview, the release before 1.0, did not write
+        // them.
         if self.needs_poll && !out.is_preview {
             out.u8(7);
         }

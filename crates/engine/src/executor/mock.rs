@@ -15,7 +15,8 @@ use super::{
 /// The number of task outcomes that an executor stores by default.
 const OUTCOMES_KEPT: usize = 1_024;
 
-/// A manually polled executor over tasks that are data.
+/// An executor that runs a task only when its caller polls it. A task is a plain value of type `T`, and the caller
+/// passes the code that runs it to [`poll`](Self::poll).
 #[derive(Clone, Debug)]
 pub struct MockEventExecutor<T: Work> {
     tasks: TaskQueue<T>,
@@ -32,7 +33,7 @@ impl<T: Work> Default for MockEventExecutor<T> {
 
 impl<T: Work> MockEventExecutor<T> {
     /// Creates an executor that holds at most `capacity` pending tasks. As in the mock executor that was proposed for
-    /// Kafka (KAFKA-19830), a cancelled task stays in the queue and uses up one poll.
+    /// Kafka (KAFKA-19830), a cancelled task stays in the queue. The poll that dequeues it runs nothing.
     #[must_use]
     #[inline]
     pub fn with_capacity_limit(capacity: usize) -> Self {
@@ -42,9 +43,9 @@ impl<T: Work> MockEventExecutor<T> {
     /// Creates an executor for simulations, whose first task gets the sequence number `first`. A node that restarts
     /// uses this to continue the numbering of its previous executor.
     ///
-    /// A cancelled task is removed immediately, because the poll that skips it would appear to the user as an event in
-    /// which nothing happens. Outcomes are not stored, because the simulation never reads them and clones the cluster
-    /// often.
+    /// A cancelled task is removed immediately, because otherwise the poll that skips it would appear to the user as an
+    /// event in which nothing happens. Outcomes are not stored, because the simulation never reads them and clones the
+    /// cluster often.
     #[must_use]
     #[inline]
     pub fn for_simulation(first: u64) -> Self {
@@ -81,7 +82,7 @@ impl<T: Work> MockEventExecutor<T> {
         self.tasks.take_due(self.now_us)
     }
 
-    /// Reserves numbers for tasks that the caller runs without queueing them; see [`TaskQueue::reserve`].
+    /// Reserves sequence numbers for tasks that the caller runs without queueing them; see [`TaskQueue::reserve`].
     #[inline]
     pub fn reserve(&mut self, tasks: u64) -> Option<u64> {
         self.tasks.reserve(tasks)

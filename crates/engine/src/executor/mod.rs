@@ -13,8 +13,8 @@
 //! | [`DefaultEventExecutor`], browser | Monotonic | The event loop, through a message channel and a timer |
 //!
 //! All three wrap the same state machine, [`TaskQueue`]. `docs/reference/executors.md` lists how they differ from each
-//! other, and where they deliberately differ from their model, the executors that were proposed for Kafka in
-//! KAFKA-19830.
+//! other. Their design follows the executors that were proposed for Kafka in KAFKA-19830, and that page also lists the
+//! deliberate differences from the proposal.
 //!
 //! This module does not depend on Raft, the network or the user interface.
 
@@ -33,7 +33,8 @@ pub use queue::{Handle, OrderedQueue};
 pub use tasks::{DequeuedTask, TaskQueue};
 pub use time::{MICROS_PER_MILLI, MockTime, NEVER};
 
-/// A task type: plain data that produces a value or an error when it is run.
+/// A task type. A task is plain data that describes work, and has no method that runs it. The executor's user supplies
+/// the code that runs a task, and that code returns a `Value` or an `Error`.
 pub trait Work {
     /// The result of a task that succeeds.
     type Value: Clone + std::fmt::Debug;

@@ -1,9 +1,9 @@
 //! A priority queue that can remove any entry, not only the first.
 //!
 //! It is a binary heap of keys and slot numbers over a slab of entries. Each slot stores its position in the heap, so
-//! removing any entry costs O(log n), like adding one. Once the queue has held n entries, holding n again allocates
-//! nothing. Entries with equal keys are popped in an unspecified but deterministic order, so callers include a sequence
-//! number in the key.
+//! removing any entry costs O(log n), like adding one. Vacant slots are reused, so the queue does not allocate again
+//! for a size that it has already reached. Entries with equal keys are popped in an unspecified but deterministic
+//! order, so callers include a sequence number in the key.
 
 /// Identifies an entry while it is in the queue. After that the handle matches nothing, even if its slot is reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl<K: Ord + Copy, T> OrderedQueue<K, T> {
     /// Adds an entry.
     ///
     /// # Panics
-    /// If it would hold more than 2^32 entries.
+    /// If the queue would hold more than 2^32 entries.
     #[inline(always)]
     pub fn push(&mut self, key: K, value: T) -> Handle {
         let position = u32::try_from(self.heap.len()).expect("a queue holds fewer than 2^32 entries");

@@ -54,7 +54,7 @@ pub struct TaskQueue<T: Work> {
     delayed: OrderedQueue<(u64, u64), Waiting<T>>,
     /// The number of queued tasks, without placeholders.
     pending: usize,
-    /// The number of the task that was dequeued and has not been completed.
+    /// The sequence number of the task that was dequeued and has not been completed.
     running: Option<u64>,
     /// The recent outcomes with their task numbers, oldest first.
     outcomes: VecDeque<(u64, OutcomeOf<T>)>,
@@ -89,7 +89,7 @@ impl<T: Work> TaskQueue<T> {
         }
     }
 
-    /// Sets the number of the next task to `first`.
+    /// Sets the sequence number of the next task to `first`.
     #[must_use]
     pub const fn numbered_from(mut self, first: u64) -> Self {
         self.next_number = first;
@@ -116,12 +116,13 @@ impl<T: Work> TaskQueue<T> {
         let number = self.next_number;
         self.next_number += 1;
         let waiting = Waiting { task: Some(task), queued_us: now_us };
-        // The ready queue must stay sorted, so a task that is due before its last entry goes to the heap as well.
+        // The ready queue must stay sorted, so a due task also goes to the heap if the last ready task has a later due
+        // time.
         let handle = if due_us <= now_us && self.ready.back().is_none_or(|last| last.due_us <= due_us) {
             self.ready.push_back(Ready { due_us, number, waiting });
             Handle::NOT_IN_HEAP
         } else {
-            // `NEVER` is reserved: `next_due_us` returns it for an empty queue.
+            // The due time is capped below `NEVER`, because `next_due_us` returns `NEVER` for an empty queue.
             self.delayed.push((due_us.min(NEVER - 1), number), waiting)
         };
         TaskId { number, handle }
@@ -274,8 +275,8 @@ impl<T: Work> TaskQueue<T> {
         Some(self.mark_dequeued(due_us, number, waiting))
     }
 
-    /// Reserves `tasks` consecutive numbers for tasks that the caller runs directly, without the cost of queueing them.
-    /// Counts those tasks as run, and returns the first number.
+    /// Reserves `tasks` consecutive sequence numbers for tasks that the caller runs directly, without the cost of
+    /// queueing them. Counts those tasks as run, and returns the first number.
     ///
     /// This shortcut skips the handling of placeholders, outcomes and shutdowns. It therefore returns `None` if the
     /// queue keeps cancelled tasks, stores outcomes or was shut down.
@@ -290,8 +291,8 @@ impl<T: Work> TaskQueue<T> {
         Some(number)
     }
 
-    /// Adds a task with a [reserved](Self::reserve) number to the front of the queue, because the caller could not run
-    /// it directly after all. The task no longer counts as run.
+    /// Adds a task with a [reserved](Self::reserve) number to the front of the queue. Use this if the task cannot be
+    /// run directly after all. The task no longer counts as run.
     pub fn put_first(&mut self, number: u64, task: T, now_us: u64) {
         self.tasks_run -= 1;
         self.pending += 1;
@@ -302,9 +303,10 @@ impl<T: Work> TaskQueue<T> {
         });
     }
 
-    /// Removes the first task if it is in the ready queue, is due and satisfies `predicate`. Returns its number and the
-    /// time at which it was added. The task counts as run, and must not be [completed](Self::complete), which makes
-    /// this faster than [`take_due`](Self::take_due).
+    /// Removes the first task if it is in the ready queue, is due and satisfies `predicate`. Returns its sequence
+    /// number and the time at which it was added, but not the task itself. The task counts as run at once, and the
+    /// caller must not [complete](Self::complete) it. Skipping that step makes this faster than
+    /// [`take_due`](Self::take_due).
     ///
     /// Like [`reserve`](Self::reserve), returns `None` if the queue keeps cancelled tasks, stores outcomes or was shut
     /// down.

@@ -155,8 +155,8 @@ impl<T: Work + 'static> Shared<T> {
         let weak = Rc::downgrade(self);
         let timeout = Timeout::new(u32::try_from(delay_ms).unwrap_or(u32::MAX), move || {
             if let Some(shared) = weak.upgrade() {
-                // Clear the slot, so that `wake` can set a new timer. The expired timer owns this closure, so it is
-                // dropped last.
+                // Clear `timer`, so that `wake` can set a new one. The expired timer owns this running closure, so the
+                // timer is dropped only at the end.
                 let expired = shared.timer.borrow_mut().take();
                 shared.wake();
                 drop(expired);

@@ -2,7 +2,8 @@
 //!
 //! A [`DefaultEventExecutor`] is a handle, and its clones refer to the same executor. It accepts tasks as soon as it is
 //! created, and runs them once [`DefaultEventExecutor::serve`] gives it a *worker*, the closure that runs each task.
-//! The worker may hold a handle too, so a task can submit, schedule, cancel and shut down.
+//! The worker may hold a handle too, so a running task can submit, schedule or cancel other tasks, and shut the
+//! executor down.
 //!
 //! On native targets, a dedicated thread sleeps until the next deadline. In a browser, due tasks are triggered through
 //! a message channel, because browsers throttle nested timers. One browser timer waits for the earliest deadline. Each

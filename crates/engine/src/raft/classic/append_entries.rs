@@ -57,9 +57,10 @@ impl ClassicReplica {
         self.acknowledge(request, last_new_index, cx);
     }
 
-    /// Step 1: whether to process a request from the leader of `term`, or to reject it.
+    /// Step 1: returns true if a request from the leader of `term` is to be processed, and false if it is rejected.
     pub(super) fn check_leader_term(&self, term: u32, from: ReplicaId, cx: &mut Cx<'_>) -> bool {
-        // A leader rejects a stale request even if the rule is disabled, because it never overwrites its own log.
+        // A leader rejects a stale request even if `Rule::RefuseOldTerm` is disabled, because a leader never overwrites
+        // its own log.
         if !check!(rulebook::LEADER_TERM, term >= self.current_term, ["term" = term, "currentTerm" = self.current_term])
             && (self.options.enforces(Rule::RefuseOldTerm) || self.is_leader())
         {
@@ -182,7 +183,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Deletes the entries after `last`, and reverts their configurations.
+    /// Deletes the entries after index `last`. If they include a configuration, the node reverts to the latest one that
+    /// remains.
     fn truncate_log(&mut self, last: u64, cx: &mut Cx<'_>) {
         self.log.truncate(last);
         let (latest_index, _) = self.members.latest();
@@ -291,7 +293,7 @@ impl ClassicReplica {
             Backtracking::TermHint => match self.term_at(prev_log.index) {
                 // The log is too short, so the leader continues after its last entry.
                 None => EntryId { term: 0, index: self.last_index() },
-                // The first index of the conflicting term, which follows the end of the earlier terms.
+                // The hint is the first index of the conflicting term, which directly follows all earlier terms.
                 Some(term) => EntryId { term, index: self.log.end_offset_for_epoch(term - 1).end_offset + 1 },
             },
             Backtracking::TwoSidedHint => self.last_entry_within(prev_log),

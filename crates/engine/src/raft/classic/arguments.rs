@@ -87,8 +87,8 @@ impl From<OutgoingAppendEntries> for ClassicMessage {
 #[derive(Clone, Copy)]
 pub(super) struct AppendEntriesResponse {
     pub term: u32,
-    /// The paper's `success`. It also carries the request's indexes, because this leader does not remember its
-    /// requests.
+    /// The paper's `success`, with the index that was acknowledged or rejected. The leader needs that index, because it
+    /// does not remember its requests.
     pub outcome: AppendOutcome,
     pub follower_id: ReplicaId,
     pub round: Round,
@@ -100,7 +100,7 @@ pub(super) struct InstallSnapshot<'a> {
     pub term: u32,
     pub leader_id: ReplicaId,
     pub snapshot: &'a Arc<Snapshot>,
-    /// The number of this chunk, from 0, and the number of all chunks.
+    /// The position of this chunk among all `chunks`, from 0.
     pub chunk: u8,
     pub chunks: u8,
     /// The heartbeat number that the response repeats, as in [`AppendEntries`].

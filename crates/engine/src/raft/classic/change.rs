@@ -43,8 +43,8 @@ fn changed_configuration(current: Configuration, operation: MemberChange, nodes:
 }
 
 impl ClassicReplica {
-    /// The configuration in effect: the latest one in the log. If [`Rule::ConfigFromLog`] is disabled, the latest
-    /// committed one.
+    /// The configuration in effect. It is the latest one in the log, or the latest committed one if
+    /// [`Rule::ConfigFromLog`] is disabled.
     fn current_configuration(&self) -> Configuration {
         let (_, latest) = self.members.latest();
         if self.options.enforces(Rule::ConfigFromLog) { latest } else { self.members.as_of(self.commit_index).1 }
@@ -65,12 +65,13 @@ impl ClassicReplica {
         let voters = if self.options.enforces(Rule::BothMajorities) {
             configuration.deciders()
         } else {
-            // One majority of all voters together wrongly replaces the majorities of C_old and C_new.
+            // The rule is disabled, so the node wrongly requires one majority of C_old and C_new combined, instead of a
+            // majority of each.
             Voters::new(configuration.with_a_vote())
         };
         self.voters = self.options.with_election_quorum(voters);
         let own_id = ReplicaSet::only(self.id);
-        // The two configurations differ only if `Rule::ConfigFromLog` is disabled.
+        // The configuration in effect differs from the latest one only if `Rule::ConfigFromLog` is disabled.
         self.receivers =
             configuration.all().union(self.members.latest_configuration().all()).union(self.joining()).without(own_id);
         let next_index = self.last_index() + 1;
@@ -112,7 +113,8 @@ impl ClassicReplica {
         }
         let (index, current) = self.members.latest();
         let next = changed_configuration(current, operation, nodes);
-        // A leadership transfer blocks the change, unless the change removes the vote of the transfer's target.
+        // A leadership transfer blocks the change, unless the transfer's target is not a voter in the next
+        // configuration.
         if let Some(to) = self.blocking_transfer(|to| next.with_a_vote().contains(to)) {
             return Err(RequestError::Transferring { to });
         }
@@ -139,7 +141,8 @@ impl ClassicReplica {
         {
             return Err(ChangeError::NothingCommitted.into());
         }
-        // The change must alter something and leave a voter. Without joint consensus, it can affect at most one voter.
+        // The change must alter something, and at least one voter must remain. Without joint consensus, it can affect
+        // at most one voter.
         let changed_voters = next.voters.without(current.voters).union(current.voters.without(next.voters));
         let is_same = (next.voters, next.learners) == (current.voters, current.learners);
         let is_joint = operation == MemberChange::Replace;
@@ -152,7 +155,8 @@ impl ClassicReplica {
         ) {
             return Err(ChangeError::Invalid.into());
         }
-        // A transfer that did not block the change has a target that is about to lose its vote.
+        // If a transfer is in progress and did not block the change above, its target is about to stop being a voter.
+        // The transfer is therefore aborted.
         if self.extensions.transfer.is_some() {
             self.abort_transfer(cx);
         }
@@ -182,7 +186,8 @@ impl ClassicReplica {
         Ok(None)
     }
 
-    /// Appends the first configuration of a change, which is a joint one if the change replaces the voters.
+    /// Appends the first configuration of a change, which is the joint configuration C_old,new for
+    /// [`MemberChange::Replace`].
     fn append_change(&mut self, next: Configuration, cx: &mut Cx<'_>) {
         self.extensions.change = Some(Change::Appended);
         cx.disarm(&mut self.timers, CATCH_UP);
@@ -219,9 +224,9 @@ impl ClassicReplica {
         self.end_catch_up_rounds(id, cx);
     }
 
-    /// Ends each catch-up round whose target index the joiner has reached. It has caught up once a round takes less
-    /// than the minimum election timeout (dissertation §4.2.1). Too many slower rounds abort the change. When all
-    /// joiners have caught up, the leader appends the configuration.
+    /// Ends each catch-up round whose target index the joiner has reached. The joiner has caught up once a round takes
+    /// less than the minimum election timeout (dissertation §4.2.1). After `catch_up_rounds` slower rounds, the leader
+    /// aborts the change. When all joiners have caught up, the leader appends the configuration.
     fn end_catch_up_rounds(&mut self, id: ReplicaId, cx: &mut Cx<'_>) {
         let last = self.last_index();
         let Some(leader) = self.leader_state() else { return };
@@ -262,12 +267,13 @@ impl ClassicReplica {
     pub(super) fn continue_change(&mut self, cx: &mut Cx<'_>) {
         let Some(leader) = self.leader_state() else { return };
         let (index, latest) = self.members.latest();
-        // A leader that inherited the change must first commit an entry from its own term.
+        // The configuration must be committed. A leader that inherited the change must also have committed an entry
+        // from its own term.
         if index > self.commit_index || self.commit_index < leader.first_index {
             return;
         }
         if latest.is_joint() {
-            // A leader appends nothing during a transfer. `abort_transfer` calls this function again.
+            // A leader appends nothing during a leadership transfer. `abort_transfer` calls this function again.
             if self.extensions.transfer.is_none() {
                 applied!(rulebook::LEAVE_JOINT, ["index" = index, "commitIndex" = self.commit_index]);
                 self.append_configuration(Configuration { old: ReplicaSet::default(), ..latest }, cx);

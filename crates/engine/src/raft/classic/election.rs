@@ -57,8 +57,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Sends RequestVote or PreVote for `term` to the other voters. [`Cause::Told`] means that the node received
-    /// TimeoutNow, so the request is marked as part of a leadership transfer.
+    /// Sends RequestVote or PreVote for `term` to the other voters. If `cause` is [`Cause::Told`], the node has
+    /// received TimeoutNow, and marks the request as part of a leadership transfer.
     pub(super) fn request_votes(&self, phase: Phase, term: u32, cause: Cause, cx: &mut Cx<'_>) {
         let request =
             RequestVote { term, candidate_id: self.id, last_log: self.last_entry(), is_transfer: cause == Cause::Told };
@@ -100,7 +100,7 @@ impl ClassicReplica {
         let progress = ById::of_each(self.receivers.union(ReplicaSet::only(self.id)), &Progress::unknown(next_index));
         self.role = Role::Leader { progress, heard: ReplicaSet::only(self.id), first: first_index };
         cx.disarm(&mut self.timers, ELECTION);
-        // The next poll sends the first heartbeat.
+        // The heartbeat timer expires at once, so the next state poll sends the first heartbeat.
         cx.arm(&mut self.timers, HEARTBEAT, 0);
         self.ensure_quorum_timer(cx);
         self.note_role(Some(old_role), cause, cx);
@@ -114,7 +114,8 @@ impl ClassicReplica {
         cx.note(Note::NoOp { index: self.last_index() });
     }
 
-    /// A node that is not a voter only restarts its timer (dissertation §4.2.2).
+    /// Handles the election timeout of a node that is not a voter, which only resets its election timer (dissertation
+    /// §4.2.2).
     fn skip_election(&mut self, cx: &mut Cx<'_>) {
         applied!(rulebook::NON_VOTER, ["voters" = self.voters.all()]);
         cx.note(Note::NoVote);
@@ -179,8 +180,8 @@ impl ClassicReplica {
         let rule = if pre_vote { &rulebook::MAJORITY_PRE_VOTES } else { &rulebook::MAJORITY_VOTES };
         let has_won = check_votes(self.options.displayed_rule(rule), [tally.granted, tally.refused], voters);
         let votes = tally.granted.intersection(voters.all()).len();
-        // The note shows "`votes` of `needed`". A joint configuration has no single majority size, so a winner is shown
-        // as having exactly enough.
+        // The note reports how many votes the node has and needs. A joint configuration has no single majority size, so
+        // once the node has won, `needed` is the number of votes that it has.
         let needed = if has_won && voters.both().is_some() { votes } else { voters.needed_with(tally.granted) };
         cx.note(Note::Counted { from, granted, pre_vote, have: saturating_u8(votes), need: saturating_u8(needed) });
         if !has_won && could_win && !tally.can_win(voters) {
@@ -189,7 +190,8 @@ impl ClassicReplica {
         has_won
     }
 
-    /// Reacts once so many voters have rejected the node that it cannot win.
+    /// Handles an election or PreVote that has too many rejections to win: the node waits for its election timeout or
+    /// becomes a follower, depending on the settings.
     fn on_election_lost(&mut self, cx: &mut Cx<'_>) {
         match cx.settings.refused {
             WhenRefused::Waits => cx.note(Note::Lost { term: self.current_term }),

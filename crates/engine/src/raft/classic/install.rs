@@ -25,7 +25,7 @@ impl ClassicReplica {
     }
 
     /// Takes a snapshot of the state machine, and discards the entries that it covers, except the last `snapshot_keep`.
-    /// Returns the offset of the last entry that it covers.
+    /// Returns the offset of the snapshot's last entry.
     pub(super) fn take_snapshot(&mut self, cx: &mut Cx<'_>) -> Result<Option<u64>, RequestError> {
         let index = self.listener.next_offset();
         let previous_index = self.snapshot_index();
@@ -46,7 +46,8 @@ impl ClassicReplica {
         }));
         let last_discarded = index.saturating_sub(cx.settings.snapshot_keep.into());
         if last_discarded > self.log.start().end_offset {
-            // The simulator's safety checks still need the entries that are about to be discarded.
+            // Despite its name, `cx.forget` saves a copy of the log. The simulator's safety checks still need the
+            // entries that the next line discards.
             cx.forget(&self.log);
             self.log.drop_before(last_discarded);
             self.members.drop_before(last_discarded);
@@ -87,7 +88,7 @@ impl ClassicReplica {
                 self.on_joiner_progress(follower_id, cx);
                 self.send_chunk(follower_id, cx);
             }
-            // A response to any chunk but the latest one proves only that the follower is reachable.
+            // A response to any chunk but the one sent most recently proves only that the follower is reachable.
             None => cx.note(Note::NothingNew { by: follower_id }),
         }
     }
@@ -95,8 +96,8 @@ impl ClassicReplica {
     /// The receiver of InstallSnapshot (Figure 13).
     pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot<'_>, cx: &mut Cx<'_>) {
         let InstallSnapshot { term, leader_id, snapshot, chunk, chunks, round } = request;
-        // Except while chunks are missing, the node responds as to AppendEntries, so that the leader updates
-        // matchIndex.
+        // While chunks are missing, the node responds with `Stored`. In every other case it sends an AppendEntries
+        // response, so that a success updates the leader's matchIndex.
         let response = |term, outcome| ClassicMessage::Appended { term, count: 0, outcome, round };
         // 1. term must be at least currentTerm.
         if !self.check_leader_term(term, leader_id, cx) {
@@ -118,7 +119,8 @@ impl ClassicReplica {
             self.install(snapshot, cx);
         } else {
             // 6. The node already has the entries that the snapshot covers, so it keeps its log. Unlike in the paper,
-            // it does not fetch the remaining chunks, and only learns that those entries are committed.
+            // it does not wait for the remaining chunks or save the snapshot. It only marks the covered entries as
+            // committed.
             self.incoming_snapshot = None;
             applied!(rulebook::KNOWN_SNAPSHOT, ["lastIncludedIndex" = last.index]);
             cx.note(Note::SnapshotKnown { last: last.index });

@@ -34,7 +34,7 @@ impl Configuration {
         !self.old.is_empty()
     }
 
-    /// The voters of both C_old and C_new.
+    /// All voters. During joint consensus, the union of C_old and C_new.
     #[must_use]
     pub const fn with_a_vote(self) -> ReplicaSet {
         self.voters.union(self.old)
@@ -52,7 +52,7 @@ impl Configuration {
         if self.is_joint() { Voters::joint(self.old, self.voters) } else { Voters::new(self.voters) }
     }
 
-    /// The payload of its log entry.
+    /// The payload of the log entry that stores this configuration.
     #[must_use]
     pub const fn payload(self) -> Payload {
         let Self { voters, old, learners } = self;
@@ -118,8 +118,8 @@ impl Members {
     }
 
     /// Whether a node may start an election: it must be a voter in the latest committed configuration or in a later one
-    /// (dissertation §4.2.2). `commit` is its commitIndex. A removed node may still be needed as the leader that
-    /// commits its removal.
+    /// (dissertation §4.2.2). `commit` is its commitIndex. A node whose removal is uncommitted still qualifies, because
+    /// it may be the only one that can be elected to commit that removal.
     #[must_use]
     pub fn may_campaign(&self, id: ReplicaId, commit: u64) -> bool {
         let (committed, _) = self.as_of(commit);

@@ -76,7 +76,8 @@ pub enum ClassicMessage {
         /// The total number of chunks.
         chunks: u8,
     },
-    /// The response to InstallSnapshot while chunks are missing. The response to the last chunk is [`Self::Appended`].
+    /// The response to InstallSnapshot while chunks are missing. Once the follower needs no further chunk, it responds
+    /// with [`Self::Appended`] instead.
     Stored {
         term: u32,
         /// The `round` field of the request.
@@ -158,7 +159,7 @@ pub enum AppendOutcome {
         /// prevLogIndex of the request.
         prev: u64,
         /// The term and index from which the leader chooses its next attempt. [`Backtracking`](super::Backtracking)
-        /// describes their meaning under each setting.
+        /// describes which entry the follower returns under each setting.
         hint: LogPosition,
     },
     /// The request's term is stale, or the receiver is itself the leader of that term.
@@ -218,7 +219,8 @@ impl MessageSummary<MessageKind> {
 }
 
 impl ClassicMessage {
-    /// Builds the hypothetical message that a probe describes. Returns `None` for Fetch, which only KRaft has.
+    /// Builds the hypothetical message that a [`Probe`] describes, which is unrelated to the probing of a follower's
+    /// log. Returns `None` for Fetch, which only KRaft has.
     pub fn probe(probe: &Probe) -> Option<Self> {
         match *probe {
             Probe::Vote { epoch: term, last_epoch, last, is_pre_vote: pre_vote } => {

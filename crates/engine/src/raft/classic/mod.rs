@@ -28,9 +28,12 @@
 //! | Notes, and the rules that are displayed | `note`, `rulebook` |
 //! | Edits of the state | `edit` |
 //!
-//! The shared log counts offsets from 0, so the entry with index `i` has offset `i - 1`. The last index and commitIndex
-//! are therefore exclusive end offsets. The shared log also groups entries into batches, as KRaft needs, but here every
-//! entry is a batch of its own.
+//! The log type, which Raft shares with KRaft, counts offsets from 0, so the entry with index `i` has offset `i - 1`.
+//! The last index and commitIndex are therefore exclusive end offsets. That type also groups entries into batches, as
+//! KRaft needs, but here every entry is a batch of its own.
+//!
+//! Most functions take `cx`, the context. It provides the time and the settings, and collects the node's effects, such
+//! as the messages to send.
 //!
 //! Three mechanisms that are not part of Raft appear in most files:
 //!

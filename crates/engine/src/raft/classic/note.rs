@@ -11,7 +11,7 @@ use crate::raft::projection::{LogEnd, NoteCategory, NoteSummary, RoleChange};
 use crate::raft::request::ClientResponse;
 use serde::Serialize;
 
-/// The reason for a role change.
+/// The reason for a change of a node's role, term or leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
@@ -121,7 +121,7 @@ pub enum Note {
         from: ReplicaId,
         granted: bool,
         pre_vote: bool,
-        /// The number of votes granted, including its own if it is a voter.
+        /// The number of votes granted, including the candidate's own if it is a voter.
         have: u8,
         /// The number of votes required.
         need: u8,

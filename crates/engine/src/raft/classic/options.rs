@@ -1,7 +1,8 @@
 //! [`RuleOptions`]: the ways in which a simulation can deviate from Raft's standard rules.
 //!
-//! To see what a rule is for, a user can disable a [`Rule`], replace one by a [`Variant`], or use separate [`Quorum`]
-//! sizes instead of majorities. The options also select pipelining, and the [`Revision`] of this implementation.
+//! To see what a rule is for, a user can disable a [`Rule`], replace one by a [`Variant`], or replace majorities by
+//! *separate quorum sizes* ([`Quorum`]): one for elections and one for commits. The options also select pipelining, and
+//! the [`Revision`] of this implementation.
 
 use super::rule::Rule;
 use super::variant::{QUORUM_RULES, Quorum, Variant};
@@ -11,8 +12,8 @@ use crate::raft::voters::Voters;
 /// A revision of the simulated rules. Scenario files and shared links store it as the number `behaviour`.
 ///
 /// Opening a stored run replays it, so a correction to the rules would change its result. Each correction therefore
-/// gets a new number, and a stored run keeps the one that it was recorded with. KRaft's revisions share the numbering;
-/// see [`Behaviour`](crate::raft::kraft::Behaviour).
+/// gets a new number, and a stored run keeps the number that it was recorded with. KRaft's revisions share the
+/// numbering; see [`Behaviour`](crate::raft::kraft::Behaviour).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Revision {
@@ -21,15 +22,15 @@ pub enum Revision {
     Original,
     /// `behaviour` 3: a leader resends the entries that a follower has lost.
     Repairing,
-    /// The scenario file has no `behaviour`. The run follows `Repairing`. It is saved as `Original` if that gives the
-    /// same result, so that earlier releases can open it.
+    /// The scenario file has no `behaviour`. Nodes behave as under `Repairing`. If `Original` gives the same result,
+    /// the run is saved as `Original`, so that earlier releases can open it.
     Unspecified,
 }
 
-/// The disabled rules, the variants, the quorum sizes, the replication mode and the revision of the rules.
+/// The disabled rules, the variants, the quorum sizes, the use of pipelining and the revision of the rules.
 ///
-/// The default is standard Raft with pipelining, under [`Revision::Original`]. It must not change, because it applies
-/// to stored runs that omit these options.
+/// The default is standard Raft with pipelining, under [`Revision::Original`]. This default must not change, because it
+/// applies to stored runs that omit these options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RuleOptions {
     /// One bit for each [`Rule`].
@@ -56,7 +57,7 @@ impl RuleOptions {
         !self.contains(rule)
     }
 
-    /// Disables or enables a rule.
+    /// Disables a rule if `is_off` is true, and otherwise enables it.
     pub const fn set(&mut self, rule: Rule, is_off: bool) {
         if is_off {
             self.disabled |= 1 << rule as u8;
@@ -65,7 +66,7 @@ impl RuleOptions {
         }
     }
 
-    /// Whether no rule is disabled.
+    /// Whether no rule is disabled. The other options, such as variants, are not considered.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.disabled == 0

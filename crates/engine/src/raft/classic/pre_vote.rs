@@ -61,7 +61,7 @@ impl ClassicReplica {
         let RequestVoteResponse { term, vote_granted, requested_term, .. } = response;
         let next_term = self.current_term + 1;
         // A granted pre-vote carries the next term, which has not started yet, so the node does not adopt it. Any other
-        // higher term in a response is real.
+        // higher term in a response has started, and the node adopts it.
         let is_granted_for_next_term = vote_granted && term == next_term;
         if term > self.current_term && !is_granted_for_next_term {
             return self.become_follower(term, None, Cause::HigherTerm, cx);

@@ -3,8 +3,12 @@
 //! A leader may have been deposed without knowing it. When a read arrives, it therefore records its commitIndex as the
 //! *read index*, and serves the read only after a majority has responded to a later heartbeat. Those responses prove
 //! that no newer leader had committed anything when the read arrived. Such a heartbeat has a number, its *round*, which
-//! the responses repeat. A leader that holds a lease skips the heartbeat, because no other leader can have been
-//! elected. In both cases, the read is served once lastApplied has reached the read index. A follower asks the leader
+//! the responses repeat.
+//!
+//! A *lease* is a period in which no other leader can be elected, because a majority has just responded to a heartbeat
+//! and still refuses to vote. A leader that holds a lease skips the new heartbeat.
+//!
+//! With or without a lease, the read is served once lastApplied has reached the read index. A follower asks the leader
 //! for a read index, and then serves the read itself.
 
 use super::message::ClassicMessage;
@@ -99,8 +103,8 @@ impl ClassicReplica {
         self.commit_quorum().is_majority(self.confirming(round))
     }
 
-    /// Whether the leader holds a lease. A majority has then responded to a heartbeat so recently that those nodes
-    /// still refuse to vote, so no other leader can have been elected.
+    /// Whether the leader holds a lease. It does if a majority has responded to a heartbeat so recently that those
+    /// nodes still refuse to vote, so no other leader can have been elected.
     fn has_lease(&mut self, cx: &Cx<'_>) -> bool {
         let settings = cx.settings;
         if settings.reads != Reads::Lease {
@@ -149,7 +153,8 @@ impl ClassicReplica {
         let mut reads = std::mem::take(&mut self.extensions.reads);
         // The closure returns true for a read that must keep waiting.
         reads.retain_mut(|read| {
-            // A new read gets its read index, and the next round, whose heartbeat has not been sent yet.
+            // A new read gets commitIndex as its read index. It is assigned the next round, because only a heartbeat
+            // that is sent after the read arrived can confirm it.
             let is_new = read.index_and_round.is_none();
             let (index, round) = *read.index_and_round.get_or_insert((self.commit_index, self.extensions.round + 1));
             // The lease covers only new reads. A read that is already waiting for its round keeps waiting.
@@ -179,7 +184,8 @@ impl ClassicReplica {
         self.extensions.reads = reads;
     }
 
-    /// Begins a new round with the next heartbeat, if a read is waiting for one or leases are enabled.
+    /// Begins a new round for the heartbeat that is about to be sent, if a read is waiting for a new round or leases
+    /// are enabled.
     pub(super) fn begin_round(&mut self, cx: &Cx<'_>) {
         let has_leases = cx.settings.reads == Reads::Lease;
         let awaits_new_round =

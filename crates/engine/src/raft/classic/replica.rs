@@ -58,8 +58,9 @@ pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// The voters of the current configuration, with the quorum that elects a leader.
     pub(super) voters: Voters,
-    /// The disabled rules and the variants. They are copied from `ClassicSettings::off` at the start of each call, so a
-    /// caller can pass other settings to find out what the node would do under other rules.
+    /// The deviations from standard Raft, such as disabled rules and variants. The settings hold them in the field
+    /// `off`, which `poll_state`, `handle`, `poll_listeners` and `request` each copy here first. A caller can therefore
+    /// pass other settings to find out what the node would do under other rules.
     pub(super) options: RuleOptions,
     /// The other nodes to which this node replicates while it is the leader: voters, learners and new voters that are
     /// catching up.
@@ -73,7 +74,7 @@ pub struct ClassicReplica {
     pub(super) commit_index: u64,
     /// When the node last heard from a leader, in local microseconds.
     pub(super) leader_contact_us: Option<u64>,
-    /// Whether `leader_contact_us` is the time of a restart, and not of a message. With leases, a restarted node
+    /// Whether `leader_contact_us` is the time of a restart, and not of a message. With read leases, a restarted node
     /// assumes that it has just heard from a leader. This flag is used only for display.
     pub(super) is_contact_assumed: bool,
     pub(super) snapshot: Option<Arc<Snapshot>>,
@@ -85,8 +86,9 @@ pub struct ClassicReplica {
     pub(super) timers: TimerTable,
     /// Whether votedFor has not been persisted. That requires [`Rule::VoteOnDisk`] to be disabled.
     pub(super) is_vote_unsaved: bool,
-    /// The index after which a crash discards the log. It is set only if [`Rule::EntriesOnDisk`] is disabled, and then
-    /// precedes the entries that the follower appended most recently.
+    /// The index of the last entry that a crash keeps, which is also the offset of the first unsaved entry. It is
+    /// `None` unless [`Rule::EntriesOnDisk`] is disabled. Without that rule, a follower that appends entries sets this
+    /// to the index just before them, so a crash loses its latest append.
     pub(super) unsaved_from: Option<u64>,
     pub(in crate::raft) sync_limit: SyncLimit,
     /// Whether the node was asked to shut down.
@@ -98,8 +100,8 @@ pub(super) fn saturating_u8(count: u32) -> u8 {
 }
 
 impl ClassicReplica {
-    /// Switches a running node to other options, which must not have separate quorum sizes. Its quorums become
-    /// majorities.
+    /// Replaces a running node's rule options, and resets its quorums to majorities. `options` must therefore not set
+    /// explicit sizes for the election and commit quorums.
     pub(crate) const fn adopt_options(&mut self, options: RuleOptions) {
         (self.options, self.voters) = (options, self.voters.with_quorum(0));
     }
@@ -122,13 +124,13 @@ impl ClassicReplica {
         self.voted_for
     }
 
-    /// votedFor, unless the rule that persists it is disabled.
+    /// votedFor, if it would survive a crash. A vote granted while [`Rule::VoteOnDisk`] is disabled would not.
     pub(in crate::raft) fn persistent_vote(&self) -> Option<ReplicaId> {
         self.voted_for.filter(|_| !self.is_vote_unsaved)
     }
 
-    /// Whether the entries that the node appends are persisted before anything depends on them. Disabling the rule
-    /// affects only followers.
+    /// Whether the entries that the node appends are persisted before anything depends on them. Disabling
+    /// [`Rule::EntriesOnDisk`] affects only followers.
     pub(in crate::raft) const fn persists_entries(&self) -> bool {
         self.is_leader() || self.options.enforces(Rule::EntriesOnDisk)
     }
@@ -202,7 +204,8 @@ impl ClassicReplica {
         self.log.start().end_offset
     }
 
-    /// The last entry whose term and index are both at most those of `bound`, or else the start of the log.
+    /// The last entry whose term and index are both at most those of `bound`, or else the position just before the
+    /// log's first entry.
     pub(super) fn last_entry_within(&self, bound: EntryId) -> EntryId {
         let start = self.log.start();
         let mut indexes = (start.end_offset..=bound.index.min(self.last_index())).rev();
@@ -232,9 +235,8 @@ impl ClassicReplica {
         check!(rulebook::ONLY_LEADER, self.is_leader(), ["state" = state])
     }
 
-    /// Whether this node is the leader, or has heard from one within the minimum election timeout. If that leader is
-    /// itself the `candidate` that is asking for a vote, it has since restarted or stepped down, so the contact does
-    /// not count.
+    /// Whether this node is the leader, or has heard from one within the minimum election timeout. The contact does not
+    /// count if that leader is the `candidate`: a leader asks for votes only after it has restarted or stepped down.
     pub(super) fn has_recent_leader_contact(
         &self,
         candidate: ReplicaId,
@@ -270,8 +272,8 @@ impl ClassicReplica {
         }
     }
 
-    /// Whether the node remembers its last contact with a leader when its term increases. With leases it must, or it
-    /// could vote for a new leader while the old leader's lease is still valid.
+    /// Whether the node remembers its last contact with a leader when its term increases. With read leases it must, or
+    /// it could vote for a new leader while the old leader's lease is still valid.
     const fn remembers_leader(&self, cx: &Cx<'_>) -> bool {
         matches!(cx.settings.reads, Reads::Lease) && self.options.enforces(Rule::LeaseAndTerms)
     }
@@ -297,8 +299,8 @@ impl ClassicReplica {
         }
     }
 
-    /// The state that survives a crash: currentTerm, votedFor, the log and the snapshot. The variants remove one of the
-    /// first three, or add commitIndex.
+    /// The state that survives a crash: currentTerm, votedFor, the log and the snapshot. A [`Variant`] can make
+    /// currentTerm, votedFor or the log volatile, or commitIndex persistent.
     fn into_disk(mut self) -> Disk {
         let options = self.options;
         let uses = |variant| options.has_variant(variant);
@@ -395,8 +397,8 @@ impl Replica for ClassicReplica {
             receivers: ReplicaSet::default(),
             members,
             role: Role::Follower { leader: None },
-            // An entry proves that its term was reached, even if the persisted term is lower. The persisted vote then
-            // belongs to an earlier term, and is dropped.
+            // If the log's last entry has a higher term than the persisted currentTerm, the node starts in the entry's
+            // term. The persisted vote is from an earlier term in that case, and is dropped.
             current_term: term.max(log.last_epoch()),
             voted_for: voted.filter(|_| term >= log.last_epoch()),
             commit_index: commit.max(snapshot_index).min(log.end_offset()),
@@ -601,7 +603,8 @@ impl Replica for ClassicReplica {
     }
 
     fn stop(mut self, keep_unflushed: bool) -> Disk {
-        // A vote or entries can be unsaved only if the user has disabled the rule that persists them.
+        // Unless `keep_unflushed` is set, the unsaved vote and entries are lost. They can be unsaved only if the user
+        // has disabled the rule that persists them.
         self.voted_for = self.voted_for.filter(|_| keep_unflushed || !self.is_vote_unsaved);
         if let Some(last) = self.unsaved_from.filter(|_| !keep_unflushed) {
             self.log.truncate(last.max(self.log.start().end_offset));
@@ -703,8 +706,8 @@ impl Replica for ClassicReplica {
     }
 
     fn encode(&self, out: &mut Encoder) {
-        // Stored runs contain this digest to verify their replay. A new field must therefore be written only if it
-        // differs from its default.
+        // These bytes are hashed into a digest, which stored runs contain to verify their replay. A new field must
+        // therefore be written only if it differs from its default.
         out.u8(self.id.0);
         self.voters.encode(out);
         self.role.encode(out);

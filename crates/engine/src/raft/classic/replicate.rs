@@ -80,9 +80,9 @@ impl ClassicReplica {
         self.begin_round(cx);
         let mut heartbeats = 0;
         for follower in self.receivers.iter() {
-            // The follower gets a request even if flow control allows no new entries. It is empty if there is nothing
-            // to send from nextIndex. Otherwise it has those entries, or the current snapshot chunk, and so also
-            // retries a lost request.
+            // The follower gets a request even if flow control allows no new entries. The request carries the entries
+            // from nextIndex or the current snapshot chunk, so it also retries a lost request. It is empty only if
+            // there is nothing to send.
             if !self.send_new_entries(follower, cx) {
                 self.send_append_entries(follower, cx);
                 heartbeats += 1;
@@ -103,7 +103,8 @@ impl ClassicReplica {
             return self.send_chunk(follower, cx);
         }
 
-        // Only entries that the leader has synced are sent. The entry at nextIndex has the offset `prev_log_index`.
+        // Only entries that the leader has synced to disk are sent. The entry at nextIndex has the offset
+        // `prev_log_index`.
         let synced_count = u8::try_from(self.sync_limit.end.saturating_sub(prev_log_index)).unwrap_or(u8::MAX);
         let entries = self.log.read_at_most(prev_log_index, cx.settings.batch.min(synced_count));
         let count = entries.as_ref().map_or(0, |records| records.entries().len() as u64);
@@ -112,8 +113,8 @@ impl ClassicReplica {
         }
         mark_in_flight(progress, follower, count, self.options);
 
-        // The response repeats this flag. If it is set, a rejection proves that the follower has lost entries.
-        // `Revision::Original` does not repair such a loss.
+        // `is_acknowledged` travels in the request, and the response repeats it. If it is set, a rejection proves that
+        // the follower has lost entries. `Revision::Original` never sets it, and so does not repair such a loss.
         let is_acknowledged = prev_log_index <= match_index && self.options.revision() != Revision::Original;
         let request = OutgoingAppendEntries {
             term: self.current_term,
@@ -209,7 +210,8 @@ impl ClassicReplica {
         if self.options.enforces(Rule::RemovedDoesNotCount) || self.voters.contains(self.id) {
             return self.commit_quorum().agreed(|id| leader.match_index(id));
         }
-        // The rule is disabled, so a leader that has removed itself wrongly counts its own copy as that of a voter.
+        // `Rule::RemovedDoesNotCount` is disabled, so a leader that has removed itself still counts its own copy as
+        // that of a voter.
         let mut indexes: Vec<u64> =
             self.voters.all().iter().chain([self.id]).map(|id| leader.match_index(id)).collect();
         quorum_value(self.voters.majority(), &mut indexes)
@@ -240,7 +242,8 @@ impl ClassicReplica {
         commits
     }
 
-    /// The prevLogIndex that a follower's hint suggests for the next attempt. [`retry_prev_index`] then limits it.
+    /// The prevLogIndex that a follower's hint suggests for the next attempt. [`retry_prev_index`] keeps it between
+    /// matchIndex and the rejected index.
     fn hinted_prev_index(&self, hint: EntryId, backtracking: Backtracking) -> u64 {
         match backtracking {
             _ if self.options.has_variant(Variant::NextIndexFromStart) => 0,
@@ -272,7 +275,8 @@ impl ClassicReplica {
     }
 
     /// Handles the parts that all responses from a follower share: the term, the contact that CheckQuorum counts, and
-    /// the heartbeat number (`round`) that confirms leadership for reads. Returns false if the rest must be ignored.
+    /// the heartbeat number (`round`) that confirms leadership for reads. Returns false if the caller must ignore the
+    /// response.
     pub(super) fn accept_response(&mut self, follower: ReplicaId, term: u32, round: u32, cx: &mut Cx<'_>) -> bool {
         // All servers: adopt a higher term, as a follower (§5.1).
         if term > self.current_term {
@@ -356,8 +360,8 @@ fn higher_match_index(
         cx.note(Note::Matched { by: follower, index });
         return None;
     }
-    // The acknowledgement has no new entries, but it answers a probe. If nextIndex directly follows matchIndex, the
-    // leader knows where the logs match and can stream.
+    // The acknowledgement does not raise matchIndex, but it may answer a probe, so the leader stops waiting. If
+    // nextIndex directly follows matchIndex, the leader knows where the logs match and can stream.
     if options.has_pipelining() && progress.sending.is_none() {
         progress.is_waiting = false;
         progress.is_streaming |= match_index + 1 == next_index;
@@ -370,7 +374,8 @@ fn higher_match_index(
 ///
 /// It must be called before nextIndex is updated.
 fn resume_sending(progress: &mut Progress, match_index: u64, log_start_index: u64, options: RuleOptions) {
-    // Without pipelining, a response to an earlier heartbeat does not end the wait for the request with entries.
+    // Without pipelining, the leader is waiting for the entry at nextIndex to be acknowledged. A response that
+    // acknowledges less, such as that to an earlier heartbeat, does not end the wait.
     let ends_wait = options.has_pipelining() || match_index >= progress.next;
     // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next have
     // been compacted.
@@ -397,7 +402,7 @@ fn retry_prev_index(
     let Rejection { follower, prev_log_index, is_acknowledged, .. } = rejection;
     let Progress { next: next_index, matched: match_index, .. } = *progress;
     if progress.sending.is_some() {
-        // Only the snapshot's responses matter until it has arrived.
+        // A snapshot transfer is in progress, and the leader sends no AppendEntries until it ends.
         ignore_response(follower, cx);
         None
     } else if prev_log_index > match_index {
@@ -424,8 +429,8 @@ fn retry_prev_index(
         progress.matched = 0;
         Some(hinted_index.min(prev_log_index.saturating_sub(1)))
     } else {
-        // The follower has acknowledged this index, but possibly after it sent the rejection, so nextIndex stays. With
-        // pipelining, the response still ends the wait for a probe.
+        // The follower has acknowledged this index, and the rejection may be older than that acknowledgement, so the
+        // leader does not lower nextIndex. With pipelining, the response still ends the wait for a probe.
         progress.is_waiting &= !options.has_pipelining();
         applied!(rulebook::NO_PROGRESS, ["follower" = follower]);
         cx.note(Note::Contradicts { by: follower, matched: match_index });

@@ -17,7 +17,7 @@ pub enum Backtracking {
     /// The follower returns the conflicting term and its first index, or its last index if its log is too short.
     TermHint,
     /// The follower returns its last entry whose term and index are at most prevLogTerm and prevLogIndex. The leader
-    /// then continues after its own last entry whose term and index are at most those of the follower's.
+    /// then continues after its own last entry whose term and index are at most those of the returned entry.
     TwoSidedHint,
 }
 

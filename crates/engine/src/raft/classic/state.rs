@@ -41,7 +41,8 @@ pub struct Progress {
     pub is_waiting: bool,
     /// When the follower last responded, in local microseconds.
     pub heard_us: Option<u64>,
-    /// The number of the latest heartbeat to which the follower has responded, which confirms leadership for reads.
+    /// The highest *heartbeat round* that the follower has responded to. The leader numbers the heartbeats with which
+    /// it confirms its leadership for reads, and each response repeats the number.
     pub round: u32,
     /// The snapshot transfer in progress. The leader sends the follower no AppendEntries until it ends.
     pub sending: Option<SnapshotTransfer>,
@@ -86,7 +87,7 @@ pub enum Role {
         /// The leader of the current term, once the follower has heard from it.
         leader: Option<ReplicaId>,
     },
-    /// Is collecting pre-votes, and has not incremented its term (dissertation §9.6).
+    /// The node is collecting pre-votes, and has not incremented its term (dissertation §9.6).
     PreCandidate(Tally),
     Candidate(Tally),
     Leader {

@@ -17,7 +17,7 @@ use std::cmp::Reverse;
 
 impl ClassicReplica {
     /// The target of the leadership transfer in progress, if that transfer must block the caller's request.
-    /// `blocks_request` decides this, given the target.
+    /// `blocks_request` receives the target, and returns whether the request is blocked.
     pub(super) fn blocking_transfer(&self, blocks_request: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
         let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| blocks_request(to))?;
         check!(rulebook::NO_TRANSFER, false, ["target" = target]);
@@ -105,7 +105,7 @@ impl ClassicReplica {
         if let Some(Transfer { to, .. }) = self.extensions.transfer.take() {
             applied!(rulebook::ABORT_TRANSFER, ["target" = to]);
             cx.note(Note::KeepsLeading { to });
-            // The transfer may have delayed the end of joint consensus.
+            // If C_old,new was committed during the transfer, the leader has yet to append C_new.
             self.continue_change(cx);
         }
     }

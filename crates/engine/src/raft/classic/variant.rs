@@ -75,7 +75,7 @@ macro_rules! variants {
                 match self { $(Self::$variant => Impact::$impact,)* }
             }
 
-            /// The standard rule that the variant changes. A run can change each rule in only one way.
+            /// The standard rule that the variant changes. A run can use at most one variant of each standard rule.
             #[must_use]
             pub fn standard_rule(self) -> &'static ProtocolRule {
                 match self { $(Self::$variant => &rulebook::$standard,)* }
@@ -162,7 +162,8 @@ impl Variant {
 
 macro_rules! quorum_rules {
     ($($standard:ident = $id:literal;)*) => {
-        /// Each rule that mentions a majority, with its counterpart for separate quorum sizes.
+        /// Each rule that mentions a majority, with the rule that is displayed instead if a [`Quorum`] replaces
+        /// majorities.
         pub(super) static QUORUM_RULES: &[(&ProtocolRule, ProtocolRule)] = &[$((
             &rulebook::$standard,
             ProtocolRule { id: $id, name: rulebook::$standard.name, source: "", switch: None },
@@ -178,6 +179,6 @@ quorum_rules! {
     READ_QUORUM = "raft-variant-quorum-read";
 }
 
-/// The rule that membership is fixed under separate quorum sizes.
+/// The rule that rejects membership changes if a [`Quorum`] replaces majorities.
 pub(super) static FIXED_MEMBERSHIP: ProtocolRule =
     ProtocolRule { id: "raft-variant-quorum-fixed", name: RuleName::FixedMembership, source: "", switch: None };

@@ -6,7 +6,8 @@
 //! `append.rs` *drains* the buffer into the log as soon as a batch is complete, or when the first record has waited for
 //! the *linger* time (`append.linger.ms`).
 //!
-//! Kafka prepares and schedules an append in two calls. The delay between them is not modelled.
+//! Kafka accepts an append in two calls, `prepareAppend` and `schedulePreparedAppend`. Here they are one step, so no
+//! time passes between them.
 
 use crate::raft::digest::Encoder;
 use crate::raft::log::{BATCH_ENTRIES, Entry, Payload, encode_entry};

@@ -26,7 +26,7 @@ impl KRaftReplica {
         count: u8,
         cx: &mut Cx<'_>,
     ) -> Result<u64, AppendError> {
-        // This only records the check for display. The tests below select the error.
+        // This call only records the check for display. The conditions below decide which error is returned.
         self.check_is_leader(i32::try_from(epoch).unwrap_or(i32::MAX));
         let Role::Leader { is_first_record_due, .. } = &self.role else {
             return Err(AppendError::NotLeader { epoch });
@@ -109,15 +109,15 @@ impl KRaftReplica {
         // them. If syncs take time, `sync_limit` keeps the unsynced records from counting towards a commit.
         self.update_high_watermark(cx);
         self.flushed = self.log.end_offset();
-        // Respond to the Fetch requests that are waiting for records, if the new ones may be fetched.
+        // Respond to the parked Fetch requests, unless followers may not fetch the new records until they are synced.
         if self.fetchable_end() > old_end {
             self.complete_parked(cx);
         }
     }
 
-    /// The end offset of the records that followers may fetch. Normally there is no limit, because Kafka's leader
-    /// responds to Fetch before it syncs its log to disk. Only if the simulation runs syncs in the background are
-    /// followers limited to the synced records.
+    /// The end offset of the records that followers may fetch. Normally there is no limit (`u64::MAX`), because Kafka's
+    /// leader responds to Fetch before it syncs its log to disk. If the simulation runs syncs in the background,
+    /// followers may fetch only the synced records.
     pub(super) fn fetchable_end(&self) -> u64 {
         if self.sync_limit.is_background == Some(true) { self.sync_limit.end } else { u64::MAX }
     }

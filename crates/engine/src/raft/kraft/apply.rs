@@ -17,8 +17,9 @@ impl KRaftReplica {
             if applied_end < high_watermark {
                 applied!(rulebook::APPLY, ["highWatermark" = high_watermark, "appliedOffset" = applied_end]);
             }
-            // Reset the state machine to the latest snapshot, and apply the records after it. This is needed after a
-            // restart, when the state machine is empty. At other times it reapplies some records, with the same result.
+            // Reset the state machine to the latest snapshot, and apply the records after it. The reset is needed only
+            // after a restart, when the state machine is empty. At other times it is harmless: some records are applied
+            // again, and produce the same state.
             if let Some(snapshot) = self.snapshots.last().filter(|latest| latest.id.end_offset <= high_watermark) {
                 self.listener.load(snapshot.id.end_offset, &snapshot.map, &[]);
             }
@@ -26,14 +27,14 @@ impl KRaftReplica {
             let snapshot_end = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
             let snapshot_interval = u64::from(cx.settings.snapshot_every);
             if snapshot_interval > 0 && self.listener.next_offset() >= snapshot_end + snapshot_interval {
-                // A snapshot must end at a batch boundary. If it would not, this fails and is retried at the next
-                // commit.
+                // This fails if the applied records end inside a batch. The error is ignored, because the next update
+                // of the state machine tries again.
                 let _ = self.take_snapshot(true, cx);
             }
         }
         let can_notify = match &self.role {
-            // A leader's state machine learns of the leadership only once it has applied the epoch's first record, and
-            // so all earlier ones.
+            // The state machine is told that this replica leads only after it has applied the epoch's first record. At
+            // that point, it has applied all records of earlier epochs too.
             Role::Leader { epoch_start, .. } => self.listener.next_offset() > *epoch_start,
             // A resigned replica is still the epoch's known leader, so a notification would wrongly say that it leads.
             Role::Resigned { .. } => false,

@@ -4,8 +4,8 @@
 //! Instead of pushing InstallSnapshot, the leader responds to such a follower's Fetch with a snapshot id. The follower
 //! then downloads the snapshot in chunks with FetchSnapshot.
 //!
-//! An automatic snapshot keeps the previous one, at whose end the log then starts, so a follower that is slightly
-//! behind can still fetch records. A snapshot that the user requests replaces all earlier ones.
+//! After an automatic snapshot, the replica keeps the previous snapshot and all records after it, so a follower that is
+//! slightly behind can still fetch records. A snapshot that the user requests replaces all earlier ones.
 //!
 //! In Kafka, an initial voter of a dynamic quorum also starts with a *bootstrap checkpoint*, a snapshot at offset 0
 //! that holds only the voter set. It is not stored in `snapshots`, and is never transferred. The [parent module](super)
@@ -27,7 +27,8 @@ use std::sync::Arc;
 
 impl KRaftReplica {
     /// Takes a snapshot of the state machine, and returns its end offset. With `keeps_previous`, the previous snapshot
-    /// is retained and the log before it is deleted. Otherwise the log before the new snapshot is deleted.
+    /// is retained, and only the records that it covers are deleted from the log. Otherwise all records that the new
+    /// snapshot covers are deleted.
     pub(super) fn take_snapshot(&mut self, keeps_previous: bool, cx: &mut Cx<'_>) -> Result<u64, RequestError> {
         let end_offset = self.listener.next_offset();
         let previous_end = self.snapshots.last().map_or(0, |snapshot| snapshot.id.end_offset);
@@ -53,8 +54,8 @@ impl KRaftReplica {
         if self.snapshots.len() == kept {
             // Give the simulator's safety checks a copy of the log before its prefix is deleted.
             cx.forget(&self.log);
-            // The snapshot's end is normally a batch boundary. It is rounded down to one because the log may have been
-            // rewritten since, if the user has disabled a safety rule.
+            // A snapshot ends at a batch boundary when it is taken. If the user has disabled a safety rule, the log may
+            // have been rewritten since, so the offset is rounded down to the start of its batch.
             self.log.drop_before(self.log.batch_start(self.snapshots[0].id.end_offset));
         }
         applied!(rulebook::TAKE_SNAPSHOT, ["endOffset" = end_offset], ["logStartOffset" = self.log.start().end_offset]);
@@ -74,8 +75,9 @@ impl KRaftReplica {
         {
             oldest = EpochEnd { epoch: 0, end_offset: 0 };
         }
-        // The follower needs a snapshot if its log ends before the leader's starts, or does not continue the oldest
-        // snapshot. As in Kafka, a follower with an empty log always gets one.
+        // The follower needs a snapshot if its log ends before the leader's log starts, or if its last epoch shows that
+        // it lacks the last record of the oldest snapshot. As in Kafka, a follower with an empty log always gets the
+        // snapshot.
         let is_behind_log = offset < start || (offset == start && epoch != oldest.epoch) || epoch < oldest.epoch;
         let is_in_log = check!(
             rulebook::IN_LOG,

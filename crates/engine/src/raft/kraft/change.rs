@@ -119,8 +119,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Puts the latest voter set of the history into effect. A leader also adjusts its check-quorum timer and its
-    /// progress records.
+    /// Puts the latest voter set of the history into effect. A leader also adjusts its check-quorum timer, and selects
+    /// the disk whose progress counts for each node (`progress.rs`).
     pub(super) fn use_latest_voters(&mut self, cx: &mut Cx<'_>) {
         let Some(membership) = &self.membership else { return };
         let voters = membership.latest().ids();
@@ -196,7 +196,8 @@ impl KRaftReplica {
         change: Change,
         cx: &mut Cx<'_>,
     ) -> Option<Body> {
-        // Only UpdateRaftVoter carries an epoch. The other two requests are for the current one.
+        // Only UpdateRaftVoter carries an epoch. AddRaftVoter and RemoveRaftVoter are treated as requests of this
+        // replica's current epoch.
         let epoch = if let Change::Update { epoch, .. } = change { epoch } else { self.signed_epoch() };
         let kind = change.kind();
         if let Err(error) = self.check_leader_request(from, epoch, cx) {
@@ -213,7 +214,8 @@ impl KRaftReplica {
         Some(Body::ChangeResponse { kind, answer: self.response_header(error) })
     }
 
-    /// Handles a user's request to add or remove a voter. The leader looks up the directory id.
+    /// Handles a user's request to add or remove a voter. The user names only the node, so the leader looks up its
+    /// directory id.
     pub(super) fn change_voter(
         &mut self,
         voter: ReplicaId,
@@ -226,8 +228,9 @@ impl KRaftReplica {
         if self.is_shutting_down() {
             return Err(ChangeError::ShuttingDown.into());
         }
-        // A node that does not flush must not become a voter, because the leader would count its unflushed records
-        // towards a commit. Only a user's request needs this check, as such a node never asks to join by itself.
+        // An observer that does not flush its log (see `observers_flush`) must not become a voter, because the leader
+        // would count its unflushed records towards a commit. Only a user's request needs this check, because such an
+        // observer never sends AddRaftVoter for itself.
         let flushes = cx.settings.observers_flush;
         let must_flush = is_added && !self.voters.contains(voter) && self.behaviour >= Behaviour::V2;
         if must_flush && !check!(rulebook::FLUSHES, flushes, ["observersFlush" = flushes]) {
@@ -263,14 +266,14 @@ impl KRaftReplica {
         if !has_needed_endpoints || directory == 0 || voter.0 >= self.connections.replica_count() {
             return Err(ChangeError::Invalid);
         }
-        // The user can disable this rule, which allows changes to overlap.
+        // If the user has disabled the rule `one_change`, changes may overlap.
         let one_change = cx.settings.rules.one_change;
         let pending = self.pending_change.map(|pending| pending.voter);
         if !check!(rulebook::NO_PENDING_CHANGE, pending.is_none(), ["pendingVoter" = pending]) && one_change {
             return Err(ChangeError::Busy);
         }
-        // The leader has a high watermark once it has committed a record of its own epoch. Before that, its change
-        // could conflict with an uncommitted change of an earlier leader.
+        // A change requires a high watermark, which the leader has only once it has committed a record of its own
+        // epoch. A change made before that commit could conflict with an uncommitted change of an earlier leader.
         check!(rulebook::CHANGE_AFTER_COMMIT, self.high_watermark.is_some(), ["highWatermark" = self.high_watermark]);
         let high_watermark = self.high_watermark.ok_or(ChangeError::NothingCommitted)?;
         let is_dynamic = self.membership.as_ref().is_some_and(VoterSetHistory::is_dynamic_quorum);
@@ -307,7 +310,8 @@ impl KRaftReplica {
                     return Err(ChangeError::IsVoter);
                 }
                 // The leader must first send ApiVersions to the node, so it needs a ready connection. It abandons a
-                // timed-out request to get one. The node can be the leader itself, if that is no longer a voter.
+                // timed-out request to get one. A leader that is no longer a voter can add itself, and sends
+                // ApiVersions to itself in that case.
                 if self.behaviour >= Behaviour::V4 {
                     self.abandon_if_overdue(voter, cx);
                 }
@@ -348,8 +352,8 @@ impl KRaftReplica {
         Ok(false)
     }
 
-    /// Continues adding a voter once it has responded to ApiVersions, which asks for the `kraft.version` that it
-    /// supports. Returns false if the connection must back off.
+    /// Continues adding a voter after its response to ApiVersions. `supports` is the highest `kraft.version` that the
+    /// new voter supports. Returns false if the connection must back off.
     ///
     /// Follows `AddVoterHandler.handleApiVersionsResponse`.
     pub(super) fn on_versions_response(
@@ -361,8 +365,8 @@ impl KRaftReplica {
     ) -> bool {
         let Some(pending) = self.pending_change.filter(|pending| pending.voter == from) else { return true };
         let Stage::AwaitingApiVersions { directory, acks_when_committed } = pending.stage else { return true };
-        // The new voter's disk must have caught up with the leader's log at some time, and must have fetched recently.
-        // The rules before `V2` require that it has caught up recently.
+        // The new voter's disk must have caught up with the leader's log at least once, and its last Fetch must be
+        // recent (`CAUGHT_UP_WINDOW_US`). The rules before `V2` instead require that it was caught up recently.
         let is_caught_up = self.progress_of_disks(from).any(|replica| {
             let seen_us = if self.behaviour < Behaviour::V2 {
                 replica.caught_up_us
@@ -384,7 +388,8 @@ impl KRaftReplica {
             let mut members = self.voters.all();
             members.insert(from);
             applied!(rulebook::ADD_VOTER, ["voters" = members]);
-            // The record lists the node's initial endpoints. If they have changed, it sends UpdateRaftVoter later.
+            // The record lists the node's initial endpoints. If they have changed, the new voter corrects them later
+            // with UpdateRaftVoter.
             let offset = self.prepare_voters_record(members, from, VoterInfo { directory, listeners: 0 });
             if !acks_when_committed {
                 self.respond_to_change(&pending, ErrorCode::None, cx);
@@ -424,8 +429,9 @@ impl KRaftReplica {
         if let Some(PendingChange { kind, .. }) = self.pending_change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
-            // A leader whose own removal timed out keeps leading, as in Kafka, and a later addition does not make it
-            // resign. Under older rules, any committed change does.
+            // A leader that is not a voter resigns if the committed change is a removal. If the request for its own
+            // removal timed out before the commit, it keeps leading, as in Kafka, even after it commits a later
+            // addition. Under the rules before `V4`, it also resigns after an addition.
             let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);
             if let Role::Leader { must_resign, .. } = &mut self.role {
                 *must_resign |= is_removed;

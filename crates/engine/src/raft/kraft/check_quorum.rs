@@ -3,9 +3,9 @@
 //! KRaft has no heartbeats, so contact means a request from a follower, usually Fetch. The timer restarts whenever a
 //! majority has been in contact, and lasts 1.5 fetch timeouts.
 //!
-//! A leader that is the only voter needs no contact, so its timer is not armed (KAFKA-16144). As in Kafka, it still
-//! maintains the deadline, in `sole_voter_deadline_us`, and the timer is armed with that deadline when a second voter
-//! is added.
+//! A leader that is the only voter needs no contact, so its timer is not armed (KAFKA-16144). As in Kafka, the leader
+//! still keeps track of when the timer would expire, in `sole_voter_deadline_us`. When a second voter is added, the
+//! timer is armed with that deadline.
 //!
 //! Branches for a [`Behaviour`] (a revision of the simulated rules) below `V4` serve only to replay runs that older
 //! releases saved.
@@ -28,8 +28,8 @@ impl KRaftReplica {
         }
         let has_majority = if self.behaviour >= Behaviour::V4 {
             // The leader counts itself if it is a voter. As in Kafka, a node that was removed from the voters after its
-            // Fetch still counts. A non-voter's Fetch adds nothing to the count, but the count is still tested. A sole
-            // voter is a majority by itself, so each such Fetch extends its deadline.
+            // Fetch still counts. A non-voter's Fetch adds nothing to the count, but still leads to this comparison. A
+            // sole voter is a majority by itself, so every Fetch from an observer extends the sole voter's deadline.
             fetched.len() + u32::from(voters.contains(own_id)) >= voters.majority()
         } else {
             is_voter && voters.is_majority(fetched.union(ReplicaSet::only(own_id)))

@@ -82,7 +82,7 @@ impl Connections {
     #[inline]
     pub(super) fn encode(&self, out: &mut Encoder) {
         // This state is hashed to verify a replay. The preview (the release before 1.0) abandoned a request as soon as
-        // it timed out, so the hash omits overdue requests when it verifies a run from that release.
+        // it timed out. To match its hashes, a run from that release is encoded without the overdue requests.
         let in_flight = if out.is_preview { self.in_flight.without(self.overdue) } else { self.in_flight };
         out.u32(in_flight.0);
         out.u32(self.backing_off.0);

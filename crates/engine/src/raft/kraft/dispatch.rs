@@ -38,7 +38,8 @@ impl Replica for KRaftReplica {
     /// Follows `KafkaRaftClient.handleInboundMessage`.
     fn handle(&mut self, from: ReplicaId, message: KRaftMessage, cx: &mut Cx<'_>) {
         let KRaftMessage { address, correlation, body } = message;
-        // Any message lets a follower notice that the periodic check of its voter entry is due; see `update_voter.rs`.
+        // If a follower's update period has ended, any message makes the check of its voter set entry due; see
+        // `update_voter.rs`.
         self.notice_update_period();
         // Reject a request that is meant for a different cluster.
         if address.cluster == ClusterId::Other
@@ -86,7 +87,7 @@ impl Replica for KRaftReplica {
                 return;
             }
         };
-        // A replica that failed while handling the request sends no response.
+        // A replica that hit a fatal error while handling the request sends no response.
         if !cx.has_failed() {
             cx.send(from, KRaftMessage { address: Address::default(), correlation, body: response });
         }
@@ -224,7 +225,7 @@ impl Replica for KRaftReplica {
         }
     }
 
-    /// The leader that this replica considers alive, so that it rejects PreVotes.
+    /// The leader that this replica considers alive, if that belief makes it reject PreVotes.
     fn loyal_to(&self, settings: &KRaftSettings, _: u64, _: ReplicaId) -> Option<ReplicaId> {
         let protects_leader = settings.rules.pre_vote && settings.rules.fetched_refuses_pre_vote;
         match self.role {
@@ -278,7 +279,7 @@ impl Replica for KRaftReplica {
         if let Some(change) = &self.pending_change {
             change.encode(out);
         }
-        // `later` takes a tag, a value and its default, and encodes nothing if the two are equal.
+        // `later` takes a tag, a value and its default. It encodes nothing if the value equals the default.
         out.later(1, self.lacks_leader_endpoints().into(), 0);
         out.later(2, self.sole_voter_deadline_us, NEVER);
         out.later(3, self.other_disks.len() as u64, 0);

@@ -5,9 +5,9 @@
 //! advances the *high watermark* (commit index) to the offset that a majority has reached. The [parent module](super)
 //! defines Kafka's other terms.
 //!
-//! If the leader has nothing new, it *parks* the request until records are appended, the high watermark advances, it
-//! resigns or becomes a follower, or the maximum wait expires. In the last case, it sends the empty response that it
-//! computed when the request arrived (KAFKA-15100).
+//! If the leader has nothing new, it *parks* the request. It responds when records are appended, when the high
+//! watermark advances, when it resigns or becomes a follower, or when the maximum wait expires. After an expired wait,
+//! it sends the empty response that it computed when the request arrived (KAFKA-15100).
 
 use super::message::{Address, Body, ErrorCode, FetchOutcome, KRaftMessage};
 use super::note::Note;
@@ -152,8 +152,8 @@ impl KRaftReplica {
         self.log.read_at_most(start, u8::try_from(self.fetchable_end().saturating_sub(start)).unwrap_or(u8::MAX))
     }
 
-    /// Advances the high watermark to the offset that a majority has reached, once that is past this leader's first
-    /// record (KAFKA-12619).
+    /// Advances the high watermark to the offset that a majority has reached, provided that this majority has the first
+    /// record of the leader's epoch (KAFKA-12619).
     ///
     /// Follows `LeaderState.maybeUpdateHighWatermark`.
     pub(super) fn update_high_watermark(&mut self, cx: &mut Cx<'_>) {
@@ -166,7 +166,7 @@ impl KRaftReplica {
             return;
         };
         // A Fetch counts only if it came from the disk that the voter set lists, and the leader's own records count
-        // only once they are synced. An unknown end offset counts as 0, which never exceeds the epoch start offset.
+        // only once they are synced. An unknown end offset counts as 0, which cannot commit any record.
         let acknowledged_end = |id: ReplicaId| {
             let follower = followers.get(id).filter(|follower| self.is_voter_key(id, follower.directory));
             let end = follower.and_then(|follower| follower.end_offset).unwrap_or(0);
@@ -323,9 +323,9 @@ impl KRaftReplica {
                 self.truncate_voters(self.log.end_offset(), cx);
                 cx.note(Note::Truncated { end_offset: new_end });
             }
-            // While a sync is in progress, the simulator lowers a Fetch's offset to the synced part of the log. The
-            // leader can then offer a snapshot that the follower's full log already covers, which the follower ignores.
-            // `is_background` is `Some` only in runs in which syncs take time.
+            // While a follower's sync is in progress, the simulator can lower the offset in its Fetch to the end of the
+            // synced records. The leader may respond with a snapshot that the follower's whole log already covers, and
+            // the follower ignores that offer. `is_background` is `Some` only in runs in which syncs take time.
             FetchOutcome::Snapshot(id)
                 if self.sync_limit.is_background.is_some() && (id.epoch, id.end_offset) <= self.log_position() => {}
             FetchOutcome::Snapshot(id) => self.begin_download(id, cx),

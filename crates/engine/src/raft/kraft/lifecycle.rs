@@ -87,8 +87,10 @@ impl KRaftReplica {
             replica.role = Role::Resigned { unacked: voters.others(id), successors: Successors::new([]) };
             replica.arm_election(cx);
         } else if quorum.voted == Some(id) && quorum.leader.is_none() && replica.is_voter() {
-            // The replica was a candidate, and resumes its election. Unlike Kafka, it does so only if it knows no
-            // leader. Otherwise a node that has since become the only voter could lead an epoch that another node won.
+            // The replica was a candidate, and resumes its election. Kafka also does this if the candidate had lost and
+            // was following the winner, but this code requires that no leader is known. The reason is that the loser
+            // may since have become the only voter. As a candidate, it would win at once with its own vote, and the
+            // epoch would have a second leader.
             let tally = Tally { granted: ReplicaSet::only(id), refused: ReplicaSet::default() };
             replica.role = Role::Candidate { tally, is_lost: false };
             replica.arm_election(cx);
@@ -179,8 +181,9 @@ impl KRaftReplica {
     /// The state that survives a stop or a crash. Unflushed records are lost unless `keep_unflushed` is set.
     pub(super) fn into_disk(mut self, keep_unflushed: bool) -> Disk {
         let durable_end = if keep_unflushed { self.log.end_offset() } else { self.flushed };
-        // A snapshot is always durable. If it is ahead of the flushed log, the log restarts at its end. A replay of an
-        // older run, under the rules before `V2`, does this only if the flushed part ends before the log start offset.
+        // A snapshot is always durable. If the newest one ends after the surviving records, the log is replaced by an
+        // empty one that starts at the snapshot's end offset. The rules before `V2`, which only replay older runs,
+        // replace the log only if the surviving records end before the log start offset.
         let may_reset = self.behaviour >= Behaviour::V2 || durable_end < self.log.start().end_offset;
         match self.snapshots.pop_if(|newest| may_reset && durable_end < newest.id.end_offset) {
             Some(newest) => (self.log, self.snapshots) = (Log::after(newest.id), vec![newest]),

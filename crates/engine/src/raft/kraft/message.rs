@@ -16,7 +16,7 @@ use crate::raft::projection::{MessageSummary, Traffic, Verdict};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The Kafka error codes that the Raft client uses.
+/// The Kafka error codes that KRaft uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum ErrorCode {
@@ -35,8 +35,8 @@ pub enum ErrorCode {
     InvalidVoterKey = 6,
     /// The request has a different cluster id. In Kafka, it is a top-level error, which applies to the whole request.
     InconsistentClusterId = 7,
-    /// The receiver does not support this request version, or the quorum is static. In Kafka, it is a top-level error,
-    /// which applies to the whole request.
+    /// The receiver does not support this request version, or the request would change the voters of a static quorum.
+    /// In Kafka, it is a top-level error, which applies to the whole request.
     UnsupportedVersion = 8,
     /// The voter set cannot be changed now, or the change was not committed in time.
     RequestTimedOut = 9,
@@ -232,8 +232,8 @@ pub enum Body {
     },
     /// AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter.
     ChangeRequest(Change),
-    /// The response to a voter change. In Kafka, only the response to UpdateRaftVoter has a leader and an epoch, so the
-    /// receiver ignores them for the other two.
+    /// The response to a voter change. In Kafka, only the response to UpdateRaftVoter has a leader and an epoch. The
+    /// receiver therefore ignores both fields in a response to AddRaftVoter or RemoveRaftVoter.
     ChangeResponse {
         kind: ChangeKind,
         answer: ResponseHeader,
@@ -267,7 +267,8 @@ pub struct Address {
     pub cluster: ClusterId,
     /// The receiver's node id; `None` skips the check.
     pub voter: Option<ReplicaId>,
-    /// The receiver's directory id; 0 skips the check. Static voters have none.
+    /// The receiver's directory id, as the sender's voter set lists it; 0 skips the check. The voter set of a static
+    /// quorum lists none.
     pub directory: u16,
     /// The sender's own directory id; 0 in a static quorum that cannot be upgraded.
     pub sender: u16,
@@ -309,7 +310,7 @@ pub enum MessageKind {
     BeginQuorumEpoch,
     EndQuorumEpoch,
     Fetch,
-    /// The response to Vote or PreVote, which does not indicate the type of its request.
+    /// The response to Vote or PreVote. A response does not say which of the two it answers.
     VoteAnswer,
     /// The response to BeginQuorumEpoch.
     BeginQuorumEpochAnswer,

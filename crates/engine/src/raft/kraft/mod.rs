@@ -31,7 +31,8 @@
 //! | Correlation id | The id of a request, which its response repeats |
 //! | Parked Fetch | A Fetch that the leader holds until it has something new (a long poll) |
 //! | Accumulator | The leader's buffer of records that are not in the log yet |
-//! | Listener | The state machine, which is unrelated to the `listeners` above |
+//! | Flush, sync | A replica flushes its log, and the simulated disk then syncs it. By default a sync takes no time. |
+//! | Listener | The state machine. It is unrelated to the fields named `listeners`, which hold endpoints. |
 //! | Poll | A call that lets a replica do the work that is due, such as handling a timeout |
 //! | Behaviour | A revision of this simulation's rules, not a Kafka term; see [`Behaviour`] |
 //!

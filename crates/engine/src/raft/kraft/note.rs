@@ -244,9 +244,9 @@ pub enum Note {
     VotersChanged { added: ReplicaSet, removed: ReplicaSet },
     /// The leader rejected or abandoned a voter change before appending its record.
     ChangeRefused { why: ChangeError },
-    /// A voter change timed out or lost its leader after its record was appended, so it is in effect but not committed.
-    /// The requester receives the same error as for a rejection, so this note is serialised under the same name as
-    /// `ChangeRefused`.
+    /// A voter change timed out, or its leader stepped down, after the voters record was appended. The change is
+    /// therefore in effect but not committed. The requester receives the same error as for a rejection, so this note is
+    /// serialised under the same name as `ChangeRefused`.
     #[serde(rename = "change_refused")]
     ChangeUncommitted { why: ChangeError },
     /// A voter change was committed.
@@ -271,9 +271,9 @@ pub enum Note {
     SnapshotServed { to: ReplicaId, end_offset: u64 },
     /// The follower received a chunk of a snapshot, other than the last.
     SnapshotPiece {
-        /// The number of records received so far.
+        /// The number of snapshot records received so far.
         have: u32,
-        /// The number of records in the whole snapshot.
+        /// The size of the whole snapshot, in snapshot records.
         size: u32,
     },
     /// The follower received SNAPSHOT_NOT_FOUND and abandoned the transfer.

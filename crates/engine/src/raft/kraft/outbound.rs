@@ -33,9 +33,9 @@ impl KRaftReplica {
 
     /// Whether the role abandons a request as soon as a poll finds that it has timed out.
     ///
-    /// Kafka abandons a request only when it has another one for the same peer. Most roles try to send requests at
-    /// every poll. A leader sends them rarely, and a candidate that has lost sends none, so both can still accept a
-    /// late response.
+    /// Kafka abandons a timed-out request only when it has a new request for the same peer. Most roles try to send
+    /// requests at every poll, so they abandon it at once. A leader rarely sends a request, and a candidate that has
+    /// lost sends none. These two keep the timed-out request in flight, and can still accept a late response to it.
     const fn abandons_at_every_poll(&self) -> bool {
         !matches!(self.role, Role::Leader { .. } | Role::Candidate { is_lost: true, .. })
     }

@@ -5,7 +5,8 @@
 use crate::raft::digest::Encoder;
 use crate::raft::ids::ReplicaId;
 
-/// A Fetch request that a replica has received. The last two fields are set only when the leader parks it.
+/// A Fetch request that a replica has received, whether or not it is parked. `until_us` and `arrival_high_watermark`
+/// are set only if the leader parks it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParkedFetch {
     pub(super) from: ReplicaId,

@@ -41,8 +41,9 @@ impl KRaftReplica {
                 if !self.is_shutting_down() {
                     self.fetch_from_bootstrap(cx);
                 }
-                // A leader that is deposed without learning of its successor still holds the Fetch requests that it had
-                // parked. It responds as their waits expire, in this role and in the next two.
+                // A leader that learns of a higher epoch but not of its leader becomes Unattached, and still holds the
+                // Fetch requests that it had parked. It responds to each one when its wait expires, and continues to do
+                // so as Prospective and as Candidate.
                 self.expire_parked(cx);
                 false
             }
@@ -176,8 +177,8 @@ impl KRaftReplica {
         if self.poll_voter_update(leader, cx) {
             return false;
         }
-        // If the last request to the leader timed out or failed, the leader may have changed, so the follower asks a
-        // bootstrap server. The timeout must be read before `expire_connection_timers` clears it.
+        // If the last request to the leader timed out or failed, the leader may have changed, so the follower fetches
+        // from a bootstrap server. The request timer must be tested before `expire_connection_timers` disarms it.
         let leader_timed_out = self.connections.in_flight.contains(leader)
             && self.timers.is_expired(Timer::of(TimerKind::Request, leader), cx.now_us);
         let is_backing_off = self.connections.backing_off.contains(leader)

@@ -4,8 +4,8 @@
 //! is therefore two replicas, and the new disk's Fetch must not change what the old one has acknowledged.
 //!
 //! The field `followers` of [`Role::Leader`] holds the progress of one disk per node, its *primary* disk. For a node in
-//! the voter set, that is the disk which the set lists. For another node, it is the newest disk, which has the highest
-//! directory id. The replica's `other_disks` holds the progress of all other disks.
+//! the voter set, that is the disk which the set lists. For any other node, it is the newest disk, which has the
+//! highest directory id. The field `other_disks` of [`KRaftReplica`] holds the progress of all other disks.
 //!
 //! When a run from an older release is replayed, under rules before [`Behaviour::V4`], the leader tracks only the disk
 //! of each node that fetched last.
@@ -34,8 +34,9 @@ impl KRaftReplica {
             applied!(rulebook::FETCH_OFFSET, ["replicaId" = from], ["fetchOffset" = offset]);
         }
         replica.end_offset = Some(offset);
-        // The replica is caught up if it has the leader's whole log. Under continuous writes it may never be, so it
-        // also counts as caught up at the time of its previous Fetch if it now has everything that the leader had then.
+        // A replica is caught up if it has the leader's whole log. Under continuous writes, that may never happen. So
+        // if the replica now has every record that the leader had at its previous Fetch, it counts as having been
+        // caught up at the time of that Fetch.
         if offset >= leader_end {
             replica.caught_up_us = Some(cx.now_us);
         } else if replica.leader_end > 0 && offset >= replica.leader_end {
@@ -74,8 +75,8 @@ impl KRaftReplica {
             let listed = self.address_of(id).directory;
             let directory = if listed > 0 { listed } else { self.newest_directory(id) };
             let Some(&mut previous) = self.primary_progress(id) else { continue };
-            // Switch to the selected disk, unless the node has never fetched (its newest directory id is 0). The rule
-            // is recorded for display only if the switch changes the node's end offset.
+            // Switch to the selected disk, unless the node has never fetched (its newest directory id is 0). `applied!`
+            // reports the switch for display only if it changes the node's end offset.
             if previous.directory != directory
                 && self.newest_directory(id) > 0
                 && let Some(selected) = self.make_primary(id, directory)

@@ -197,7 +197,7 @@ impl KRaftReplica {
             | Body::FetchResponse { answer, .. }
             | Body::FetchSnapshotResponse { answer, .. }
             | Body::ChangeResponse { answer, .. } => *answer,
-            // This response has no header. Only the error code of the substitute is used.
+            // This response has no header, so build one around its error code. The other fields are not read.
             Body::ApiVersionsResponse { error, .. } => self.response_header(*error),
             Body::VoteRequest { .. }
             | Body::BeginQuorumEpochRequest { .. }
@@ -216,8 +216,8 @@ impl KRaftReplica {
             return;
         }
         // In Kafka, the responses to ApiVersions, AddRaftVoter and RemoveRaftVoter carry no epoch, so they skip
-        // `on_common_response`. So does UNSUPPORTED_VERSION for UpdateRaftVoter, because it must reach that request's
-        // handler, which then stops sending updates to this leader.
+        // `on_common_response`. An UpdateRaftVoter response with the error UNSUPPORTED_VERSION skips it too. That error
+        // must reach `on_change_response`, which stops the follower from sending more updates to this leader.
         let skips_common_handling = match body {
             Body::ApiVersionsResponse { .. } => true,
             Body::ChangeResponse { kind, .. } => {
@@ -259,7 +259,7 @@ impl KRaftReplica {
                 | Body::ApiVersionsRequest => true,
             },
         };
-        // If the handler changed the role, the connections have already been reset.
+        // A change of role resets the connections. If the handler caused one, there is no request left to complete.
         if self.connections.expects(from, correlation) {
             self.complete_request(from, skips_backoff, cx);
         }
@@ -267,8 +267,8 @@ impl KRaftReplica {
 
     /// Handles the epoch, the leader and the errors that all responses share. The first matching rule applies.
     ///
-    /// Returns `None` if the response's own handler must run. Otherwise the response is finished, and the value is true
-    /// if the connection is ready again, or false if it must back off.
+    /// Returns `None` if the handler for this type of response must still run. Otherwise the response is fully handled:
+    /// `Some(true)` makes the connection ready at once, and `Some(false)` makes it back off first.
     ///
     /// Follows `KafkaRaftClient.maybeHandleCommonResponse`.
     fn on_common_response(&mut self, from: ReplicaId, header: ResponseHeader, cx: &mut Cx<'_>) -> Option<bool> {
@@ -295,8 +295,8 @@ impl KRaftReplica {
             self.maybe_transition(epoch, header.leader, cx);
             return Some(true);
         }
-        // The response names the current epoch's leader, whose id or address this replica lacked. Follow that leader,
-        // and continue only if the response is a success.
+        // The response names the current epoch's leader, whose id or address this replica lacked. Follow that leader.
+        // Only a response without an error continues to its own handler.
         let needs_endpoints = self.lacks_leader_endpoints() && matches!(self.role, Role::Unattached { .. });
         if header.leader.is_some() && (self.leader().is_none() || needs_endpoints) {
             self.maybe_transition(epoch, header.leader, cx);
@@ -346,7 +346,7 @@ pub struct QuorumDescription {
     pub observers: Vec<ReplicaDescription>,
 }
 
-/// The time after its last Fetch at which the leader discards an observer's progress.
+/// How long after an observer's last Fetch the leader may discard its progress: five minutes.
 const OBSERVER_SESSION_US: u64 = 300_000 * MICROS_PER_MILLI;
 
 impl KRaftReplica {

@@ -54,7 +54,8 @@ pub struct KRaftReplica {
     pub(super) log: Log,
     /// The end offset of the records that the replica has flushed to disk.
     pub(super) flushed: u64,
-    /// If the simulation gives a flush a duration, how much of the flushed log has reached the disk so far.
+    /// How much of the flushed log has been synced to the disk. This is less than `flushed` only in runs in which a
+    /// sync takes time.
     pub(in crate::raft) sync_limit: SyncLimit,
     /// The offset after the last committed record; `None` while unknown, as for a new leader.
     pub(super) high_watermark: Option<u64>,
@@ -84,7 +85,7 @@ pub struct KRaftReplica {
     /// Whether the replica was Unattached before it became Prospective; see `lacks_leader_endpoints`.
     pub(super) was_unattached: bool,
     /// A leader tracks each disk of a node as a separate replica. `Role::Leader` holds the progress of one disk per
-    /// node, and this list holds the rest; see `progress.rs`.
+    /// node, and this list holds the progress of any other disks; see `progress.rs`.
     pub(super) other_disks: Vec<(ReplicaId, Follower)>,
     /// A leader's check-quorum deadline while it is the only voter, and otherwise `NEVER`; see `check_quorum.rs`.
     pub(super) sole_voter_deadline_us: u64,

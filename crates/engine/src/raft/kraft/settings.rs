@@ -11,7 +11,7 @@ use crate::raft::voters::Voters;
 /// name the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bootstrap {
-    /// The configured voters, including this replica. This is Kafka's rule when no bootstrap servers are configured.
+    /// The configured voters, which can include this replica. Kafka uses them if no bootstrap servers are configured.
     Voters,
     /// No bootstrap servers: the replica learns of the leader only from other messages.
     Nobody,
@@ -55,8 +55,8 @@ pub enum Behaviour {
     /// A placeholder for a saved run whose file has no `behaviour`. Opening the run tries `V2`, `V4` and `V1` in that
     /// order, and replaces the placeholder with the first that reproduces the saved result.
     ///
-    /// A replica therefore does not normally see this value. If it does, it follows the current rules. If the run is
-    /// saved again without being opened, it gets `V2`, the revision that would have been tried first.
+    /// A replica therefore does not normally see this value. If one does, it follows the current rules. If the run is
+    /// saved again without being opened, it is saved as `V2`, the revision that would have been tried first.
     Unspecified = 255,
 }
 
@@ -152,8 +152,8 @@ pub struct KRaftSettings {
     pub voters_from: VoterSource,
     /// `auto.join.enable`: an observer asks to become a voter. Requires `observers_flush`.
     pub auto_join: bool,
-    /// The nodes whose network addresses (endpoints) differ from those in the initial voter set. Such a voter has the
-    /// leader correct its entry, with UpdateRaftVoter.
+    /// The nodes whose network addresses (endpoints) differ from those in the initial voter set. Such a voter sends
+    /// UpdateRaftVoter, which asks the leader to correct the voter's entry.
     pub moved: ReplicaSet,
     /// The number of applied records between automatic snapshots; 0 disables them.
     pub snapshot_every: u32,

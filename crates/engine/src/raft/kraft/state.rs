@@ -18,8 +18,8 @@
 //! | Prospective | Follower | PreVote lost or timed out, the leader's address known | same |
 //!
 //! A sole voter also goes from Unattached, Follower or Resigned to Prospective at startup, without a timeout. A
-//! Prospective replica that was a Follower still knows its leader, and a message that names that leader changes
-//! nothing.
+//! Prospective replica that was a Follower still knows its leader, so a message that names that leader does not make it
+//! a Follower again.
 //!
 //! # Invariants
 //!
@@ -33,7 +33,8 @@ use crate::raft::projection::RoleKind;
 use crate::raft::replica::DiskContents;
 use std::sync::Arc;
 
-/// The leader's record of one replica's progress. It has one for each voter, for each observer and for itself.
+/// The leader's record of one replica's progress. Despite the name, the leader keeps one for every replica: each voter,
+/// each observer and itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Follower {
     /// The offset of the replica's last Fetch, which acknowledges all earlier records (the paper's matchIndex); `None`
@@ -102,7 +103,7 @@ pub enum Role {
         /// The progress of each replica. The leader's own entry holds its end offset.
         followers: ById<Follower>,
         /// The voters that have contacted the leader since the check-quorum timer last restarted. If that timer expires
-        /// before they form a majority, the leader resigns.
+        /// before they form a majority together with the leader, the leader resigns.
         fetched: ReplicaSet,
         /// Whether the leader resigns at its next poll, on request or because it was removed from the voter set.
         must_resign: bool,
@@ -113,8 +114,8 @@ pub enum Role {
         /// Whether the leader has responded successfully since this replica became its follower. If so, the replica
         /// considers the leader alive and rejects PreVotes.
         has_fetched: bool,
-        /// Whether the leader has resigned with EndQuorumEpoch. The fetch timer then measures this replica's delay
-        /// before it seeks election.
+        /// Whether the leader has resigned with EndQuorumEpoch. If so, the fetch timer no longer measures the fetch
+        /// timeout, but the backoff after which this replica seeks election.
         leader_resigned: bool,
         /// The snapshot being fetched, because the leader no longer has the records that this replica needs.
         download: Option<Download>,

@@ -46,7 +46,7 @@ impl KRaftReplica {
     }
 
     /// Arms the election timer with a timeout drawn uniformly from [T, 2T - 1] milliseconds, where T is
-    /// `election_timeout_ms`. During a shutdown the timeout would be ignored, so the timer is disarmed instead.
+    /// `election_timeout_ms`. A replica that is shutting down starts no election, so its timer is disarmed instead.
     pub(super) fn arm_election(&mut self, cx: &mut Cx<'_>) {
         if self.is_shutting_down() {
             cx.disarm(&mut self.timers, ELECTION);
@@ -98,8 +98,9 @@ impl KRaftReplica {
     pub(super) fn become_unattached(&mut self, epoch: u32, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         // A running election timer keeps its deadline. Otherwise a candidate that cannot win could postpone this
-        // replica's election forever by raising the epoch. If the timer has just expired, the replica therefore becomes
-        // Prospective at once. After a majority has rejected its PreVote, it waits for a new timeout instead.
+        // replica's election forever by raising the epoch. A deadline that has already passed is kept too, so a replica
+        // that gets here through its election timeout becomes Prospective at once. The exception is a replica whose
+        // PreVote a majority has rejected: it starts a new timeout.
         let keeps_deadline = match &self.role {
             Role::Unattached { .. } | Role::Candidate { .. } | Role::Resigned { .. } => true,
             Role::Prospective { .. } => cause != Cause::MajorityRefused,
@@ -228,8 +229,9 @@ impl KRaftReplica {
 
     pub(super) fn become_resigned(&mut self, cause: Cause, cx: &mut Cx<'_>) {
         if self.behaviour >= Behaviour::V4 {
-            // Apply the committed records now. The task that normally does so would run only after this function has
-            // cleared the high watermark, and would then apply nothing. Replays of older runs omit this step.
+            // Apply the committed records now. `Task::PollListeners` normally applies them, but it would run only after
+            // this function has cleared the high watermark, and would find nothing to apply. The rules before `V4` omit
+            // this step.
             self.update_listener(cx);
         }
         let from = self.role.kind();
@@ -299,8 +301,9 @@ impl KRaftReplica {
     ///
     /// Follows `KafkaRaftClient.maybeTransition`.
     pub(super) fn maybe_transition(&mut self, epoch: u32, leader: Option<ReplicaId>, cx: &mut Cx<'_>) {
-        // The message is impossible if it names this replica as the leader of an epoch that it has not led, or names a
-        // second leader for the current epoch. As in Kafka, either is a fatal error.
+        // Two kinds of message contradict this replica's state: one that names it as the leader of an epoch that it is
+        // not leading and has not resigned from, and one that names a second leader for the current epoch. As in Kafka,
+        // either is a fatal error.
         let contradicts = match leader {
             Some(leader) if leader == self.id => {
                 epoch > self.epoch || !matches!(self.role, Role::Leader { .. } | Role::Resigned { .. })

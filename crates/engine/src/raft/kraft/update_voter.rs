@@ -1,15 +1,17 @@
 //! A KRaft follower's periodic check of its own entry in the voter set (KIP-853).
 //!
-//! The *update period* lasts one fetch timeout. When it ends, the follower sends the leader a request if one is needed:
+//! The check runs after each *update period*, which lasts one fetch timeout. If the entry is wrong or missing, the
+//! follower sends the leader a request:
 //!
 //! - A voter sends UpdateRaftVoter if its listed network address is outdated. If the voter set is still fixed in the
-//!   configuration, it does so to report its *directory id*, the id of its disk.
+//!   configuration but can be upgraded, it sends UpdateRaftVoter to report its *directory id*, the id of its disk.
 //! - A non-voter (*observer*) with *auto-join* enabled sends AddRaftVoter for itself. If the voter set lists its
-//!   previous disk, it first sends RemoveRaftVoter for that.
+//!   previous disk, it first sends RemoveRaftVoter for that disk.
 //!
-//! Kafka's follower sleeps until a message arrives or a timeout expires, and the end of the period does not wake it. A
-//! simulated replica is also polled when the period ends. To send its request at the same time as Kafka, it only
-//! records the expiry then, and runs the check at the next event that would wake Kafka's follower.
+//! Kafka's follower sleeps until a message arrives or a timeout expires. The end of the period does not wake it, so its
+//! check runs later, when something else does. A simulated follower is polled as soon as the period ends, and a check
+//! at that poll would run earlier than Kafka's. That poll therefore only records that the period has ended. The check
+//! runs at the next message or timeout that would wake Kafka's follower.
 //!
 //! [`Behaviour`] is the revision of the simulated rules. New runs use `V4`, and the code for lower revisions only
 //! replays older runs.
@@ -37,8 +39,9 @@ impl KRaftReplica {
         cx.arm(&mut self.timers, UPDATE_VOTER, cx.settings.fetch_timeout_us());
     }
 
-    /// Records the end of the period and disarms its timer. The request may have to wait for the connection, and an
-    /// expired timer would cause a busy loop until then (KAFKA-17751).
+    /// If the update period has ended, records that and disarms its timer. The follower's request may have to wait
+    /// until the connection to the leader is ready. A timer that stayed expired during that wait would cause a busy
+    /// loop of polls (KAFKA-17751).
     pub(super) fn expire_update_period(&mut self, cx: &mut Cx<'_>) {
         if self.timers.is_expired(UPDATE_VOTER, cx.now_us)
             && let Some(membership) = &mut self.membership
@@ -57,8 +60,8 @@ impl KRaftReplica {
         }
     }
 
-    /// Runs the check if it is due. Returns true if a request was sent or is waiting for the connection to the leader,
-    /// in which case the follower does not fetch.
+    /// Checks this follower's entry in the voter set, if that check is due. Returns true if a request was sent or is
+    /// waiting for the connection to the leader, in which case the follower does not fetch.
     #[inline]
     pub(super) fn poll_voter_update(&mut self, leader: ReplicaId, cx: &mut Cx<'_>) -> bool {
         match self.update_period() {
@@ -114,10 +117,11 @@ impl KRaftReplica {
             return skips_backoff;
         }
         if !matches!(response.error, ErrorCode::None | ErrorCode::UnsupportedVersion) {
-            // After a failed update, Kafka backs off from the leader and fetches from a random bootstrap server (a
-            // configured contact node). It can select the leader again, over a separate bootstrap connection. The
-            // simulation has only one connection to each peer, so it models that selection by skipping the backoff.
-            // Older rules never back off here.
+            // After a failed update, Kafka's follower backs off from the leader and fetches from a random bootstrap
+            // server (a configured contact node). If the leader is a bootstrap server too, that Fetch can still reach
+            // it, over a separate connection that is not backing off. The simulation has only one connection to each
+            // peer, so it skips the backoff whenever Kafka would have that second connection. The rules before `V4`
+            // never back off here.
             return self.behaviour < Behaviour::V4 || self.has_bootstrap_connection_to_leader(cx);
         }
         // The leader has accepted the update or does not support it. In both cases, repeating it is pointless.
@@ -141,9 +145,9 @@ impl KRaftReplica {
         let any_expired =
             |kind, peers: ReplicaSet| peers.iter().any(|peer| self.timers.is_expired(Timer::of(kind, peer), cx.now_us));
         let in_flight = self.connections.in_flight;
-        // A disarmed fetch timer means that this is an observer whose fetch timeout has expired. Kafka's observer then
-        // no longer sleeps. Otherwise the follower wakes when a request times out or, if none is in flight, when a
-        // retry backoff ends.
+        // A disarmed fetch timer means that this is an observer whose fetch timeout has expired. In Kafka, such an
+        // observer no longer sleeps, so it always counts as awake. Any other follower wakes when a request times out
+        // or, if no request is in flight, when a retry backoff ends.
         self.timers.deadline_us(FETCH) == NEVER
             || any_expired(TimerKind::Request, in_flight)
             || (in_flight.is_empty() && any_expired(TimerKind::RetryBackoff, self.connections.backing_off))
@@ -168,8 +172,9 @@ impl KRaftReplica {
         if self.is_voter() {
             return listed.filter(|info| info.listeners != self.endpoints_version).map(|_| update);
         }
-        // Kafka's observer asks to join only once it has read that the quorum is dynamic. A node that started with an
-        // empty voter set reads this together with its first voters record, so it waits until the set is not empty.
+        // Kafka's observer asks to join only once its log shows that the quorum is dynamic (`kraft.version` 1). A node
+        // that started with an empty voter set fetches that version together with its first voters record. A voter set
+        // that is not empty therefore shows that the node knows the version.
         let knows_version = self.behaviour < Behaviour::V4 || !self.voters.all().is_empty();
         if !cx.settings.auto_join || !cx.settings.observers_flush || !knows_version {
             return None;

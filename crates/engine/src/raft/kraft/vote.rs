@@ -27,8 +27,8 @@ impl KRaftReplica {
         cx: &mut Cx<'_>,
     ) -> Body {
         let (last_epoch, last_offset) = last;
-        // A candidate has incremented its epoch, so its log has no record of that epoch yet. The sender of a PreVote
-        // has not, so its log may have one.
+        // The sender of a Vote request has just incremented its epoch, so its log has no record of that epoch yet. The
+        // sender of a PreVote has not incremented its epoch, so its last record may be from that epoch.
         let is_last_epoch_valid = if pre_vote { last_epoch <= epoch } else { last_epoch < epoch };
         let (Ok(request_epoch), Ok(last_epoch), Ok(last_offset)) =
             (u32::try_from(epoch), u32::try_from(last_epoch), u64::try_from(last_offset))

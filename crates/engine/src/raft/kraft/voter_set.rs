@@ -98,10 +98,11 @@ pub(super) struct VoterSetHistory {
     /// With kraft.version 0: the voters with the keys that they have reported to this leader for an upgrade. `None`
     /// before the first report.
     reported: Option<VoterSet>,
-    /// With kraft.version 0: the epoch in which this replica last reported its key to the leader, with UpdateRaftVoter.
-    /// It does not report again while that epoch is current.
+    /// With kraft.version 0: the epoch in which the leader accepted this follower's UpdateRaftVoter, or responded that
+    /// it does not support the request. While this equals the current epoch, the follower does not report its key
+    /// again.
     pub(super) updated_epoch: Option<u32>,
-    /// Whether this follower must check its own entry in the voter set.
+    /// The state of a follower's update period, which determines when it next checks its own entry in the voter set.
     pub(super) period: UpdatePeriod,
 }
 
@@ -130,13 +131,13 @@ enum Origin {
 }
 
 impl VoterSetHistory {
-    /// With kraft.version 0: configured voters, whose keys are not known yet.
+    /// Creates the history of a static quorum (kraft.version 0). The keys of its configured voters are not known yet.
     pub(super) fn configured(voters: ReplicaSet) -> Self {
         let unknown = VoterInfo { directory: 0, listeners: 0 };
         Self { base: VoterSet(ById::of_each(voters, &unknown)), ..Self::default() }
     }
 
-    /// With kraft.version 1: the voters that the disk was formatted with.
+    /// Creates the history of a dynamic quorum (kraft.version 1), from the voters that the disk was formatted with.
     pub(super) fn formatted(voters: ReplicaSet) -> Self {
         Self { base: VoterSet::original(voters), origin: Origin::Formatted, ..Self::default() }
     }
@@ -167,9 +168,9 @@ impl VoterSetHistory {
     /// The entry in which the leader of a static quorum stores the key that a voter reports. An upgrade to
     /// kraft.version 1 needs all these keys.
     ///
-    /// The reported keys are kept apart from the voter set in use, in which any disk of a voter counts. A replay of a
-    /// run from an older release, under rules before [`Behaviour::V4`], stores them in that set instead. A node then
-    /// stops counting as a voter if it replaces its disk.
+    /// The reported keys are stored separately from the voter set in use. That set lists no directory ids, so a voter
+    /// remains a voter after it replaces its disk. The rules before [`Behaviour::V4`], which only replay older runs,
+    /// write the keys into the set in use. Under those rules, a node that replaces its disk stops counting as a voter.
     pub(super) fn reported_info(&mut self, id: ReplicaId, behaviour: Behaviour) -> Option<&mut VoterInfo> {
         if behaviour < Behaviour::V4 {
             return self.base.0.get_mut(id);
@@ -211,9 +212,9 @@ impl VoterSetHistory {
                 log.get(offset).map(|entry| entry.payload)
             {
                 let info = VoterInfo { directory, listeners };
-                // The log's first voters record inherits no entries from a configured or formatted set. A voter that it
-                // does not describe gets `ORIGINAL`, as `records` assumes, and not the unknown directory id of a
-                // configured voter.
+                // The log's first voters record inherits no entries from a configured or formatted set. Each voter
+                // other than `changed` therefore gets the entry `ORIGINAL`, as `VoterSet::records` assumes. Inheriting
+                // from a configured set would leave its directory id unknown (0).
                 let is_first = self.changes.is_empty() && self.origin != Origin::Snapshot;
                 let previous = if is_first { &VoterSet::default() } else { self.latest() };
                 self.changes.push((offset, previous.with_record(members, changed, info)));

@@ -1,7 +1,8 @@
 //! Enums that hold the settings, the disk or the replica of either protocol: the paper's Raft or Kafka's KRaft.
 //!
 //! Each protocol has its own types for these. The simulator uses only the enums, which forward each call to the
-//! protocol that the settings select. `tests/architecture.rs` lists the few other files that may name a protocol.
+//! protocol that the settings select. `tests/architecture.rs` lists the few other files that may refer to a specific
+//! protocol.
 //!
 //! The [parent module](super) defines the terms, such as *replica* (a node's protocol state) and *epoch* (term).
 
@@ -31,13 +32,14 @@ pub enum Family {
 }
 
 impl Family {
-    /// The paper's Raft. Code that may not name a protocol's variant uses this alias or [`KAFKA`](Self::KAFKA).
+    /// The paper's Raft. `tests/architecture.rs` forbids the names `Classic` and `KRaft` in shared code, which uses
+    /// this alias and [`KAFKA`](Self::KAFKA) instead.
     pub const PAPER: Self = Self::Classic;
     /// The protocol of Kafka's controllers.
     pub const KAFKA: Self = Self::KRaft;
     pub const ALL: [Self; 2] = [Self::Classic, Self::KRaft];
 
-    /// The rules that the protocol's replicas report as they apply them, grouped by topic.
+    /// The protocol's rules, grouped by topic. Replicas refer to them when they record their checks for display.
     #[doc(hidden)]
     #[must_use]
     pub fn rulebook(self) -> super::checks::Rulebook {
@@ -82,7 +84,7 @@ impl ProtocolSettings {
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
         match (self, family) {
-            // KRaft draws each election timeout from [T, 2T), so Raft gets the same range.
+            // KRaft draws each election timeout from [T, 2T), where T is its setting, so Raft gets the same range.
             (Self::KRaft(kraft), Family::Classic) => Self::Classic(ClassicSettings {
                 election_min_ms: kraft.election_timeout_ms,
                 election_max_ms: kraft
@@ -108,7 +110,8 @@ impl ProtocolSettings {
     }
 
     /// Converts these settings for replaying a run that was recorded with the preview, the release before 1.0. Returns
-    /// `None` if they use a feature that the preview lacked, because the run cannot then be from it.
+    /// `None` if the settings use a feature that the preview lacked, because such a run cannot have been recorded with
+    /// the preview.
     pub(crate) fn for_preview(&self) -> Option<Self> {
         let preview = match self {
             Self::KRaft(settings)
@@ -154,7 +157,7 @@ impl ProtocolSettings {
         matches!(self, Self::Classic(_))
     }
 
-    /// The names of the rules that a user can disable to see what breaks, as scenario files write them.
+    /// The names of the rules that a user can disable to see what breaks, as they are written in scenario files.
     #[must_use]
     pub fn rules(family: Family) -> Vec<&'static str> {
         match family {
@@ -260,14 +263,15 @@ impl ProtocolSettings {
     #[must_use]
     pub fn vote_timeout_us(&self) -> u64 {
         let ms = match self {
-            // The wait ends with the request timeout or the election timeout, which is below twice its setting.
+            // The wait ends when the request timeout or the election timeout expires, whichever is first. The
+            // randomised election timeout is less than twice `election_timeout_ms`.
             Self::KRaft(settings) => settings.election_timeout_ms.saturating_mul(2).min(settings.request_timeout_ms),
             Self::Classic(settings) => settings.election_max_ms,
         };
         u64::from(ms) * crate::executor::MICROS_PER_MILLI
     }
 
-    /// The timeouts and intervals that determine whether a leader stays in office.
+    /// The timeouts and intervals that determine whether leadership is stable.
     #[doc(hidden)]
     #[must_use]
     pub fn timing(&self) -> Timing {
@@ -300,8 +304,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// Builds the hypothetical message to the node `to` that `probe` describes; `None` if the protocol has no such
-    /// message.
+    /// Builds the hypothetical message that `probe` describes, addressed to the node `to`; `None` if the protocol has
+    /// no such message.
     #[must_use]
     pub fn message(&self, to: ReplicaId, probe: &Probe) -> Option<AnyMessage> {
         match self {
@@ -336,7 +340,8 @@ impl AnyReplica {
         self.classic()?.lease_end_us(settings)
     }
 
-    /// The members that receive the log but do not vote. KRaft's observers are not members.
+    /// The members that receive the log but do not vote. Always empty in KRaft, whose non-voters (observers) are not
+    /// part of the cluster membership.
     #[must_use]
     pub fn learners(&self) -> ReplicaSet {
         self.classic().map(|replica| replica.members().latest().1.learners).unwrap_or_default()
@@ -423,7 +428,7 @@ pub struct Timing {
     pub idle_interval_ms: u32,
     /// The shortest time after which a follower stops waiting for a message from its leader.
     pub idle_timeout_ms: u32,
-    /// The width of the range of election timeouts, if it can be set.
+    /// The longest election timeout minus the shortest. `None` in KRaft, which has no separate setting for the longest.
     pub timeout_spread_ms: Option<u32>,
 }
 
@@ -452,8 +457,8 @@ impl AnyDisk {
         }
     }
 
-    /// The disk after it is restored from the `earlier` copy. KRaft's counter of request ids (correlation ids) keeps
-    /// its current value, so that a response to an old request cannot match a new one.
+    /// The result of restoring this disk from a backup, `earlier`. KRaft's counter of request ids (correlation ids)
+    /// keeps its current value, so that a response to an old request cannot match a new one.
     pub(crate) fn reverted_to(&self, earlier: &Self) -> Self {
         let mut disk = earlier.clone();
         if let (Self::KRaft(disk), Self::KRaft(current)) = (&mut disk, self) {

@@ -2,7 +2,7 @@
 //!
 //! There are three kinds of deviation, each of which has a name in scenario files. A rule can be disabled. A rule can
 //! be replaced by a [`Variant`], such as a common implementation mistake. Elections and commits can use separate
-//! [`Quorum`] sizes instead of majorities. KRaft supports only the first kind.
+//! [`Quorum`] sizes instead of majorities. KRaft supports only disabled rules.
 //!
 //! The method names call a deviation a *change*. For membership changes, see `classic/change.rs` and `kraft/change.rs`.
 
@@ -35,7 +35,7 @@ impl ProtocolSettings {
         self.options().into_iter().flat_map(RuleOptions::variants)
     }
 
-    /// The names of all deviations from the protocol.
+    /// The names of all deviations that these settings select.
     #[must_use]
     pub fn changes(&self) -> Vec<&'static str> {
         let variants = self.variants().map(Variant::name).chain(self.quorum().map(|_| QUORUM));
@@ -61,16 +61,16 @@ impl ProtocolSettings {
         }
     }
 
-    /// Switches a running replica to the disabled rules and variants of these settings. The replica then uses
-    /// majorities, so the settings must not have separate quorum sizes. A KRaft replica is left unchanged.
+    /// Switches a running replica to the disabled rules and variants of these settings. Afterwards the replica's
+    /// quorums are majorities, so the settings must not have separate quorum sizes. A KRaft replica is left unchanged.
     pub(crate) const fn apply_changes_to(&self, replica: &mut AnyReplica) {
         if let (Some(options), Either::Classic(replica)) = (self.options(), replica) {
             replica.adopt_options(options);
         }
     }
 
-    /// The default settings of the paper's Raft, but with these timeouts and at most `batch` entries per AppendEntries.
-    /// They have no PreVote, CheckQuorum, no-op entry or deviation. Returns `None` for KRaft.
+    /// The default settings of the paper's Raft, but with the timeouts of `self` and at most `batch` entries per
+    /// AppendEntries. The result has no PreVote, CheckQuorum, no-op entry or deviation. Returns `None` for KRaft.
     #[doc(hidden)]
     #[must_use]
     pub fn plain_raft(&self, batch: u8) -> Option<Self> {
@@ -97,8 +97,8 @@ impl ProtocolSettings {
         true
     }
 
-    /// The commit quorum: `voters`, with the quorum size that commits an entry. That is a majority unless the settings
-    /// have separate quorum sizes.
+    /// Returns `voters` with its quorum size set to the number of voters that must store an entry to commit it. That
+    /// number is a majority unless the settings have separate quorum sizes.
     #[doc(hidden)]
     #[must_use]
     #[inline]
@@ -109,8 +109,8 @@ impl ProtocolSettings {
         }
     }
 
-    /// The rule to display for a variant or for quorum sizes that modify the rule `standard`; `None` if these settings
-    /// do not modify it.
+    /// The rule to display instead of `standard`, if a variant or separate quorum sizes modify that rule. `None` if
+    /// these settings leave `standard` unmodified.
     #[doc(hidden)]
     #[must_use]
     pub fn changed_rule(&self, standard: &'static ProtocolRule) -> Option<&'static ProtocolRule> {

@@ -1,11 +1,11 @@
 //! Records which protocol rules a replica evaluated and applied, so that the user interface can explain a decision.
 //!
-//! The protocol code wraps each condition in `check!`, and marks each action with `applied!`, which means that a rule
-//! was applied, not a log entry. Both name a rule from the protocol's `rulebook.rs`. The user interface lists the
-//! results under *Rules applied*.
+//! The protocol code wraps each condition in `check!`, and marks each action with `applied!`. Here, "applied" refers to
+//! a rule, and has nothing to do with applying log entries. Both macros take a rule from the protocol's `rulebook.rs`.
+//! The user interface lists the results under *Rules applied*.
 //!
 //! Recording is off except inside [`record`], so a normal simulation pays one branch per check. A simulation does not
-//! keep its checks. To obtain those of an event, a caller repeats the event on a copy of the cluster.
+//! keep its checks. To obtain the checks of an event, a caller repeats the event on a copy of the cluster.
 
 use super::ids::{ReplicaId, ReplicaSet};
 use super::projection::{RoleKind, Value};
@@ -21,9 +21,10 @@ pub struct ProtocolRule {
     /// The name that the rule shares with its counterpart in the other protocol.
     pub name: RuleName,
     /// Where the rule is specified: a section of the Raft paper ("§5.2") or of Ongaro's dissertation ("D §4.1"), or a
-    /// Kafka proposal or issue ("KIP-595"). Empty for a variant's rule.
+    /// Kafka proposal or issue ("KIP-595"). Empty for the rule of a [`Variant`](super::Variant), which deliberately
+    /// deviates from the protocol.
     pub source: &'static str,
-    /// The name under which a user can disable the rule, if that is possible.
+    /// The name of the setting that disables the rule; `None` if a user cannot disable it.
     pub switch: Option<&'static str>,
 }
 
@@ -45,7 +46,7 @@ thread_local! {
     static CHECKS: RefCell<Vec<Check>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Calls `run`, and returns the checks that replicas made meanwhile, in order. Calls must not be nested.
+/// Calls `run`, and returns the checks that replicas made meanwhile, in order. `run` must not call `record` itself.
 pub fn record<T>(run: impl FnOnce() -> T) -> (T, Vec<Check>) {
     IS_RECORDING.set(true);
     let result = run();
@@ -70,7 +71,7 @@ pub(super) fn is_recording() -> bool {
     IS_RECORDING.get()
 }
 
-/// Records one evaluation of a rule. It is out of line, because it runs only while recording.
+/// Records one evaluation of a rule. This function is never inlined, because it runs only while recording.
 #[cold]
 #[inline(never)]
 pub(super) fn push(rule: &'static ProtocolRule, passed: Option<bool>, values: &[&[(&'static str, Operand)]]) {
@@ -163,8 +164,8 @@ macro_rules! check {
     }};
 }
 
-/// Checks that `nodes` are a quorum of `voters`, and records them under the label `name`. The three cases differ only
-/// in the values that they record: for an explicit quorum size, a majority, and joint consensus.
+/// Checks that `nodes` are a quorum of `voters`, and records `nodes` under the label `name`. The three cases are an
+/// explicit quorum size, a simple majority and joint consensus. They differ only in the values that they record.
 pub(super) fn check_quorum(rule: &'static ProtocolRule, name: &'static str, nodes: ReplicaSet, voters: Voters) -> bool {
     match voters.both() {
         None if voters.has_quorum_size() => {

@@ -16,7 +16,7 @@ use super::timers::{Timer, TimerTable};
 pub enum Purpose {
     /// The random part of an election timeout, in milliseconds.
     Election,
-    /// The choice of a bootstrap server, which a KRaft replica asks in order to find the leader.
+    /// The choice of a bootstrap server: one of the configured nodes that a KRaft replica contacts to find the leader.
     Bootstrap,
 }
 
@@ -26,8 +26,8 @@ pub trait Random {
     fn below(&mut self, purpose: Purpose, bound: u32) -> u32;
 }
 
-/// The side effects that a replica requests. The caller reuses this buffer, so that calls stop allocating once it has
-/// grown.
+/// The side effects that a replica requests. The caller reuses this buffer, to avoid allocating memory in each call to
+/// the replica.
 #[derive(Debug, Default)]
 pub struct Effects {
     /// The replica changed its persistent state, such as its term or its vote.
@@ -44,8 +44,8 @@ pub struct Effects {
     pub notes: Vec<AnyNote>,
     /// Responses to client requests, each with the ticket (request id) of its request.
     pub answers: Vec<(u32, ClientResponse)>,
-    /// The log as it was before this call compacted it, so that the simulator's safety checks can still see the
-    /// discarded entries. `None` if it was not compacted.
+    /// A copy of the log from before the replica compacted it, so that the simulator's safety checks can still see the
+    /// discarded entries. `None` if the log was not compacted.
     pub forgotten: Option<Log>,
 }
 
@@ -80,8 +80,8 @@ impl<S> Context<'_, S> {
         self.effects.notes.push(note.into());
     }
 
-    /// Announces that `log` is about to be compacted, and saves a copy for the safety checks. If a task compacts twice,
-    /// the first copy is kept.
+    /// Saves a copy of `log` in [`Effects::forgotten`], for the safety checks. A replica calls this just before it
+    /// compacts its log; this method discards nothing itself. If a task compacts twice, the first copy is kept.
     pub fn forget(&mut self, log: &Log) {
         self.effects.forgotten.get_or_insert_with(|| log.clone());
     }
@@ -92,14 +92,15 @@ impl<S> Context<'_, S> {
         self.effects.answers.push((ticket, answer));
     }
 
-    /// Records a write of the persistent state. The write completes before any message of this call is sent.
+    /// Records that the replica has changed its persistent state. The simulated disk write completes before any message
+    /// in the same [`Effects`] is sent.
     #[inline]
     pub fn persist(&mut self) {
         self.effects.persisted = true;
     }
 
-    /// Requests an update of the state machine (the listener), which applies committed entries and reports leader
-    /// changes to it.
+    /// Requests an update of the state machine (the listener). The update runs later, applies the committed entries and
+    /// reports leader changes.
     #[inline]
     pub fn notify(&mut self) {
         self.effects.notify = true;
@@ -111,7 +112,7 @@ impl<S> Context<'_, S> {
         self.effects.fault = Some(fault);
     }
 
-    /// Whether a fatal error was reported during this call.
+    /// Whether the replica has reported a fatal error with [`fail`](Self::fail) during the current task.
     #[inline]
     pub fn has_failed(&mut self) -> bool {
         self.effects.fault.is_some()
@@ -124,7 +125,8 @@ impl<S> Context<'_, S> {
         self.effects.timers.push(timer);
     }
 
-    /// Arms `timer` again with its current deadline. This increments its number, so its expiry gets a new event name.
+    /// Arms `timer` again with its current deadline. This increments the timer's [number](super::TimerState::number),
+    /// so its expiry gets a new event name.
     #[inline]
     pub fn rearm(&mut self, table: &mut TimerTable, timer: Timer) {
         let at_us = table.deadline_us(timer);

@@ -8,9 +8,9 @@
 //!
 //! # Invariants
 //!
-//! Existing links must keep their digests, so a layout can be extended but not changed. A new field is written under
-//! its own tag, and only if it differs from the value that it had in all older runs. See
-//! `docs/reference/link-format.md` before adding one.
+//! Existing links must keep their digests, so a layout can be extended but not changed. A new field is written after a
+//! *tag*, a byte that identifies the field. It is omitted while it has its default, the value that it implicitly had in
+//! all older runs. See [`Encoder::later`] and `docs/reference/link-format.md` before adding a field.
 
 use xxhash_rust::xxh64::xxh64;
 
@@ -86,8 +86,8 @@ impl Encoder {
         }
     }
 
-    /// Appends a field that older versions did not have, under its own `tag`. Appends nothing if `value` equals
-    /// `default`, the value that the field implicitly had in those versions.
+    /// Appends a field that older versions did not have, preceded by the `tag` byte that identifies it. Appends nothing
+    /// if `value` equals `default`, the value that the field implicitly had in those versions.
     pub fn later(&mut self, tag: u8, value: u64, default: u64) {
         if value != default {
             self.u8(tag);
@@ -95,7 +95,7 @@ impl Encoder {
         }
     }
 
-    /// The hash of the collected bytes. The `previous` digest is its seed, so that a digest can be extended event by
+    /// The hash of the collected bytes. The `previous` digest seeds the hash, so that a digest can be extended event by
     /// event.
     #[must_use]
     #[inline]

@@ -12,8 +12,8 @@
 //! # Invariants
 //!
 //! During a graceful shutdown, the executor stays open until the client has finished or the shutdown times out. A KRaft
-//! leader needs that time to resign and notify the other nodes. This differs from the proposal that the design follows
-//! (KAFKA-19830), which shuts the executor down immediately and so allows at most one more poll. See
+//! leader needs that time to resign and notify the other nodes. The driver otherwise follows a Kafka proposal
+//! (KAFKA-19830), but that proposal shuts the executor down immediately, which allows at most one more poll. See
 //! `docs/reference/executors.md`.
 
 use super::any::AnyDisk;
@@ -83,7 +83,7 @@ pub struct RaftClientDriver<X> {
     state: DriverState,
     /// The time of the last task, in microseconds.
     last_task_us: u64,
-    /// The number of tasks that ran at `last_task_us`, which detects an infinite loop.
+    /// The number of tasks that ran at `last_task_us`. A count above [`TASKS_AT_ONCE_MAX`] indicates an infinite loop.
     tasks_at_instant: u32,
     /// The most recent task, which is kept only for display.
     last_completed: Option<CompletedTask>,
@@ -96,7 +96,7 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         Self { client, state: DriverState::Running, last_task_us: 0, tasks_at_instant: 0, last_completed: None }
     }
 
-    /// Queues the first state poll, without running it. [`RaftClient::run`] schedules all later ones.
+    /// Queues the first state poll, without running it. The client schedules all later ones itself.
     pub fn start(&mut self, env: &mut Environment<'_>) {
         self.client.queue_poll(env);
     }
@@ -155,8 +155,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         self.after_task(kind, result, env, faults)
     }
 
-    /// Counts the task, and stops the client after a task loop, a fatal error or a completed shutdown. Returns the
-    /// fatal error if there is one, and otherwise `result`.
+    /// Counts the task towards [`TASKS_AT_ONCE_MAX`]. Stops the client if it has exceeded that limit, reported a fatal
+    /// error or finished a shutdown. Returns the fatal error if there is one, and otherwise `result`.
     #[inline(always)]
     fn after_task(
         &mut self,
@@ -174,8 +174,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
         result
     }
 
-    /// Stops the client, and reports its fatal error if it has one. After a completed shutdown, shuts down the executor
-    /// instead.
+    /// Marks the client as stopped. After a fatal error, cancels the client's recurring work and reports the error.
+    /// After a graceful shutdown, shuts down the executor.
     #[cold]
     fn stop_client(
         &mut self,
@@ -201,10 +201,11 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
 }
 
 /// Methods for simulations, which run on a mock executor. For speed, an idle node handles a message and the polls
-/// around it without queueing them. Those tasks use reserved numbers, which equal the ones that the queue would have
-/// assigned.
+/// around it without queueing them. Event names include task numbers, so each of those tasks reserves the number that
+/// the queue would have assigned to it.
 impl RaftClientDriver<MockEventExecutor<Task>> {
-    /// Polls the executor: runs at most one due task of any kind, and returns it.
+    /// Polls the executor: runs at most one due task, and returns the completed task. The task can be of any kind, not
+    /// only a state poll.
     pub fn poll(
         &mut self,
         time: &MockTime,
@@ -251,8 +252,8 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         (self.finish_unqueued_task(number, TaskKind::Message(from), 0, Ok(None), env, faults), next)
     }
 
-    /// Adds a message to the front of the queue, under the task number that was reserved for it. The caller uses this
-    /// if it cannot handle the message directly after all.
+    /// Adds a message to the front of the queue, under the task number that was reserved for it. The simulator uses
+    /// this when the message cannot bypass the queue after all, because the state poll before it found work to do.
     pub fn queue_first(&mut self, number: u64, from: ReplicaId, message: AnyMessage) {
         self.client.executor_mut().put_first(number, Task::Message(from, message));
     }
@@ -274,8 +275,8 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         Some((completed, is_empty_poll && completed.result.is_ok()))
     }
 
-    /// Finishes a task that the executor does not track: checks for a fatal error or a completed shutdown, and records
-    /// the task as the last one.
+    /// Finishes a task whose result is not reported to the executor: checks for a fatal error or a completed shutdown,
+    /// and records the task as the last one.
     #[inline(always)]
     fn finish_unqueued_task(
         &mut self,
@@ -311,7 +312,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         faults: &mut dyn FaultHandler,
     ) -> Option<CompletedTask> {
         let DequeuedTask { number, task, queued_us, .. } = dequeued;
-        // A cancelled task leaves an entry without a task.
+        // An executor that keeps cancelled tasks in its queue returns an empty placeholder for each of them.
         let task = task?;
         let kind = task.kind();
         let queued_for_us = self.client.executor().now_us().saturating_sub(queued_us);

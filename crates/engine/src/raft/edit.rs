@@ -5,8 +5,8 @@
 
 use super::ids::ReplicaId;
 
-/// A direct change of a replica's state. The role edits leave the persistent state unchanged, so they require a node
-/// that has already voted for itself in its current term.
+/// A direct change of a replica's state. `Candidate` and `Leader` change neither the term nor the vote, so they require
+/// a node that has already voted for itself in its current term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StateEdit {
     /// A follower that voted for itself becomes a candidate of its current term, and requests votes.

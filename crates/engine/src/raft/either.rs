@@ -1,7 +1,8 @@
 //! Enums that hold a message or a note of either protocol: the paper's Raft or Kafka's KRaft.
 //!
 //! A *note* records a replica's decision and its reason, for display. Code outside a protocol's folder uses only these
-//! enums. Their methods are the same for both protocols, and return each protocol's own names.
+//! enums. Their methods work for both protocols. The names of message types and fields are not unified: a Raft message
+//! has the paper's names, and a KRaft message has Kafka's.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
@@ -65,8 +66,8 @@ impl From<classic::note::Note> for AnyNote {
 }
 
 impl AnyKind {
-    /// The kind under which client requests and responses are drawn. Both protocols use this one value, so its KRaft
-    /// variant has no significance.
+    /// The message kind of client requests and responses, for display. The value is a `KRaft` variant only because it
+    /// must have one of the two variants; it is used under both protocols.
     pub const CLIENT: Self = Self::KRaft(kraft::message::MessageKind::Client);
 }
 
@@ -96,7 +97,8 @@ impl AnyMessage {
         }
     }
 
-    /// Passes each field to `put`, under the protocol's name for it. `from` is the sender.
+    /// Calls `put` with the name and value of each field of the message. The names are the protocol's own. `from` is
+    /// the sender.
     pub fn fields(&self, from: ReplicaId, put: &mut Fields<'_>) {
         match self {
             Self::KRaft(message) => message.fields(from, put),
@@ -117,7 +119,7 @@ pub enum Ballot {
     /// KRaft only: the request is addressed to a disk (a directory id) that the node has since replaced.
     WrongDisk,
     /// Any other rejection: the candidate's term is stale or already has a leader, or the node has voted for another
-    /// candidate in it. The candidate may succeed in a later term.
+    /// candidate in that term. The candidate may succeed in a later term.
     TermTaken,
 }
 
@@ -169,8 +171,8 @@ impl AnyNote {
         }
     }
 
-    /// Whether the note records that entries were appended to the log. In the paper's Raft, a leader's configuration
-    /// entry and an append after a truncation have other notes, and do not count.
+    /// Whether the note records that entries were appended to the log. In the paper's Raft, this is false when a leader
+    /// appends a configuration entry or a follower appends after a truncation, because those have notes of their own.
     #[doc(hidden)]
     #[must_use]
     pub const fn is_append(&self) -> bool {

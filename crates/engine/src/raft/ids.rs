@@ -79,7 +79,7 @@ impl ReplicaSet {
     #[must_use]
     #[inline]
     pub const fn contains(self, id: ReplicaId) -> bool {
-        // A client's id can be too large for the mask.
+        // The id of a simulated client of the cluster can be too large for the mask.
         id.0 < 32 && self.0 & (1 << id.0) != 0
     }
 
@@ -178,7 +178,7 @@ impl<T: Clone> ById<T> {
 impl<T> ById<T> {
     #[inline]
     fn position(&self, id: ReplicaId) -> Option<usize> {
-        // Unless a replica is missing, the id is the position.
+        // If the map has all lower ids, the id equals its position in the list, and no search is needed.
         if self.0.get(id.index()).is_some_and(|(other, _)| *other == id) {
             return Some(id.index());
         }

@@ -26,7 +26,7 @@ pub struct Session {
     pub id: u64,
     /// The sequence number of the last executed command; 0 before the first.
     pub number: u32,
-    /// The result of that command, which is returned for a duplicate.
+    /// The result of the last executed command, which is returned again for a duplicate of that command.
     pub result: u64,
     /// The index of the last entry that used the session. The session with the lowest value is evicted first.
     pub used: u64,
@@ -46,7 +46,7 @@ pub struct SessionRules {
 pub enum Applied {
     /// The resulting value of the key, if any. For a registration, the session id.
     Value(Option<u64>),
-    /// The session has expired, or has already executed a later command.
+    /// The session has expired, or a later command of the session has already been executed.
     Expired,
 }
 
@@ -111,8 +111,8 @@ impl Listener {
         self.last_notification
     }
 
-    /// Replaces the state with a snapshot of all records before `end_offset`, unless the listener has applied exactly
-    /// those records.
+    /// Replaces the state with a snapshot of all records before `end_offset`. Does nothing if the listener has already
+    /// applied exactly those records.
     pub(in crate::raft) fn load(&mut self, end_offset: u64, map: &[(u16, u64)], sessions: &[Session]) {
         if end_offset != self.next_offset {
             self.next_offset = end_offset;
@@ -135,7 +135,8 @@ impl Listener {
         self.next_offset - before
     }
 
-    /// The paper's Raft: applies `entry`, which must be the next one, and returns the result for the client.
+    /// The paper's Raft: applies `entry`, which must be the entry at `next_offset`, and returns the result for the
+    /// client.
     pub(in crate::raft) fn apply(&mut self, entry: Entry, rules: SessionRules) -> Applied {
         // From here on, `next_offset` equals the index of `entry`.
         self.next_offset += 1;
@@ -180,8 +181,9 @@ impl Listener {
         id
     }
 
-    /// Adds `by` to `key` as the command `number` of the session `id`. A duplicate of the session's last command gets
-    /// the stored result. The result of an earlier command is no longer stored, so its duplicate gets `Expired`.
+    /// Adds `by` to `key` as the command with the sequence number `number` in the session `id`. A duplicate of the
+    /// session's last command gets the stored result. The result of an earlier command is no longer stored, so its
+    /// duplicate gets `Expired`.
     fn execute_in_session(&mut self, id: u64, number: u32, key: u16, by: u8, detects_duplicates: bool) -> Applied {
         let Some(position) = self.sessions.iter().position(|session| session.id == id) else { return Applied::Expired };
         self.sessions[position].used = self.next_offset;

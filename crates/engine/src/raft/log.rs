@@ -1,21 +1,21 @@
 //! The replicated log, which both protocols use. It has Kafka's terms: an *epoch* is a term, and an *offset* is an
 //! index minus 1.
 //!
-//! A *batch* consists of consecutive entries of one epoch that were appended together. It is never split by a
-//! truncation or a compaction. In the paper's Raft, every entry is a batch of its own. The *end offset* is one past the
-//! last entry. After a committed prefix is discarded with [`Log::drop_before`], the log has a later *start offset*.
+//! A *batch* consists of consecutive entries of one epoch that were appended together. A truncation or a compaction
+//! never splits a batch. In the paper's Raft, every entry is a batch of its own. The *end offset* is one past the last
+//! entry. After a committed prefix is discarded with [`Log::drop_before`], the log has a later *start offset*.
 //!
 //! To support rewinding, a simulation keeps about a thousand clones of a log, so cloning must be cheap. Batches are
-//! stored in segments of at most [`SEGMENT_ENTRIES`] entries, and older segments in groups. Both are shared through
-//! `Arc`. A clone copies a short list of pointers, and the first append to a clone copies at most the last segment.
+//! stored in segments of at most [`SEGMENT_ENTRIES`] entries, and older segments are collected into groups. Clones
+//! share both segments and groups through `Arc`. A clone copies a short list of pointers, and the first append to a
+//! clone copies at most the last segment.
 //!
 //! # Invariants
 //!
 //! - Epochs never decrease along the log.
 //! - A batch never spans two segments.
 //! - The *epoch list* has the start offset of each epoch that has entries. After a compaction, it can begin with the
-//!   epoch of the last discarded entry. It can end with one more item, for a new leader's epoch that has no entries
-//!   yet.
+//!   epoch of the last discarded entry. The list can also end with a new leader's epoch that has no entries yet.
 //! - Entries before the start offset are never read or truncated.
 
 use super::digest::Encoder;
@@ -60,7 +60,7 @@ pub enum Payload {
     /// (dissertation §4.1).
     Members {
         voters: ReplicaSet,
-        /// The old voters (`C_old`) during joint consensus.
+        /// During joint consensus, the old voters (`C_old`), while `voters` is `C_new`. Otherwise empty.
         old: ReplicaSet,
         learners: ReplicaSet,
     },
@@ -70,7 +70,8 @@ pub enum Payload {
     Read { key: u16 },
     /// A client's command: add `by` to `key`.
     Add {
-        /// The session that detects duplicates by the sequence `number`; 0 for no session.
+        /// The id of the client's session, or 0 for none. Within a session, a repeated sequence `number` identifies a
+        /// duplicate command.
         session: u32,
         number: u32,
         key: u16,
@@ -89,11 +90,11 @@ pub struct Entry {
     pub payload: Payload,
 }
 
-/// The base offset of a segment, and its entries.
+/// A segment: its *base offset*, which is the offset of its first entry, and its entries.
 type Segment = (u64, Arc<Vec<Entry>>);
 
 /// Consecutive entries in a message. They are copied from the log, because sharing a segment would force the log to
-/// copy it on the next append.
+/// copy that whole segment on the next append.
 #[derive(Clone, Debug)]
 pub struct Records {
     base: u64,
@@ -136,7 +137,7 @@ impl Records {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EpochEnd {
     pub epoch: u32,
-    /// The offset after that entry.
+    /// The offset of the position, which is one past the last entry before it.
     pub end_offset: u64,
 }
 
@@ -159,7 +160,8 @@ pub struct Log {
 }
 
 impl Log {
-    /// The segment that contains `offset`, and the position within it. The log must have an entry at `offset`.
+    /// The segment that contains `offset`, and the entry's position within that segment. The log must have an entry at
+    /// `offset`.
     #[inline]
     fn find(&self, offset: u64) -> (&Segment, usize) {
         // Most lookups are in the last segment.
@@ -230,7 +232,7 @@ impl Log {
         self.epochs.last().map_or(self.start.epoch, |&(epoch, _)| epoch)
     }
 
-    /// The last epoch and the end offset. The log with the greater pair is more up-to-date.
+    /// The last epoch and the end offset. Of two logs, the one with the greater pair is more up-to-date (§5.4.1).
     #[must_use]
     #[inline]
     pub fn last(&self) -> (u32, u64) {
@@ -238,7 +240,7 @@ impl Log {
     }
 
     /// The end offset of the common prefix with `other`. Entries with the same offset and epoch are assumed to be equal
-    /// (Log Matching), and so are entries that either log has compacted.
+    /// (Log Matching). The logs are also assumed to agree at any offset that either of them has compacted.
     pub(crate) fn common_prefix_end(&self, other: &Self) -> u64 {
         let differs = |&offset: &u64| self.get(offset).zip(other.get(offset)).is_some_and(|(a, b)| a.epoch != b.epoch);
         let end = self.end.min(other.end);
@@ -326,15 +328,16 @@ impl Log {
     /// Records that `epoch` starts at the end offset, before it has an entry. A new KRaft leader calls this.
     #[inline]
     pub fn start_epoch(&mut self, epoch: u32) {
-        // Discard the items that the new one supersedes: epochs without entries, and epochs that are not lower.
+        // Remove the epochs that the new one supersedes from the epoch list: those without entries, and those that are
+        // not lower than `epoch`.
         while self.epochs.last().is_some_and(|&(last_epoch, start)| start >= self.end || last_epoch >= epoch) {
             self.epochs.pop();
         }
         self.epochs.push((epoch, self.end));
     }
 
-    /// Removes the batch that contains offset `end` and all later batches. Also removes a started epoch without
-    /// entries.
+    /// Removes the batch that contains offset `end` and all later batches. Also removes an epoch that was
+    /// [started](Self::start_epoch) but has no entries.
     ///
     /// # Panics
     /// If `end` is before the start offset.
@@ -344,7 +347,8 @@ impl Log {
         if end < self.end {
             let end = self.batch_start(end);
             self.end = end;
-            // If the new end is in an older group, move groups back into `segments` until it is there.
+            // If the new end is in an older group, move groups back into `segments` until `segments` includes the new
+            // end.
             while self.segments.first().is_none_or(|&(base, _)| base > end)
                 && let Some((_, group)) = self.older.pop()
             {
@@ -419,7 +423,7 @@ impl Log {
     }
 
     /// KRaft's consistency check, which a leader runs for a follower whose log has the end offset `offset` and the last
-    /// epoch `epoch`. Returns `None` if that log is a prefix of this one.
+    /// epoch `epoch`. Returns `None` if the follower's log is a prefix of this one.
     ///
     /// Otherwise returns the *diverging epoch*: the last epoch that the logs can have in common, and its end offset in
     /// this log. Follows Kafka's `validateOffsetAndEpoch`.
@@ -443,8 +447,8 @@ impl Log {
             return diverging.end_offset.min(self.end);
         }
         let ours = self.end_offset_for_epoch(diverging.epoch);
-        // If both logs have the epoch, they agree until the shorter one ends it. Otherwise this log keeps only its
-        // earlier epochs, and the next Fetch checks those.
+        // If both logs have the diverging epoch, they agree up to the lower of their two end offsets for that epoch.
+        // Otherwise this log keeps only the entries of earlier epochs, and the leader checks those at the next Fetch.
         if ours.epoch == diverging.epoch { ours.end_offset.min(diverging.end_offset) } else { ours.end_offset }
     }
 

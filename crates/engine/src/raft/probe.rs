@@ -1,6 +1,6 @@
 //! Hypothetical messages, described in the same way for both protocols.
 //!
-//! To show how a replica would respond to a message, a caller builds it with
+//! To show how a replica would respond to a message, a caller builds the message with
 //! [`ProtocolSettings::message`](super::ProtocolSettings::message) and delivers it to a copy of the replica. An *epoch*
 //! is a term.
 

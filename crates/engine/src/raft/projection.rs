@@ -44,7 +44,8 @@ pub struct Status {
     pub end_offset: u64,
 }
 
-/// A replica's vote tally and voter set, for display.
+/// A replica's vote tally and voter set, for display. The tally is empty unless the replica is requesting votes or
+/// pre-votes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
     /// The nodes that granted their vote, including the replica itself.
@@ -54,16 +55,16 @@ pub struct Votes {
     pub voters: Voters,
 }
 
-/// The outcome that a message reports, so that it can be drawn without relying on colour.
+/// The outcome that a message reports. The user interface uses it to distinguish messages without relying on colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// A request, which has no outcome.
     Asks,
-    /// A response that grants the request or carries the requested data.
+    /// A response that grants a vote, a read index or a voter change, or reports success to a client.
     Granted,
     /// A response that rejects the request.
     Refused,
-    /// A plain acknowledgement.
+    /// Any other successful response, such as an AppendEntries acknowledgement or a Fetch response with records.
     Plain,
 }
 
@@ -108,7 +109,7 @@ pub enum Value {
     Ranked(Vec<ReplicaId>),
     /// A boolean.
     Yes(bool),
-    /// An identifier of the protocol, such as the name of a role.
+    /// A name that the protocol defines, such as the name of a role.
     Word(&'static str),
     /// The key-value pairs of a state machine.
     Map(Vec<(u16, u64)>),
@@ -120,8 +121,8 @@ pub enum Value {
     Records(Option<Records>),
 }
 
-/// A callback that receives the name and value of each field. Where the paper or Kafka has an identifier for a field,
-/// that is its name.
+/// A callback that receives the name and value of each field. A field that also exists in the paper or in Kafka has the
+/// name that it has there.
 pub type Fields<'a> = dyn FnMut(&'static str, Value) + 'a;
 
 /// A leader's view of one replica's replication progress.
@@ -136,8 +137,8 @@ pub struct PeerView {
     pub next: Option<u64>,
     /// When the leader last heard from the replica, in the leader's local microseconds.
     pub heard_us: Option<u64>,
-    /// Whether the leader has heard from the replica in the current period of CheckQuorum, the rule by which a leader
-    /// steps down unless it hears from a majority.
+    /// Whether the leader has heard from the replica in the current CheckQuorum period. Under CheckQuorum, a leader
+    /// steps down unless it hears from a majority in each period.
     pub is_counted: bool,
 }
 

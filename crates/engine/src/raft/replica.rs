@@ -1,8 +1,8 @@
 //! The interface that the replica of each protocol implements.
 //!
 //! A *replica* is one node's protocol state, which the paper calls a server. Its [`RaftClient`](super::RaftClient)
-//! calls it for each message, timer and request. The [parent module](super) defines the other terms, such as *epoch*
-//! (term) and *listener* (state machine).
+//! calls the replica for each message, timer and request. The [parent module](super) defines the other terms, such as
+//! *epoch* (term) and *listener* (state machine).
 
 use super::context::Context;
 use super::digest::Encoder;
@@ -39,7 +39,7 @@ pub trait Replica: Clone + Debug {
     fn start(id: ReplicaId, replicas: u8, disk: Self::Disk, cx: &mut Context<'_, Self::Settings>) -> Self;
 
     /// Performs the work that is due, such as starting an election, sending heartbeats or timing out requests. Returns
-    /// true if it must be called again immediately.
+    /// true if the caller must poll the state again immediately.
     fn poll_state(&mut self, cx: &mut Context<'_, Self::Settings>) -> bool;
 
     /// Handles one incoming message.
@@ -52,8 +52,8 @@ pub trait Replica: Clone + Debug {
     /// immediately.
     fn fire(&mut self, timer: Timer, cx: &mut Context<'_, Self::Settings>) -> bool;
 
-    /// Handles a request from the application. The caller must poll the state afterwards, which does the remaining
-    /// work, such as sending the new entries. For an append, returns the offset of the last record.
+    /// Handles a request from the application. The caller must call `poll_state` afterwards, because that poll does the
+    /// remaining work, such as sending the new entries. For an append, returns the offset of the last record.
     ///
     /// # Errors
     /// [`RequestError`] if the request is rejected. The state is then unchanged.
@@ -95,7 +95,7 @@ pub trait Replica: Clone + Debug {
     /// A leader's view of each replica, including itself, in order of id. `None` if this replica is not the leader.
     fn peers(&self) -> Option<Vec<PeerView>>;
 
-    /// Whether the membership that the replica knows allows it to start an election.
+    /// Whether this replica may start an election, according to its own view of the cluster membership.
     fn may_campaign(&self) -> bool {
         true
     }
@@ -105,19 +105,20 @@ pub trait Replica: Clone + Debug {
         0
     }
 
-    /// Whether the membership that the replica knows has the node `id` as a voter. In a KRaft dynamic quorum, the
-    /// voter's directory id must match too.
+    /// Whether the node `id` is a voter, according to this replica's view of the cluster membership. If a KRaft cluster
+    /// stores its voter set in the log (a dynamic quorum), the voter's directory id must match too.
     fn counts_as_voter(&self, id: ReplicaId, _directory: u16) -> bool {
         self.votes().voters.contains(id)
     }
 
-    /// The offset at which a leader's own epoch starts. The leader commits only entries from this offset onwards by
-    /// counting replicas, and earlier entries are committed along with them (§5.4.2). `None` if this replica is not the
-    /// leader.
+    /// The offset at which a leader's own epoch starts. Only an entry at or after this offset is committed by being
+    /// stored on a majority. Earlier entries are committed indirectly, along with such an entry (§5.4.2). `None` if
+    /// this replica is not the leader.
     fn commits_from(&self) -> Option<u64>;
 
-    /// The leader that this replica believes to be alive, if that belief makes it reject a pre-vote or vote request
-    /// from `candidate` (leader stickiness). `None` if there is no such leader, or the settings have no such rule.
+    /// The leader for whose sake this replica would reject a pre-vote or vote request from `candidate`. Under *leader
+    /// stickiness*, a replica rejects such requests while it believes that its leader is alive. `None` if the replica
+    /// knows no live leader, or the settings do not enable leader stickiness.
     fn loyal_to(&self, settings: &Self::Settings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId>;
 
     /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.

@@ -1,8 +1,9 @@
 //! Requests from the application to a replica, their responses and errors, and a replica's fatal errors.
 //!
 //! The types serve both protocols, and use Kafka's terms: an *epoch* is a term, a *record* is a log entry, and the
-//! *high watermark* is the commit index. The [parent module](super) defines the others. A *client* is a client of the
-//! cluster here, and the *application* is the code that owns the replica, such as the simulator.
+//! *high watermark* is the commit index. The [parent module](super) defines the other terms. In this file, a *client*
+//! is a client of the cluster, not a `RaftClient`, and the *application* is the code that owns the replica, such as the
+//! simulator.
 
 use super::digest::Encoder;
 use super::ids::{ReplicaId, ReplicaSet};
@@ -28,7 +29,8 @@ pub enum Fault {
     },
     /// KRaft: a peer rejected this replica's request as invalid.
     RequestCalledInvalid,
-    /// The leader sent a snapshot chunk that was not requested, or a snapshot that does not end after the local log.
+    /// KRaft: the leader sent a snapshot chunk that was not requested, or a snapshot that is not ahead of this
+    /// replica's log.
     SnapshotMismatch,
     /// More tasks ran at one instant than in any correct run, which indicates an infinite loop.
     TaskLoop,
@@ -53,7 +55,8 @@ pub enum UserRequest {
     /// Change the cluster membership: apply the operation `how` to the nodes `who`. KRaft adds or removes one voter at
     /// a time.
     ChangeMembers { how: MemberChange, who: ReplicaSet },
-    /// Transfer leadership to `to`, or to the most up-to-date voter if it is `None`.
+    /// Transfer leadership to the node `to`, or to the most up-to-date voter if `to` is `None`. Only the paper's Raft
+    /// supports this.
     Transfer { to: Option<ReplicaId> },
     /// Execute the client request `ask`, and respond with a [`ClientResponse`]. Only the paper's Raft supports this.
     Ask {
@@ -137,7 +140,7 @@ pub enum ClientResponse {
     Transferring { to: ReplicaId },
     /// The outcome is unknown: the entry was appended, and may or may not be committed later.
     Unknown,
-    /// The session has expired, or has already executed a later command.
+    /// The session has expired, or a later command of the session has already been executed.
     Expired,
 }
 
@@ -184,7 +187,7 @@ impl UserRequest {
     }
 }
 
-/// The reason that a replica rejected a request. Its state is unchanged.
+/// The reason that a replica rejected a request. The replica's state is unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RequestError {
@@ -194,7 +197,7 @@ pub enum RequestError {
     /// The membership change was rejected.
     #[error("the membership change failed: {0}")]
     Change(#[from] ChangeError),
-    /// No snapshot can be taken: nothing was applied since the last one, or the applied offset is inside a batch.
+    /// No snapshot can be taken: nothing was applied since the last snapshot, or only part of a batch was applied.
     #[error("there is nothing new to put into a snapshot")]
     NothingNew,
     /// The epoch to resign from is higher than the replica's current epoch.
@@ -211,7 +214,8 @@ pub enum RequestError {
     /// The target of a leadership transfer must be another voter.
     #[error("leadership can be transferred only to another voter")]
     NotATarget,
-    /// The protocol does not support the request, or a membership change was requested under separate quorum sizes.
+    /// The protocol does not support the request. This includes membership changes while elections and commits use
+    /// explicit [quorum sizes](super::Quorum) instead of majorities.
     #[error("its protocol has no such request")]
     NoSuchThing,
     /// The replica cannot resign or transfer leadership, because it is not the leader.
@@ -252,8 +256,8 @@ pub enum AppendError {
     Full,
 }
 
-/// The reason that a membership change failed. KRaft maps several of these to the same error code of its responses
-/// (KIP-853).
+/// The reason that a membership change failed. KRaft's responses are less specific, and use one error code for several
+/// of these reasons (KIP-853).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeError {
@@ -281,11 +285,11 @@ pub enum ChangeError {
     /// The node is already a voter.
     #[error("that node is already a voter")]
     IsVoter,
-    /// No voter has this node id and directory id (disk), or the voter to remove is the only one.
+    /// No voter has the node id and the directory id (disk) in the request, or the request would remove the last voter.
     #[error("no such voter can be removed")]
     NoSuchVoter,
-    /// The leader could not reach the new voter with ApiVersions, the KRaft request that asks for its supported
-    /// versions.
+    /// The leader could not reach the new voter with ApiVersions, the KRaft request that asks a node which versions it
+    /// supports.
     #[error("the new voter does not answer")]
     Unreachable,
     /// The new voter has not caught up with the leader's log.
@@ -306,8 +310,8 @@ pub enum ChangeError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ShutdownOutcome {
-    /// The shutdown finished in time. In KRaft, it finishes once another node is the leader, or immediately if this
-    /// node is an observer or the only voter. In the paper's Raft, a shutdown completes immediately.
+    /// The shutdown finished in time. In KRaft, a shutdown finishes once another node is the leader, or immediately if
+    /// this node is an observer or the only voter. In the paper's Raft, a shutdown completes immediately.
     Completed,
     /// The shutdown timeout expired first.
     TimedOut,

@@ -1,8 +1,8 @@
 //! [`RuleName`], which identifies a protocol rule independently of the protocol.
 //!
 //! Each protocol's `rulebook.rs` gives its rules ids such as `raft-one-vote` and `kraft-one-vote`. Both have the name
-//! `OneVote`, so code that explains a decision can match on one enum. If the user selects a modified form of a rule, it
-//! has the name of the standard rule.
+//! `OneVote`, so code that explains a decision can match on one enum. A modified form of a rule, which the user can
+//! select, has the same name as the standard rule.
 //!
 //! Each line of the `rule_names!` list has a name and the id without its protocol prefix. The rules' texts are in
 //! `locales/en/rules.ftl`.
@@ -15,7 +15,7 @@ macro_rules! rule_names {
         impl RuleName {
             const ALL: &[Self] = &[$(Self::$name,)*];
 
-            /// The id of the rule, without its protocol.
+            /// The id of the rule, without its protocol prefix.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$name => $text,)* }

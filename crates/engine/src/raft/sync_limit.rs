@@ -1,7 +1,7 @@
 //! Tracks how much of a replica's log is synced to disk, in simulations where a sync takes time.
 //!
 //! A leader must not count its own copy of an entry towards a commit before that copy is synced. The simulator models
-//! the disk, and updates the replica's limit as syncs start and end. See `docs/reference/disks.md`.
+//! the disk, and updates the replica's [`SyncLimit`] as syncs start and end. See `docs/reference/disks.md`.
 
 use super::digest::Encoder;
 
@@ -10,9 +10,11 @@ use super::digest::Encoder;
 pub(crate) struct SyncLimit {
     /// The first offset that is not synced; `u64::MAX` if there is no limit.
     pub end: u64,
-    /// Whether the node keeps running during a sync, instead of blocking; `None` if the limit has never been set.
+    /// Whether the node keeps running during a sync, instead of blocking; `None` until the simulator first sets the
+    /// limit, which it does only in runs in which syncs take time.
     pub is_background: Option<bool>,
-    /// Whether a leader has synced more entries, and must check at its next poll whether they are now committed.
+    /// Whether more of a leader's entries have been synced since it last checked. If so, its next state poll checks
+    /// whether they can now be committed.
     pub has_advanced: bool,
 }
 

@@ -12,7 +12,7 @@ use crate::executor::Work;
 /// A unit of work on a Raft client's executor.
 #[derive(Clone, Debug)]
 pub enum Task {
-    /// Polls the state, handles one message and updates the listener. Used only with
+    /// Polls the state, handles at most one message and updates the listener. Used only with
     /// [`ExecutorMode::OnePoll`](super::ExecutorMode::OnePoll).
     Poll,
     /// A *state poll*, which lets the replica do the work that is due, such as starting an election or sending
@@ -27,7 +27,7 @@ pub enum Task {
     /// Handles a user request, such as an append or a shutdown.
     Request(UserRequest),
     /// Passes a message to [`RaftClient::receive`](super::RaftClient::receive), which queues it for handling. A sender
-    /// on another thread submits this task, because it can reach the executor but not the client.
+    /// on another thread submits this task, because such a sender has access to the executor but not to the client.
     Arrival(ReplicaId, AnyMessage),
 }
 

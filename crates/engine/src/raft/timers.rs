@@ -1,18 +1,18 @@
 //! The timers of one replica, in either protocol.
 //!
-//! The deadlines are in one densely indexed table, in the replica's local microseconds. The replica only sets them, and
-//! its [`RaftClient`](super::RaftClient) schedules the tasks that fire them.
+//! The deadlines are in one densely indexed table, in the replica's local microseconds. The replica only sets the
+//! deadlines, and its [`RaftClient`](super::RaftClient) schedules the tasks that fire the timers.
 //!
-//! A timer's *number* counts how often it has been armed. It gives each expiry a unique event name, such as `timer 3
-//! election timeout #4` on node 3. Stored runs use these names to refer to a timer.
+//! A timer's *number* counts how often it has been armed. The number gives each expiry a unique event name, such as
+//! `timer 3 election timeout #4` on node 3. Stored runs use these names to refer to a timer.
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
 use crate::executor::NEVER;
 
-/// The purpose of a timer. If several timers have the same deadline, the event is named after the first of them in this
-/// order. The discriminants are hashed into the [digests](Encoder) that verify replays, so a new kind must be added at
-/// the end.
+/// The purpose of a timer. If several timers have the same deadline, the event is named after the one whose kind is
+/// declared first. The discriminants are hashed into the [digests](Encoder) that verify replays, so a new kind must be
+/// added at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum TimerKind {
@@ -88,8 +88,8 @@ impl Timer {
         out.u8(self.peer.map_or(u8::MAX, |id| id.0));
     }
 
-    /// The timer's index in a [`TimerTable`]. The single timers come first, followed by a `Request` and a
-    /// `RetryBackoff` timer for each peer.
+    /// The timer's index in a [`TimerTable`]. The timers that are not per peer come first, followed by a `Request` and
+    /// a `RetryBackoff` timer for each peer.
     #[must_use]
     #[inline]
     pub const fn index(self) -> usize {
@@ -104,8 +104,8 @@ impl Timer {
             (TimerKind::VoterChange, _) => 9,
             (TimerKind::Transfer, _) => 10,
             (TimerKind::CatchUp, _) => 11,
-            // The first four kinds use their discriminants. The later ones cannot, because the per-peer kinds lie
-            // between.
+            // The first four kinds use their discriminants as indexes. The later kinds cannot, because the
+            // discriminants 4 and 5 belong to the per-peer kinds.
             (kind, _) => kind as usize,
         }
     }
@@ -143,14 +143,14 @@ impl Timer {
     }
 }
 
-/// The deadline and the number of one timer.
+/// The state of one timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerState {
     /// The deadline, in local microseconds; [`NEVER`] while disarmed.
     pub at_us: u64,
     /// The timer's full duration. Used only for drawing.
     pub length_us: u64,
-    /// The number of times that the timer has been armed.
+    /// The timer's *number*: how many times it has been armed. It is part of the event name of the timer's expiry.
     pub number: u32,
 }
 
@@ -216,7 +216,8 @@ impl TimerTable {
         }
     }
 
-    /// Moves the deadline of an armed timer to `at_us`. Its start and its number stay the same.
+    /// Moves the deadline of an armed timer to `at_us`. The timer's duration changes by the same amount, and its number
+    /// stays the same.
     #[inline]
     pub fn set_deadline(&mut self, timer: Timer, at_us: u64) {
         let state = &mut self.states[timer.index()];
@@ -268,7 +269,8 @@ impl TimerTable {
         }
     }
 
-    /// Adds the timer numbers of `before`, the table from before a restart, so that no event name is reused.
+    /// Continues the timer numbers after a restart, so that no event name is reused. Adds each number in `before`, the
+    /// table from before the restart, to the same timer's number in this table.
     pub fn count_on(&mut self, before: &Self) {
         for (state, old) in self.states.iter_mut().zip(&before.states) {
             state.number = state.number.wrapping_add(old.number);

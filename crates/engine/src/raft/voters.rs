@@ -33,7 +33,8 @@ impl Voters {
         Self { current, next: Some(next), quorum: 0 }
     }
 
-    /// The same voters with an explicit quorum size. The other methods then treat that number as the majority.
+    /// The same voters with an explicit quorum size. Wherever the other methods refer to a majority, they use this size
+    /// instead.
     pub(crate) const fn with_quorum(self, quorum: u8) -> Self {
         Self { quorum, ..self }
     }
@@ -100,9 +101,9 @@ impl Voters {
         self.sets().map(|set| Self::new(set).with_quorum(self.quorum)).find(|set| !set.is_majority(nodes))
     }
 
-    /// How many voters a quorum needs in total, given that it already has `nodes`. During joint consensus, this is the
-    /// size of the smallest quorum that includes the voters in `nodes`. With a single set, or if `nodes` is already a
-    /// quorum, it is [`majority`](Self::majority).
+    /// The total number of voters that are needed for a quorum, counting the voters in `nodes`. During joint consensus,
+    /// this is the size of the smallest quorum that includes the voters in `nodes`. With a single set, or if `nodes` is
+    /// already a quorum, it is [`majority`](Self::majority).
     #[must_use]
     pub fn needed_with(self, nodes: ReplicaSet) -> u32 {
         let Some([old, new]) = self.both().filter(|_| !self.is_majority(nodes)) else { return self.majority() };

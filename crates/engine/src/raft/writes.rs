@@ -1,9 +1,10 @@
 //! Tells the simulator's disk model what a replica has written, and which messages must wait for those writes.
 //!
-//! A simulation can give syncs, applied entries and snapshots a duration (`docs/reference/disks.md`). The simulator
-//! compares [`Writes`] before and after a task to find out how long the task takes. It also withholds an
-//! acknowledgement until the entries are synced. That is an AppendEntries response in the paper's Raft, and a Fetch
-//! request in KRaft, where a follower acknowledges entries by asking for the next ones.
+//! In a simulation, syncing the disk, applying entries and handling snapshots can take time
+//! (`docs/reference/disks.md`). The simulator compares [`Writes`] before and after a task to find out how long the task
+//! takes. It also withholds an acknowledgement until the entries are synced. An acknowledgement is an AppendEntries
+//! response in the paper's Raft, and a Fetch request in KRaft, where a follower acknowledges entries by asking for the
+//! next ones.
 
 use super::any::{AnyDisk, AnyReplica};
 use super::classic::message::{AppendOutcome, ClassicMessage};
@@ -21,10 +22,10 @@ use crate::executor::MICROS_PER_MILLI;
 pub(crate) struct Writes {
     /// The persistent election state: (epoch, vote, leader). Only KRaft persists the leader.
     pub election: (u32, Option<ReplicaId>, Option<ReplicaId>),
-    /// The last epoch and the end of the log.
+    /// The last epoch and the end offset of the log.
     pub log: (u32, u64),
-    /// Whether the replica syncs the entries that it appends. False for a KRaft non-voter that is configured not to,
-    /// and for a follower whose rule to persist entries is disabled.
+    /// Whether the replica syncs the entries that it appends. False for a KRaft non-voter that is configured not to
+    /// flush, and for a Raft follower if `Rule::EntriesOnDisk` is disabled.
     pub syncs_log: bool,
     /// The end offset of the latest snapshot; 0 without one.
     pub snapshot_end: u64,
@@ -50,8 +51,9 @@ impl AnyReplica {
         }
     }
 
-    /// Sets `end` as the first offset that is not synced, and whether the node keeps running during a sync. Returns
-    /// true if a leader may now be able to commit more, in which case the caller must queue a state poll.
+    /// Records that `end` is the first offset that is not synced. `is_background` says whether the node keeps running
+    /// during a sync. Returns true if a leader may now be able to commit more, in which case the caller must queue a
+    /// state poll.
     pub(crate) fn set_sync_limit(&mut self, end: u64, is_background: bool) -> bool {
         let status = self.status();
         let limit = of_each!(self, replica => &mut replica.sync_limit);
@@ -98,9 +100,9 @@ impl AnyMessage {
         }
     }
 
-    /// A copy of this message that acknowledges only the entries of `log` before `end`, which a follower can send while
-    /// its later entries are still being synced. `None` if the message is not an acknowledgement, or if a Fetch request
-    /// needs an epoch that `log` does not have.
+    /// A copy of this message that acknowledges only the entries of `log` before `end`. A follower can send the copy
+    /// while its later entries are still being synced. `None` if the message is not an acknowledgement, or if it is a
+    /// Fetch request and `log` does not have the epoch of the entry before `end`.
     pub(crate) fn limit_acknowledgement(&self, log: &Log, end: u64) -> Option<Self> {
         let mut message = self.clone();
         match &mut message {

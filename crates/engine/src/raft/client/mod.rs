@@ -11,14 +11,17 @@
 //! | --- | --- | --- |
 //! | Inbound message | One task | Waits in the inbox, and makes the poll due at once |
 //! | Timer | One task, scheduled for the deadline | The poll is scheduled for the earliest deadline |
-//! | State poll | A task before a message and after each change | Starts each poll |
-//! | Listener update | A task after each change | Ends each poll |
+//! | State poll | A task before and after a message, and after a request | The first step of each poll |
+//! | Listener update | A task after a commit or a leader change | The last step of a poll, if needed |
 //!
 //! Both modes poll the state before and after a message, so they take the same actions at the same times, as long as
-//! tasks take no simulated time. The replica sees only its node's local time, which can drift from the executor's
-//! global time. The client converts between them.
+//! tasks take no simulated time. With separate events, the state poll before a message is skipped if the previous one
+//! is [recent enough](ClientSettings::poll_state_max_age_ms).
 //!
-//! A comment that starts with the name of a mode applies only to that mode.
+//! The replica sees only its node's local time, which can drift from the executor's global time. The client converts
+//! between the two times.
+//!
+//! A comment that starts with "Separate events:" or "One poll event:" applies only to that mode.
 
 mod scheduling;
 mod simulated;
@@ -56,7 +59,7 @@ pub struct ClientSettings {
     pub poll_state_max_age_ms: u32,
 }
 
-/// The inputs and the output buffer that the caller provides for each call to a client.
+/// The inputs and the output buffer that the caller passes to the methods of a [`RaftClient`].
 pub struct Environment<'a> {
     /// The protocol's settings.
     pub settings: &'a ProtocolSettings,
@@ -105,7 +108,8 @@ pub struct RaftClient<X> {
 }
 
 impl<X: EventExecutor<Task>> RaftClient<X> {
-    /// Starts a replica from `disk` on `executor`. The driver queues the first state poll.
+    /// Starts a replica from `disk` on `executor`. This queues no state poll;
+    /// [`RaftClientDriver::start`](super::RaftClientDriver::start) queues the first one.
     #[must_use]
     #[inline]
     pub fn new(

@@ -1,15 +1,15 @@
 //! Schedules, cancels and runs the tasks of a [`RaftClient`], the part of a node that runs the protocol.
 //!
 //! The driver queues only the first poll, and each task then schedules the work that follows from it. A *state poll*
-//! lets the replica do whatever is due, such as starting an election. The client's [mode](ExecutorMode) decides what a
-//! task is:
+//! lets the replica do whatever is due, such as starting an election. The client's [mode](ExecutorMode) decides how the
+//! work is divided into tasks:
 //!
 //! - With *separate events*, each message, timer, state poll and update of the state machine (the listener) is a task.
 //!   Each armed timer has exactly one task, unless an injected fault has dropped it.
-//! - With *one poll event*, a single recurring task, *the poll*, does all of these, and `poll_at` resubmits it. At most
-//!   one poll is pending, and it is due no later than the earliest deadline.
+//! - With *one poll event*, a single recurring task, *the poll*, does all of these, and `poll_at` schedules its next
+//!   run. At most one poll is pending, and it is due no later than the earliest deadline.
 //!
-//! A comment that starts with the name of a mode applies only to that mode.
+//! A comment that starts with "Separate events:" or "One poll event:" applies only to that mode.
 
 use super::{Environment, ExecutorMode, RaftClient};
 use crate::executor::{EventExecutor, MICROS_PER_MILLI, NEVER, Rejected, TaskId};
@@ -105,10 +105,12 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 env.effects.timers.extend(armed.filter(|timer| self.timer_tasks[timer.index()].is_some()));
             }
             ExecutorMode::OnePoll => {
-                // Cancel the pending poll, so that `schedule_effects` schedules it for the new earliest deadline. The
-                // exception is a poll that is due now and may have work other than a deadline: a message, a forced
-                // timer, or the continuation of a poll that ran at this same instant. It stays queued. If no poll is
-                // pending, it was dropped by an injected fault or no timer is armed, and none is scheduled.
+                // Cancel the pending poll, so that `schedule_effects` schedules it for the new earliest deadline. A
+                // poll that is due now stays queued if it may have other work: a message, a forced timer, or work left
+                // over from a poll that ran at this same instant.
+                //
+                // If no poll is pending, either an injected fault has dropped it or no timer is armed. In both cases,
+                // no new poll is scheduled.
                 let now_us = self.executor.now_us();
                 let may_have_other_work = !self.inbox.is_empty()
                     || !self.forced_timers.is_empty()
@@ -124,8 +126,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         self.schedule_effects(env);
     }
 
-    /// Drops a pending task to simulate an executor fault. The client does not replace the task. Returns whether it was
-    /// pending.
+    /// Drops a pending task to simulate an executor fault. The client does not replace the task. Returns whether the
+    /// task was pending.
     #[inline]
     pub fn lose(&mut self, id: TaskId) -> bool {
         if !self.executor.cancel(id) {
@@ -179,8 +181,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 self.run_state_poll(now_us, env);
             }
             Task::Message(from, message) => {
-                // If two messages were queued together, the state poll for the first is behind the second in the queue.
-                // Do its work now, so that the state is polled between any two messages.
+                // If two messages were queued together, the state poll that follows the first message is queued behind
+                // the second message. Poll now, so that the state is polled between any two messages.
                 if self.needs_poll {
                     while self.replica.poll_state(&mut env.context_at(now_us)) {}
                 }
@@ -227,7 +229,8 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         is_empty_poll
     }
 
-    /// Separate events: whether the last state poll is recent enough to handle a message without another.
+    /// Separate events: whether the last state poll is so recent that a message can be handled without polling the
+    /// state first.
     #[inline]
     pub(super) fn has_recent_poll(&self) -> bool {
         let now_us = self.clock.local_us(self.executor.now_us());

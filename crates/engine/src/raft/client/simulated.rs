@@ -1,8 +1,9 @@
 //! The methods of a [`RaftClient`] that only the simulator needs, and that require a mock executor.
 //!
 //! They inspect the task queue, run a task out of order, and encode the client's state for verifying a replay. For
-//! speed, they also let an idle node handle a message without queueing it. Such a task gets a reserved number, which
-//! equals the one that the queue would have assigned.
+//! speed, they also let an idle node handle a message without queueing it. An executor numbers its tasks, and event
+//! names include those numbers. A task that bypasses the queue therefore reserves the number that the queue would have
+//! assigned to it.
 //!
 //! The [parent module](super) explains state polls and the two modes, separate events and one poll event.
 
@@ -43,8 +44,8 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.replica.timers().armed().filter(move |(timer, _)| has_task(*timer))
     }
 
-    /// The client's next work: the due time of the earliest task in global microseconds, and the cause after which its
-    /// event is named.
+    /// The client's next work: the due time of the earliest task in global microseconds, and that task's cause. The
+    /// simulator names the event after the cause.
     #[must_use]
     #[inline]
     pub fn upcoming(&self) -> Option<(u64, NextWork)> {
@@ -115,7 +116,8 @@ impl RaftClient<MockEventExecutor<Task>> {
     /// Reserves task numbers so that a message can bypass the queue. Returns whether a state poll must precede the
     /// message, and the first reserved number.
     ///
-    /// Returns `None` if another task is due, or if the client does not use separate events.
+    /// Returns `None` if the message must be queued: another task is due, the client does not use separate events, or
+    /// the executor cannot reserve numbers.
     #[inline]
     pub fn reserve_for_message(&mut self, time: &MockTime) -> Option<(bool, u64)> {
         self.executor.see(time);
@@ -175,8 +177,8 @@ impl RaftClient<MockEventExecutor<Task>> {
             out.u8(from.0);
             message.encode(out);
         }
-        // The tags 7 and 8 follow those of the task kinds below. The preview, the release before 1.0, did not write
-        // them.
+        // These two flags use the tags 7 and 8, because the task kinds below use 0 to 6. The preview, the release
+        // before 1.0, did not write the flags.
         if self.needs_poll && !out.is_preview {
             out.u8(7);
         }

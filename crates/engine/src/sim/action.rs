@@ -19,7 +19,8 @@ pub enum Action {
     /// Sets how long a node takes to sync its disk, apply an entry and write a snapshot. Operations in progress are
     /// affected too.
     SetDurations { replica: ReplicaId, durations: Durations },
-    /// Blocks a node's syncs and snapshots for `duration_us`. It replaces an earlier stall, so 0 ends a stall.
+    /// Stalls a node's disk: no sync or snapshot completes for the next `duration_us`. The new stall replaces any
+    /// current one, so a duration of 0 ends a stall.
     StallDisk { replica: ReplicaId, duration_us: u32 },
     /// Saves a copy of a node's disk, which replaces its previous backup.
     TakeBackup { replica: ReplicaId },
@@ -32,7 +33,7 @@ pub enum Action {
     /// Switches to a new random seed, so that the run continues differently from here. Messages in flight get new
     /// arrival times, but running timers keep their deadlines.
     Reseed { seed: u32 },
-    /// Runs the queued task with this number now, and makes it end with the fatal error
+    /// Runs the node's queued task `number` now, and makes that task end with the fatal error
     /// [`Fault::ExecutorFull`](crate::raft::Fault::ExecutorFull), which stops the node.
     FailTask { replica: ReplicaId, number: u32 },
 }
@@ -69,7 +70,7 @@ impl Action {
         }
     }
 
-    /// Whether the action injects or repairs a fault, so that the timeline marks it.
+    /// Whether the action injects or repairs a fault. Such an action gets a [`Mark`](super::Mark).
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {

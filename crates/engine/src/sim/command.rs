@@ -125,7 +125,7 @@ pub enum Command {
     /// Stops a replica immediately. Its volatile state is lost.
     Crash {
         replica: ReplicaId,
-        /// Whether all of its writes survive, as if it had flushed and synced its disk just before the crash.
+        /// Whether all of the replica's writes survive, as if it had flushed and synced its disk just before the crash.
         keep_unflushed: bool,
     },
     /// Restarts a stopped replica from its disk, or starts the [next reserve node](super::Sim::next_reserve).
@@ -134,8 +134,8 @@ pub enum Command {
         /// Whether the replica starts with an empty disk, which violates Raft's assumptions.
         is_wiped: bool,
     },
-    /// Asks a replica to append `count` records (log entries) in its current epoch, which only a leader does. They set
-    /// `key` to `value`, `value + 1` and so on.
+    /// Asks a replica to append `count` records (log entries) in its current epoch. Only a leader accepts the request.
+    /// The records set `key` to `value`, `value + 1` and so on.
     Append {
         replica: ReplicaId,
         key: u16,
@@ -156,7 +156,7 @@ pub enum Command {
     },
     /// Requests a leadership transfer.
     Transfer {
-        /// The leader, or a node that forwards the request to it.
+        /// The node that receives the request: the leader, or a node that forwards the request to the leader.
         replica: ReplicaId,
         /// The target. With `None`, the leader chooses the most up-to-date voter.
         to: Option<ReplicaId>,
@@ -170,10 +170,11 @@ pub enum Command {
     Upgrade { replica: ReplicaId },
     /// Asks a replica to shut down gracefully.
     Shutdown { replica: ReplicaId, timeout_ms: u32 },
-    /// Runs a pending event now: a message arrives early, a timer's deadline moves to the present, or a task runs ahead
-    /// of the others on its executor, which stay queued.
+    /// Runs a pending event now: a message arrives early, a timer fires early, or slow work ends early. A queued task
+    /// runs ahead of the node's other tasks, which stay queued.
     RunNow { event: EventName },
-    /// Simulates an executor fault: removes a queued task, which is not replaced. The replica is not notified.
+    /// Simulates an executor fault: removes a queued task without running it. The replica is not notified, and the task
+    /// is not replaced.
     Cancel {
         replica: ReplicaId,
         /// The task's number.
@@ -218,8 +219,8 @@ pub enum Command {
         /// The delay, measured on the clock of the timer's owner.
         by_us: u32,
     },
-    /// Staggers the voters' election timeouts. The earliest keeps its deadline, and the others follow in their current
-    /// order, `apart_us` apart. With 0 they all expire together, which splits the vote.
+    /// Staggers the voters' election timeouts. The earliest timer keeps its deadline, and the others follow in their
+    /// current order, `apart_us` apart. If `apart_us` is 0, they all expire together, which splits the vote.
     SpaceTimers { apart_us: u32 },
     /// Pauses a replica: it runs no tasks, and the messages addressed to it wait in the network. Its clock keeps
     /// running.
@@ -327,8 +328,8 @@ impl Command {
         )
     }
 
-    /// Whether the command injects or repairs a fault, so that the timeline marks it. Of the commands that refer to one
-    /// particular message, timer or task, only [`Drop`](Self::Drop) counts.
+    /// Whether the command injects or repairs a fault. Such a command gets a [`Mark`](super::Mark). Of the commands
+    /// that refer to one particular message, timer or task, only [`Drop`](Self::Drop) counts.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -427,17 +428,17 @@ impl Command {
 /// The time alone is not enough, because several [steps](crate::sim#terms) can happen at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Placed<C = Command> {
-    /// The number of steps completed before it.
+    /// The number of steps completed before the command.
     pub step: u64,
-    /// If it interrupts a step, the number of that step's tasks that have run; otherwise 0.
+    /// If the command interrupts a step, the number of that step's tasks that have run; otherwise 0.
     pub tasks: u32,
     /// The simulated time, in global microseconds.
     pub at_us: u64,
     pub command: C,
-    /// Whether it came from a [`Plan`], rather than being issued directly by the user.
+    /// Whether the command came from a [`Plan`], rather than being issued directly by the user.
     pub is_planned: bool,
-    /// One byte of the run's hash immediately after the command (the [check byte](super::Sim::check_byte)), with which
-    /// a replay detects that it has diverged; `None` until the command has been executed.
+    /// The [check byte](super::Sim::check_byte), one byte of the run's hash, as it was immediately after the command. A
+    /// replay that computes a different byte has diverged. This is `None` until the command has been executed.
     pub check: Option<u8>,
 }
 
@@ -470,7 +471,7 @@ pub enum CommandError {
     /// The message is not in flight, the timer is not armed, or the task is not queued.
     #[error("that event is no longer pending")]
     NoSuchEvent,
-    /// The message has been stopped by [`Command::SetHeld`].
+    /// The command would hold or duplicate a message that [`Command::SetHeld`] is already holding.
     #[error("that message is held")]
     IsHeld,
     #[error("that message is not held")]
@@ -499,7 +500,7 @@ pub enum CommandError {
     NothingToHeal,
     #[error("that message has already been duplicated")]
     HasCopy,
-    /// The time is before the last event or after the next one.
+    /// The command's time is earlier than the simulation's clock, or later than the next pending event.
     #[error("the clock cannot be set to {at_us} µs: it shows {now_us} µs and the next event is due at {next_us} µs")]
     WrongTime {
         /// The requested time.

@@ -22,26 +22,30 @@ use serde::Serialize;
 pub enum ExtendedNote {
     /// A crash reverted the disk to its last periodic sync, at `synced_us`, and so lost `entries` log entries.
     LostUnsynced { synced_us: u64, entries: u64 },
-    /// Work on `entries` log entries began. It will take `duration_us`, unless the user changes the node's durations or
-    /// stalls its disk. `is_blocking` means that the node runs no task meanwhile.
+    /// A sync, apply or snapshot began. `entries` is the number of log entries that it syncs or applies, and is 0 for a
+    /// snapshot. `is_blocking` means that the node runs no task until the work ends.
+    ///
+    /// The work is expected to take `duration_us`. That changes if the user stalls the disk, or sets new
+    /// [`Durations`](super::Durations), which specify how long each kind of work takes on the node.
     WorkStarted { work: WorkKind, entries: u64, duration_us: u64, is_blocking: bool },
     /// Work ended, `duration_us` after it began.
     WorkFinished { work: WorkKind, duration_us: u64 },
     /// An input was queued, because the node is busy with `work`. The input is a message from the node `from` or, if
     /// that is `None`, a request from the user or a client.
     TaskQueued { work: WorkKind, from: Option<ReplicaId> },
-    /// An input or an outgoing message was dropped, because `limit` others are already waiting for the node's work.
+    /// An input or an outgoing message was dropped, because `limit` others are already waiting for the node's work to
+    /// end.
     QueueFull { limit: u32 },
     /// The user tried to run a task or fire a timer early, but the node is busy and must finish its work first.
     NodeBusy { work: WorkKind },
-    /// Outgoing messages wait for work to end.
+    /// The node produced outgoing messages that cannot be sent until its work ends. `messages` is their number.
     MessagesWithheld { messages: u32 },
     /// Outgoing messages that had waited for work were sent.
     MessagesReleased { messages: u32 },
     /// A background sync is still running, so the node acknowledges only its synced entries, those before `end_offset`.
     AcknowledgedSynced { end_offset: u64 },
     /// A crash lost writes whose sync had not completed, including `entries` log entries. The node had not acknowledged
-    /// them, so this is within Raft's assumptions.
+    /// those writes, so losing them does not violate Raft's assumptions.
     SyncInterrupted { entries: u64 },
     /// The disk was replaced by the backup taken at `taken_us`, and so lost `entries` log entries from `offset` on.
     BackupRestored { taken_us: u64, offset: u64, entries: u64 },
@@ -78,8 +82,8 @@ pub struct ExtendedEvent {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StepTrace<'a> {
-    /// The main trace. It is empty if the step was an [`Extended::Action`] after which no task ran and no message was
-    /// sent.
+    /// The main trace. It can be empty, because an action that is not a [`Command`](super::Command) is recorded only in
+    /// `extended`, and need not run a task or send a message.
     pub events: &'a [TraceEvent],
     pub extended: &'a [ExtendedEvent],
 }
@@ -96,8 +100,8 @@ impl<'a> StepTrace<'a> {
         self.events.first().map(|event| event.at_us).or(self.extended.first().map(|event| event.at_us))
     }
 
-    /// The action that caused the step. `None` if an event caused it, or a [`Command`](super::Command), which the main
-    /// trace records instead.
+    /// The action that caused the step, unless that action is a [`Command`](super::Command), which the main trace
+    /// records instead. Returns `None` for a command, and for a step that an event caused.
     #[must_use]
     pub fn action(self) -> Option<Action> {
         self.extended.iter().find_map(|event| match event.what {

@@ -8,8 +8,9 @@
 //! - A *node* is one server. Its *replica* is its protocol state, and its *executor* is its task queue.
 //! - A *task* is one entry of that queue, such as handling a message. A *state poll* is the task in which a replica
 //!   does whatever is due, such as sending heartbeats. See [`Task`](crate::raft::Task).
-//! - *Work* is an operation that can be given a [duration](Durations): syncing the disk (fsync), applying entries or
-//!   writing a snapshot. A node is *busy* while work prevents it from running tasks.
+//! - *Work* is an operation that can [take simulated time](Durations): syncing the disk (fsync), applying entries or
+//!   writing a snapshot. A node is *busy* while work prevents it from running tasks. A *stall* is a period, set by the
+//!   user, in which a disk completes no sync or snapshot.
 //! - A *client* sends reads and writes to the nodes over the network. [`RaftClient`](crate::raft::RaftClient) is
 //!   unrelated: it is Kafka's name for a node's replica together with its executor.
 //! - An *event* is something that the simulation has scheduled: a message arrives, a timer fires, a task becomes due,
@@ -35,8 +36,8 @@
 //! # Compatibility
 //!
 //! Some public types, such as [`Command`] and [`SimSettings`], were released without `#[non_exhaustive]`, so a new
-//! variant or field would break their users. Later additions are in companion types, such as [`Action`] and
-//! [`Extensions`].
+//! variant or field would break their users. Later additions are in companion types: for example, [`Action`] extends
+//! [`Command`], and [`Extensions`] extends [`SimSettings`].
 //!
 //! # Invariants
 //!

@@ -54,8 +54,9 @@ pub struct Flight {
     /// Set while the user [holds](super::Command::SetHeld) the message: (the global time at which the hold began, the
     /// remaining latency), both in microseconds.
     pub held: Option<(u64, u64)>,
-    /// Set while the receiver is paused: the message's regular arrival time, in global microseconds. Its
-    /// [`DeliveryKey`] has the time [`NEVER`] meanwhile, and gets this one back when the receiver resumes.
+    /// Set while the receiver is paused: the message's regular arrival time, in global microseconds. During the pause,
+    /// the time in the message's [`DeliveryKey`] is [`NEVER`]. It is restored from this field when the receiver
+    /// resumes.
     pub door_us: Option<u64>,
 }
 
@@ -293,7 +294,8 @@ impl Network {
             return false;
         };
         let mut at_us = key.at_us;
-        // The arrival time of a held or waiting message is not in its key, so the delay goes to the saved value.
+        // If the message is held or its receiver is paused, the time in its key is `NEVER`. The delay is then added to
+        // the remaining latency or the arrival time that is saved in the `Flight`.
         match (&mut flight.held, &mut flight.door_us) {
             (Some((_, remaining_us)), _) => *remaining_us += by_us,
             (None, Some(door_us)) => *door_us += by_us,
@@ -349,8 +351,8 @@ impl Network {
     /// Switches every link to a new random seed, and chooses a new arrival time for each message in flight.
     ///
     /// The new time gives the message a latency within the link's minimum and maximum, is not in the past, and keeps
-    /// the order of the link's messages. A message whose current arrival time is outside that range is left alone: for
-    /// example, it is held, waits for a paused receiver or has been delayed.
+    /// the order of the link's messages. A message keeps its arrival time if its current latency is outside the link's
+    /// range, for example because it is held, waits for a paused receiver or has been delayed.
     pub(super) fn reseed(&mut self, seed: u64, now_us: u64) {
         self.seed = seed;
         let clients = (0..CLIENTS_MAX).map(client_id);

@@ -5,9 +5,10 @@
 //! the settings. The n-th message on a link thus always gets the same numbers, and a user's intervention in one place
 //! does not change the random choices elsewhere.
 //!
-//! A stream is a PCG-32 generator with a *key* that encodes its link, or its replica and purpose. Its initial state is
-//! the XXH64 hash of the key under the run's seed, and the key also selects the generator's increment, PCG's own stream
-//! parameter. Saved runs depend on the exact values, so `rand_pcg` is pinned and a test checks its output.
+//! A stream is a PCG-32 generator with a *key* that encodes its link, or its replica and purpose. The generator's
+//! initial state is the XXH64 hash of the key, with the run's seed as the hash seed. The key also selects the
+//! generator's increment, which PCG calls its stream parameter. Saved runs depend on the exact values, so `rand_pcg` is
+//! pinned and a test checks its output.
 //!
 //! A number below `bound` is computed as `(draw * bound) >> 32`. This always takes exactly one draw, at the cost of a
 //! bias below `bound / 2^32`.

@@ -40,8 +40,8 @@ pub struct SimSettings {
     pub disks: Vec<AnyDisk>,
 }
 
-/// Additional settings of a simulation. They are separate because a new field in [`SimSettings`] would break its users.
-/// The default is disks that are instant and reliable, and no reserve nodes.
+/// Additional settings of a simulation. They have a type of their own because a new field in [`SimSettings`] would
+/// break its users. The default is disks that are instant and reliable, and no reserve nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Extensions {
@@ -65,8 +65,9 @@ impl Extensions {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DiskSettings {
-    /// With 0, every write is synced before it is acknowledged, as Raft assumes. Otherwise the disk is synced at each
-    /// multiple of this many microseconds, and a crash loses what was written since.
+    /// The time between periodic syncs (fsync), in microseconds. With 0, every write is synced before it is
+    /// acknowledged, as Raft assumes. Otherwise the disk is synced whenever the global time is a multiple of the
+    /// interval, and a crash loses the writes since the last sync, even if they were acknowledged.
     pub sync_interval_us: u32,
     pub durations: Durations,
 }

@@ -33,10 +33,10 @@ pub enum TraceEventKind {
     Fired { event: EventName },
     /// A task from the node's queue (its executor) ran.
     Task {
-        /// Its number on the executor.
+        /// The task's sequence number on its node.
         number: u64,
         kind: TaskKind,
-        /// How long it was queued, in microseconds.
+        /// How long the task waited in the queue, in microseconds.
         queued_for_us: u64,
     },
     /// The replica rejected a request from the user or a client, such as an append at a node that is not the leader.
@@ -76,7 +76,8 @@ pub struct TraceEvent {
     pub what: TraceEventKind,
 }
 
-/// A notable event, which is shown on the timeline of a run. Unlike traces, marks are kept for the whole run.
+/// A notable event, such as a new leader, which the user interface shows on its timeline of the run. Unlike traces,
+/// marks are kept for the whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// The [step](crate::sim#terms) in which it happened, counted from 1.

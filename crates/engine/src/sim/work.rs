@@ -1,6 +1,6 @@
 //! Public types that describe slow nodes and unreliable disks.
 //!
-//! *Work* is an operation that can be given a [duration](super::Durations): syncing the disk (fsync), applying entries
+//! *Work* is an operation that can [take simulated time](super::Durations): syncing the disk (fsync), applying entries
 //! to the state machine, or writing a snapshot. A node's *executor* is its queue of *tasks*, such as handling a
 //! message, and a task can cause work. While work blocks the executor, the node is *busy* and its other tasks wait. A
 //! *stall* is a period in which a disk completes no sync or snapshot.
@@ -11,8 +11,8 @@ use super::settings::DiskSettings;
 use crate::raft::{ReplicaId, TaskKind};
 use serde::Serialize;
 
-/// The maximum number of tasks that can wait for a busy node, and also of outgoing messages that can wait for its work
-/// to end. Further messages and requests are dropped.
+/// The limit on each of a slow node's two queues: the tasks that wait while the node is busy, and the outgoing messages
+/// that wait for its work to end. A message or request that would exceed the limit is dropped.
 pub const QUEUE_MAX: u32 = 1_000;
 
 /// An operation of a node that can [take time](super::Durations).
@@ -51,11 +51,11 @@ pub struct Work {
     /// [`EventName::Task`](super::EventName::Task) with this number.
     pub task: u64,
     pub task_kind: TaskKind,
-    /// The number of entries that it applies or syncs.
+    /// The number of log entries that the work applies or syncs; 0 for a snapshot.
     pub entries: u64,
     pub start_us: u64,
-    /// The expected end, which changes if the user sets new durations or stalls the disk. If the node is paused at that
-    /// time, the work ends when it resumes.
+    /// The expected end, which changes if the user sets new [`Durations`](super::Durations) or stalls the disk. If the
+    /// node is paused at `end_us`, the work ends when the node resumes.
     pub end_us: u64,
 }
 
@@ -84,14 +84,14 @@ pub struct NodeWork {
     pub ready: Vec<WaitingTask>,
     /// The tasks that are due later, in order.
     pub scheduled: Vec<WaitingTask>,
-    /// The number of received messages that have not been handled yet in
-    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll), where they wait for the next poll. In the default
-    /// mode this is 0, because each message is a task.
+    /// The number of received messages that wait in the node's inbox for its next poll. Only
+    /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll) has an inbox. In the default mode this is 0,
+    /// because each message is a task.
     pub inbox: usize,
     /// The number of outgoing messages that wait for work to end.
     pub withheld: usize,
-    /// Set while a KRaft follower delays its Fetch request until a sync ends. At this global time it stops waiting, and
-    /// sends a Fetch that acknowledges only the records that are already synced.
+    /// Set while a KRaft follower delays its Fetch request until a sync ends. If the sync has not ended by this global
+    /// time, the follower sends a Fetch that acknowledges only the records that are already synced.
     pub fetch_due_us: Option<u64>,
     /// The offset of the first entry that a power failure would lose.
     pub first_unsynced: Option<u64>,

@@ -72,7 +72,8 @@ pub struct ClientState {
     tally: Tally,
     /// When the current request's timer fires, in global microseconds; [`NEVER`] while the client is idle.
     request_deadline_us: u64,
-    /// Whether that timer is the request's timeout or the backoff before its retry.
+    /// The purpose of the request timer: [`ClientTimer::Timeout`] while the client waits for a response, and
+    /// [`ClientTimer::Retry`] while it backs off.
     request_timer: ClientTimer,
     /// The interval between periodic writes; 0 if there are none.
     write_interval_us: u64,
@@ -238,7 +239,8 @@ impl ClientState {
             self.requests.pop_front();
         }
         let Some(index) = self.requests.iter().position(|request| request.outcome == Outcome::Waits) else { return };
-        // With `AddOnce`, an increment needs a session. A registration is inserted before it, and is sent instead.
+        // With `AddOnce`, an increment needs a session. If the client has none, a registration is inserted before the
+        // increment and is sent first.
         let is_increment = matches!(self.requests[index].want, ClientOperation::Add { .. });
         if is_increment && self.options.writes == Writes::AddOnce && self.session == 0 {
             let register = self.new_request(ClientOperation::Register, 0, 0);
@@ -281,7 +283,8 @@ impl ClientState {
                     self.tally.skipped += 1;
                     effects.push(ClientEffect::Note(ClientNote::Skipped));
                 } else {
-                    // Each client writes its own key. A `Set` stores its sequence number, and an `Add` adds 1.
+                    // Each client writes to a key of its own. A `Set` stores the request's sequence number, and an
+                    // `Add` adds 1.
                     let value =
                         if self.options.writes == Writes::Set { u64::from(self.last_request_number) + 1 } else { 1 };
                     self.write(u16::from(client) + 1, value, now_us, effects);
@@ -325,8 +328,8 @@ impl ClientState {
 
     /// Handles a response from the node `from`. `replicas` is the number of nodes.
     ///
-    /// A success counts whichever attempt it responds to. It counts even after the client has abandoned the request
-    /// with an unknown outcome, and then corrects the tally.
+    /// A successful response completes the request, no matter which attempt it answers. This holds even if the client
+    /// has abandoned the request with an unknown outcome. The tally then counts that request as acknowledged instead.
     pub(in crate::sim) fn on_reply(
         &mut self,
         from: ReplicaId,
@@ -375,8 +378,8 @@ impl ClientState {
                     effects.push(ClientEffect::Note(ClientNote::AcknowledgedLate { number, offset }));
                 }
             }
-            // Ignore any other response unless it rejects the latest attempt of the current request. If the client is
-            // backing off, it has already handled that rejection, and this is a duplicate.
+            // Ignore a response that is not for the latest attempt of the current request. Also ignore one that arrives
+            // during the backoff, because it duplicates the rejection that started the backoff.
             _ if !is_current || reply.attempt + 1 != request.attempts || self.request_timer != ClientTimer::Timeout => {
                 effects.push(ClientEffect::Note(ClientNote::Stale { number }));
             }
@@ -449,7 +452,8 @@ impl ClientState {
         out.u64(self.next_write_us);
         out.u32(self.request_timer_number);
         out.u32(self.periodic_timer_number);
-        // These are omitted for `Set`, which preserves the digests of runs that predate the other kinds of write.
+        // The kind of write and the session are omitted for `Set`, which preserves the digests of runs that predate the
+        // other kinds of write.
         if self.options.writes != Writes::Set {
             out.u8(self.options.writes as u8);
             out.u32(self.session);

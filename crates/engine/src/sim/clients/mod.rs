@@ -4,8 +4,8 @@
 //! They are unrelated to `RaftClient`, which is Kafka's name for the part of a node that runs the protocol.
 //!
 //! A client has an index, counted from 0. The network addresses every endpoint by a [`ReplicaId`], so a client also has
-//! a *link id* of that type, counted from [`FIRST_CLIENT`]. Outside the engine, saved runs and the JavaScript package
-//! identify the clients by numbers from 101.
+//! a *link id* of that type, counted from [`FIRST_CLIENT`]. Saved runs and the JavaScript package use a third
+//! numbering, in which the first client is 101. The engine does not use that numbering.
 
 mod client;
 mod message;

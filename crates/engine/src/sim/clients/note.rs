@@ -1,7 +1,7 @@
 //! The trace entries that record the progress of a client request, from which the user interface explains it.
 //!
-//! In every variant, `number` is the client's sequence number for the request. The variants with a `client` field, the
-//! client's index, are recorded at a node. The others are recorded at the client.
+//! In every variant, `number` is the client's sequence number for the request. A variant with a `client` field is
+//! recorded at a node, and that field is the client's index. The other variants are recorded at the client.
 
 use super::message::ClientOperation;
 use crate::raft::ReplicaId;
@@ -55,8 +55,8 @@ pub enum ClientNote {
         /// Whether a node may have accepted it.
         is_unknown: bool,
     },
-    /// The client ignored a response, because the request had completed, or because it was a rejection that the client
-    /// had already handled or that belonged to an earlier attempt.
+    /// The client ignored a response. Either the request had already completed, or the response was a duplicate
+    /// rejection or the rejection of an earlier attempt.
     Stale { number: u32 },
     /// The client skipped a periodic write because its queue is full.
     Skipped,

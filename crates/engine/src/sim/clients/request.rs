@@ -43,7 +43,7 @@ pub struct ClientRequest {
     pub value: u64,
     /// The value that the operation returned, if any.
     pub result: Option<u64>,
-    /// The number of times that it was sent.
+    /// The number of times that the request has been sent.
     pub attempts: u8,
     /// Whether an attempt has an unknown outcome, because it timed out or the node lost leadership.
     pub is_doubtful: bool,

@@ -74,8 +74,8 @@ impl PendingRequests {
         Some(self.requests.remove(index).attempt_id)
     }
 
-    /// Records the `result` of the task that tried to append a write, which has the entry's offset if the node accepted
-    /// it. `epoch` and `leader` are the node's current ones.
+    /// Records the result of the task that tried to append a write. If the node accepted the write, `result` holds the
+    /// entry's offset. `epoch` and `leader` are the node's current ones.
     ///
     /// Returns the request, with either its place in the log or the rejection to send. Returns `None` if the task did
     /// not come from a simulated client.
@@ -107,8 +107,8 @@ impl PendingRequests {
         Some((attempt_id, Err(reply_status)))
     }
 
-    /// Removes the accepted writes that a node has committed, or that it accepted in an epoch which it no longer leads.
-    /// Returns them with their responses.
+    /// Removes the writes that a node has accepted and can now answer, and returns them with their responses. A write
+    /// can be answered once the node has committed it, or no longer leads the epoch in which it accepted the write.
     pub(in crate::sim) fn take_answerable(
         &mut self,
         replica: ReplicaId,
@@ -149,7 +149,7 @@ impl PendingRequests {
     }
 
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
-        // Omitting 0 preserves the digests of runs that predate tickets.
+        // Omitting a count of 0 preserves the digests of runs that predate tickets.
         if self.tickets > 0 {
             out.u32(self.tickets);
         }

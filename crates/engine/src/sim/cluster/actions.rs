@@ -18,8 +18,8 @@ use crate::sim::work::LossCause;
 
 impl Sim {
     /// Shows how the node `to` would react to `message` from `from`: returns a copy of the cluster in which `to` has
-    /// just handled the message. The copy has no network faults and no slow disks, so all responses can be found among
-    /// its in-flight messages.
+    /// just handled the message. In the copy, the network faults and slow disks are removed first, so that every
+    /// response appears among the copy's in-flight messages.
     #[must_use]
     pub fn hearing(&self, from: ReplicaId, to: ReplicaId, message: AnyMessage) -> Self {
         let mut copy = self.clone();
@@ -127,7 +127,8 @@ impl Sim {
         if let Some(work) = self.busy(id) {
             return self.note(id, ExtendedNote::NodeBusy { work: work.kind });
         }
-        // The driver looks for a fault in the effects after each task, so it attributes this one to the task.
+        // The driver looks for a fault in the effects after each task. A fault that is placed there beforehand
+        // therefore counts as that task's failure.
         self.scratch.effects.fault = Some(Fault::ExecutorFull);
         self.run_task(id, Some(number));
         self.scratch.effects.fault = None;
@@ -283,7 +284,8 @@ impl Sim {
             Command::Duplicate { from, to, number, .. } => {
                 link_exists(from, to)?;
                 self.check_in_flight(from, to, number, false)?;
-                // The message is in flight, so it can be held unless it is held already.
+                // A held message cannot be duplicated. The message is known to be in flight, so `can_set_held` is false
+                // only if it is already held.
                 if !self.network.can_set_held((from, to, number, false), true) {
                     return Err(CommandError::IsHeld);
                 }
@@ -345,7 +347,8 @@ impl Sim {
     }
 
     /// Executes a validated command. Returns the node, if any, whose due tasks the caller must run in the same step.
-    /// Otherwise they become steps of their own. Saved runs count steps, so what a command returns must not change.
+    /// With `None`, any due tasks run in later steps of their own. Saved runs locate their actions by step number, so
+    /// the value that each command returns must not change.
     pub(super) fn execute(&mut self, command: Command) -> Option<ReplicaId> {
         let affected = match command {
             Command::RunNow { event: EventName::Task { replica, number } } if self.is_work_event(replica, number) => {
@@ -368,7 +371,7 @@ impl Sim {
                 if let Some(work) = self.busy(replica) {
                     self.note(replica, ExtendedNote::NodeBusy { work: work.kind });
                 }
-                // Only this task runs, and not even this one if the node is busy. The others stay queued.
+                // Run only the chosen task, and leave the others queued. If the node is busy, `run_task` does nothing.
                 self.run_task(replica, Some(number.into()));
                 return None;
             }
@@ -434,7 +437,7 @@ impl Sim {
             Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
                 // Between steps, first run the receiver's due tasks, such as a state poll, so that the message finds
                 // the node as a regular delivery would. Inside an open step the user is running tasks one by one, so
-                // the remaining ones stay queued, ahead of the message.
+                // the remaining tasks are not run here. The message is queued behind them.
                 while self.open_step.is_none() && self.run_task(to, None) {}
                 if let Some((key, flight)) = self.network.take(from, to, number, is_copy) {
                     self.deliver(key, flight, false);
@@ -490,7 +493,8 @@ impl Sim {
                 // Timers that expired during the pause fire in this step. Each message that arrived during the pause is
                 // delivered in a later step.
                 self.network.set_paused(replica, false);
-                // The empty call advances the executor's clock and refreshes the time of the node's next event.
+                // The closure is empty because only the side effects of `with_raft_client` are needed: it advances the
+                // executor's clock and refreshes the time of the node's next event.
                 self.with_raft_client(replica, |_, _| {});
                 if self.is_timed() {
                     self.advance_work(replica);
@@ -568,8 +572,8 @@ impl Sim {
         Some(affected)
     }
 
-    /// Makes a replica's timer expire now. If the node is busy with slow work, it handles the timer once that work has
-    /// ended.
+    /// Makes a replica's timer expire now. If the node is busy with slow work, the replica handles the timer once that
+    /// work has ended.
     fn fire_timer_now(&mut self, replica: ReplicaId, timer: Timer) {
         if let Some(work) = self.busy(replica) {
             let now_us = self.clock(replica).local_us(self.now_us());

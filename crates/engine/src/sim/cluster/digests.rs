@@ -37,8 +37,8 @@ impl Sim {
         out.option(status.committed);
     }
 
-    /// Hashes the bytes collected during the current step into the protocol and run digests. Each previous digest is
-    /// the seed of the next.
+    /// Hashes the bytes collected during the current step into the protocol and run digests. Each digest's previous
+    /// value is the hash seed for its new value.
     pub(super) fn update_digests(&mut self) {
         self.protocol_digest = self.scratch.protocol_encoder.digest(self.protocol_digest);
         self.scratch.run_encoder.u64(self.protocol_digest);
@@ -47,15 +47,16 @@ impl Sim {
         self.scratch.run_encoder.clear();
     }
 
-    /// The top byte of the [run digest](Digests::run). A shared URL stores it after each action, so that a replay can
-    /// tell where it diverges.
+    /// The top byte of the [run digest](Digests::run). For each action, the URL of a shared run stores the value that
+    /// this byte had just after the action. A replay compares these bytes to find the action by which it has diverged.
     #[must_use]
     pub const fn check_byte(&self) -> u8 {
         self.run_digest.to_be_bytes()[0]
     }
 
-    /// The upper 32 bits of the [state digest](Self::state_digest). A shared URL stores them for the point in the run
-    /// at which it opens.
+    /// The upper 32 bits of the [state digest](Self::state_digest). The URL of a shared run opens at a chosen position,
+    /// and stores the value that these bits had there. A replay compares the value to verify that it has reached the
+    /// same state.
     #[must_use]
     pub fn short_digest(&self) -> u32 {
         (self.state_digest() >> 32) as u32
@@ -107,8 +108,8 @@ impl Sim {
             client.encode(out);
         }
         self.pending_requests.encode(out);
-        // These three lists were added in later releases. `later` writes nothing for an empty list, so a run that does
-        // not use them keeps its digest.
+        // Older releases did not have the next three lists. `Encoder::later` writes a tag and the list's length, but
+        // nothing if the length is 0. A run that does not use the lists therefore keeps its old digest.
         out.later(1, self.periodic_syncs.len() as u64, 0);
         for sync in &self.periodic_syncs {
             sync.encode(out);

@@ -9,12 +9,12 @@
 //!   loses only unacknowledged data. See [`durations`](super::durations).
 //!
 //! *Flushing* is a separate, earlier stage: the protocol code decides whether to flush a write to its disk, and only
-//! flushed writes are ever synced. A replica flushes at once, unless the user has disabled a persistence rule or it is
-//! a KRaft observer (non-voter) that is configured not to.
+//! flushed writes are ever synced. A replica normally flushes at once. The exceptions are a replica for which the user
+//! has disabled a persistence rule, and a KRaft observer (non-voter) that is configured not to flush.
 //!
 //! A periodic sync is not scheduled as an event. It is performed lazily, just before the simulation processes the first
-//! event or user action at or after its due time. The result is the same, because nothing can write to the disk in
-//! between.
+//! event or user action at or after its due time. The result is the same as syncing on time, because nothing can write
+//! to the disk between steps.
 
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
@@ -97,7 +97,8 @@ impl Sim {
     /// Crashes a node, and reverts its disk to the last sync. With `keep_unflushed`, all writes survive instead, even
     /// those that are not flushed or synced.
     pub(super) fn crash(&mut self, id: ReplicaId, keep_unflushed: bool) {
-        // Take the synced copy first, because stopping the node abandons its sync and counts every write as synced.
+        // Save the copy of the disk from the last completed sync first, because `stop_member` abandons the sync in
+        // progress and counts every write as synced.
         let workload = self.workloads.get(id.index()).filter(|workload| !workload.is_synced());
         let synced_disk = workload.map(|workload| Arc::clone(&workload.synced.disk));
         self.stop_member(id, keep_unflushed, None);
@@ -138,8 +139,8 @@ impl Sim {
         status.leader = before.leader.filter(|_| after.epoch == before.epoch);
         status.committed = before.committed.map(|end| end.min(after.end_offset));
         *disk = reverted;
-        // The node's epoch (term) may have decreased. The user caused that, so the safety checks must not report it as
-        // a violation; they still report any harm that follows.
+        // The node's epoch (term) may have decreased. The user caused the decrease, so the safety checks must not
+        // report it. They still report any violation that results from it.
         self.checker.lower_epoch(id, after.epoch);
         Some(lost)
     }

@@ -4,8 +4,8 @@
 //! run becomes *timed* once the user sets [`Durations`] or *stalls* a disk, which blocks its syncs and snapshots for a
 //! while. Each node then gets a [`Workload`], which tracks its work in progress.
 //!
-//! The protocol code still runs instantly, as *tasks* on the node's executor (its task queue). The time is charged
-//! afterwards:
+//! The protocol code still runs instantly, as *tasks* on the node's executor (its task queue). The simulation adds the
+//! delay after each task:
 //!
 //! - [`Sim::add_work_of_task`] compares the replica before and after a task, and derives the work: first a sync of what
 //!   the task wrote, then the entries that it applied, then a snapshot.
@@ -15,8 +15,8 @@
 //! - [`withholding`](super::withholding) delays the outgoing messages that must wait for the work, such as the
 //!   acknowledgement of an unsynced entry.
 //!
-//! The replica knows nothing of this, except how much of its log is synced. That keeps a leader from counting its own
-//! unsynced entries towards a majority.
+//! The replica does not see these delays. It is told only how much of its log is synced and whether syncs run in the
+//! background. A leader needs the synced length, so that it does not count its own unsynced entries towards a majority.
 
 use super::workload::{DiskImage, Workload};
 use super::{Member, Sim};
@@ -27,13 +27,14 @@ use crate::sim::settings::Durations;
 use crate::sim::work::{Work, WorkKind};
 
 impl Sim {
-    /// Whether work can take time in this run, because a duration or a disk stall has been set.
+    /// Whether work can take time in this run, because [`Durations`] have been set or a disk has been stalled.
     #[inline(always)]
     pub(super) const fn is_timed(&self) -> bool {
         !self.workloads.is_empty()
     }
 
-    /// Makes the run timed, unless it is already. Each node starts with the durations from the run's initial settings.
+    /// Makes the run timed, unless it is already. Each node starts with the [`Durations`] from the run's initial
+    /// settings.
     pub(super) fn start_timing(&mut self) {
         if !self.is_timed() {
             let ids = (0..self.capacity()).map(ReplicaId);
@@ -55,8 +56,8 @@ impl Sim {
     }
 
     /// Counts a node's current disk contents as durable without simulating a sync. This is for changes that the node
-    /// does not wait for, such as those made at startup or by the user's edit. Does nothing while an earlier write is
-    /// unsynced.
+    /// does not wait for, such as those made at startup or by [`Command::Edit`](crate::sim::Command::Edit). Does
+    /// nothing while an earlier write is unsynced.
     pub(super) fn assume_synced(&mut self, id: ReplicaId) {
         let Some(replica) = self.replica(id) else { return };
         if let Some(workload) = self.workloads.get(id.index()).filter(|workload| workload.is_synced()) {
@@ -80,7 +81,8 @@ impl Sim {
         self.reschedule_work(id);
     }
 
-    /// Recomputes when a node's work in progress ends, after a change to its durations, its stall or its sync interval.
+    /// Recomputes when a node's work in progress ends, after a change to the node's [`Durations`], disk stall or sync
+    /// interval.
     pub(super) fn reschedule_work(&mut self, id: ReplicaId) {
         let (now_us, is_periodic) = (self.now_us(), self.sync_interval_us(id) > 0);
         let Some(workload) = self.workloads.get_mut(id.index()) else { return };
@@ -89,7 +91,7 @@ impl Sim {
         self.advance_work(id);
     }
 
-    /// Completes immediately the work in progress that the task with this number caused.
+    /// Ends a node's work in progress now, if that work was caused by the task whose number is `task`.
     pub(super) fn finish_work_now(&mut self, id: ReplicaId, task: u64) {
         let now_us = self.now_us();
         self.workloads[id.index()].set_end_times(|_, work| if work.task == task { now_us } else { work.end_us });
@@ -102,8 +104,8 @@ impl Sim {
         self.workloads.get(id.index())?.busy()
     }
 
-    /// When a node's work next ends or a partial acknowledgement is due, and the number of the task that caused that
-    /// work. See [`Workload::next_event`].
+    /// A node's next *work event*, as (global time, number of the task that caused the work). In a work event, work
+    /// ends or a [fallback](super::withholding) acknowledgement is sent. See [`Workload::next_event`].
     pub(super) fn next_work_event(&self, id: ReplicaId) -> Option<(u64, u64)> {
         self.workloads.get(id.index())?.next_event()
     }
@@ -120,8 +122,8 @@ impl Sim {
 
     /// Whether the current [step](super::step) must end before the node's next task.
     ///
-    /// That is the case if the node is busy, or if the task handles a message, request or timer that had to wait for
-    /// work. Each of those gets a step of its own, as it would have without the wait. A state poll or a state machine
+    /// The step ends if the node is busy, or if the next task handles a message, request or timer that had to wait for
+    /// work. Each such input gets a step of its own, as it would have without the wait. A state poll or a state machine
     /// update only follows up on an earlier task, so it stays in the current step.
     pub(super) fn must_end_step(&self, id: ReplicaId) -> bool {
         let Some(workload) = self.workloads.get(id.index()) else { return false };
@@ -133,8 +135,8 @@ impl Sim {
             })
     }
 
-    /// Finds the work that a completed task has caused, by comparing the replica with its state after the previous
-    /// task. Queues that work, and starts as much of it as possible.
+    /// Finds the work that a completed task has caused, by comparing the replica's state before and after that task.
+    /// Queues that work, and starts as much of it as possible.
     ///
     /// This must run before the task's messages are sent, because they may have to wait for the work.
     #[cold]
@@ -146,8 +148,8 @@ impl Sim {
         let after = replica.writes();
         let before = std::mem::replace(&mut workload.last_seen, after);
         let has_installed = self.scratch.effects.notes.iter().any(AnyNote::installs_snapshot);
-        // A barrier is a write of the epoch (term), the vote, KRaft's leader id or an installed snapshot. The node may
-        // send no message at all until it is synced.
+        // A barrier is a write of the epoch (term), the vote, KRaft's leader id or an installed snapshot. The node must
+        // not send any message until that write is synced.
         let is_barrier = has_installed || after.election != before.election;
         let (has_new_log, has_new_snapshot) = (after.log != before.log, after.snapshot_end != before.snapshot_end);
         // If the log was truncated, the removed entries no longer count as synced or as being synced.
@@ -171,7 +173,8 @@ impl Sim {
         let work = |kind, entries| unstarted_work(kind, (completed.number, completed.kind), entries);
         workload.queued.extend((applied > 0).then(|| work(WorkKind::Apply, applied)));
         workload.queued.extend(has_new_snapshot.then(|| work(WorkKind::Snapshot, 0)));
-        // If the change needs no sync, it counts as durable at once. Otherwise `assume_synced` does nothing.
+        // A new log or snapshot that needs no sync counts as durable at once. If any write still needs a sync,
+        // `assume_synced` does nothing.
         if has_new_log || has_new_snapshot {
             self.assume_synced(id);
         }
@@ -194,7 +197,7 @@ impl Sim {
         let workload = &mut self.workloads[id.index()];
         let work = if let Some((work, image)) = workload.sync.take_if(|(work, _)| work.end_us <= now_us) {
             workload.synced = image;
-            // Also include the changes since the sync began, provided that none of them needs a sync of its own.
+            // Changes made during the sync count as durable too, provided that none of them needs a sync of its own.
             self.assume_synced(id);
             work
         } else if let Some(work) = workload.running.take_if(|work| work.end_us <= now_us) {
@@ -227,7 +230,8 @@ impl Sim {
             return false;
         }
         let image = DiskImage::new(self.written_disk(id), workload.last_write);
-        // The entries that this sync adds: those after both the last sync and the start of the log.
+        // Count the entries that this sync makes durable: those that the previous sync did not cover and that are still
+        // in the log.
         let entries =
             image.matching_end.saturating_sub(workload.synced.matching_end.max(image.disk.log().start().end_offset));
         match self.start_work(id, unstarted_work(WorkKind::Sync, workload.last_writer, entries)) {
@@ -253,8 +257,9 @@ impl Sim {
     fn update_sync_limit(&mut self, id: ReplicaId) {
         let workload = &self.workloads[id.index()];
         let is_slow = workload.durations.sync_us > 0 || workload.stalled_until_us > self.now_us();
-        // A slow disk needs the limit even while everything is synced. Otherwise a leader's next task would count the
-        // entries that it appends before the simulation has seen the write.
+        // A slow disk needs the limit even while everything is synced, because the simulation notices a write only
+        // after the task has finished. Without the limit, a leader could append an entry and count its own unsynced
+        // copy towards a majority within one task.
         let is_limited = !workload.is_synced() || is_slow && self.sync_interval_us(id) == 0;
         let (end, is_background) =
             (if is_limited { workload.synced.matching_end } else { u64::MAX }, workload.is_background());

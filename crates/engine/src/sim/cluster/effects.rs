@@ -14,7 +14,7 @@ impl Sim {
     /// Checks the safety properties after a task and executes its effects.
     ///
     /// `is_quiet` means that the task was a [state poll](crate::raft::Task::PollState) that found nothing to do. Such a
-    /// task changes nothing, so it is only recorded.
+    /// task changes nothing, so it is only added to the trace and the run digest.
     #[inline(always)]
     pub(super) fn after_task(&mut self, id: ReplicaId, completed: CompletedTask, is_quiet: bool) {
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
@@ -118,8 +118,8 @@ impl Sim {
         });
     }
 
-    /// Checks a node's state machine if it has client sessions or was loaded from a snapshot. Otherwise its state
-    /// follows from its log, which [`check_member`](Self::check_member) checks.
+    /// Checks a node's state machine, if the state machine has client sessions or was loaded from a snapshot. Any other
+    /// state machine is determined by the node's log, which [`check_member`](Self::check_member) checks.
     fn check_state_machine(&mut self, id: ReplicaId, status: Status) {
         let Self { members, checker, steps, .. } = self;
         let Member::Up(driver) = &members[id.index()] else { return };

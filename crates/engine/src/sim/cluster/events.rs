@@ -120,8 +120,9 @@ impl Sim {
                     replica: id,
                     name: timer_name(id, timer, timer_state),
                 }));
-                // Leave out the tasks that handle timers, because those timers are listed above. `Poll` is the single
-                // recurring task of `ExecutorMode::OnePoll`, and counts as such a task if a timer is what wakes it.
+                // Leave out the tasks that handle timers, because those timers are listed above. In
+                // `ExecutorMode::OnePoll`, the single recurring `Poll` task also handles the timers, so it is left out
+                // if it is scheduled for a timer.
                 let is_timer_next = matches!(client.upcoming(), Some((_, NextWork::Timer(..))));
                 let is_standalone = |kind: TaskKind| match kind {
                     TaskKind::Timer(_) => false,
@@ -142,8 +143,8 @@ impl Sim {
             replica: key.to,
             name: delivery_name(key),
         }));
-        // Overdue events normally all count as due now. With slow work, tasks that have had to wait keep the order of
-        // their original due times.
+        // In a run without slow work, all overdue events are sorted as if they were due now. In a run with slow work,
+        // they are sorted by their original due times, so that tasks which have had to wait keep their order.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
         events.sort_by_key(|event| {
             // The classes are those in the module documentation, counted from 0. The other values break ties.
@@ -173,7 +174,7 @@ const fn timer_name(replica: ReplicaId, timer: Timer, timer_state: TimerState) -
     EventName::Timer { replica, timer, number: timer_state.number }
 }
 
-/// The event name of a task. Its number fits 32 bits in practice: a million steps run about ten million tasks.
+/// The event name of a task. A task's number fits in 32 bits in practice: a million steps run about ten million tasks.
 fn task_name(replica: ReplicaId, number: u64) -> EventName {
     EventName::Task { replica, number: u32::try_from(number).unwrap_or(u32::MAX) }
 }

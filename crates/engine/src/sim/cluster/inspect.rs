@@ -43,8 +43,9 @@ impl Sim {
 
     /// The cluster's current configuration, that is, its voting members.
     ///
-    /// Nodes can disagree during a membership change, so this is the leader's view. Without a leader it is the view of
-    /// the running replica with the most up-to-date log, and failing that the initial configuration.
+    /// Nodes can disagree during a membership change, so this is the leader's view. Without a leader, it is the view of
+    /// the running replica with the most up-to-date log. If no running replica knows a configuration, the initial
+    /// configuration is returned.
     #[must_use]
     pub fn voters(&self) -> Voters {
         let reported = self.most_up_to_date_replica().map(|replica| replica.votes().voters);
@@ -104,8 +105,8 @@ impl Sim {
         self.steps
     }
 
-    /// The pending event in which a replica's election timer fires; `None` if it is down or has no such timer. Pass it
-    /// to [`Command::RunNow`](crate::sim::Command::RunNow) to force an election.
+    /// The pending event in which a replica's election timer fires; `None` if the replica is down or has no such timer.
+    /// Pass the event to [`Command::RunNow`](crate::sim::Command::RunNow) to force an election.
     #[must_use]
     pub fn campaign(&self, replica: ReplicaId) -> Option<EventName> {
         let timer = self.replica(replica)?.campaigns_on()?;
@@ -154,7 +155,8 @@ impl Sim {
         self.checker.violations()
     }
 
-    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
+    /// The first step in which a node truncated its log, and so left a committed entry on fewer than a quorum of
+    /// voters.
     #[doc(hidden)]
     #[must_use]
     pub const fn first_discard_of_committed(&self) -> Option<u64> {
@@ -243,7 +245,8 @@ impl Sim {
         }
     }
 
-    /// A node's latest snapshot, in memory or on its disk: where it ends, and the state machine in it.
+    /// The latest snapshot of a running or stopped node: the log position at which the snapshot ends, and the state
+    /// machine that it contains.
     #[doc(hidden)]
     #[must_use]
     pub fn latest_snapshot(&self, id: ReplicaId) -> Option<SnapshotContents<'_>> {

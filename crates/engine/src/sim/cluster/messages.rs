@@ -57,7 +57,8 @@ impl Sim {
         self.with_raft_client(to, |client, env| client.receive(from, message, env));
     }
 
-    /// Calls `update` on a simulated client, and then sends the requests and traces the notes that it has produced.
+    /// Calls `update` on a simulated client, and then sends the requests and traces the notes that the client has
+    /// produced.
     pub(super) fn with_cluster_client(
         &mut self,
         client: u8,
@@ -182,8 +183,8 @@ impl Sim {
         self.send(replica, client_id(client), NetworkMessage::Reply(Reply { number, attempt, says: status }));
     }
 
-    /// Responds to each pending write that a node has committed, or whose outcome it cannot tell because it has lost
-    /// leadership.
+    /// Responds to a node's pending writes that can now be answered. A write is reported as committed once the node has
+    /// committed it, and as having an unknown outcome if the node has lost leadership.
     pub(super) fn respond_to_pending_writes(&mut self, replica: ReplicaId) {
         let status = self.statuses[replica.index()];
         for (attempt_id, reply_status) in self.pending_requests.take_answerable(replica, &status) {

@@ -75,12 +75,13 @@ enum Member {
         /// How many times each timer has been armed. The counts continue after a restart, so that each
         /// [`EventName`] stays unique.
         timers: TimerTable,
-        /// The number that its next task will get, which continues for the same reason.
+        /// The number that the node's next task will get. Task numbers also continue after a restart.
         tasks: u64,
         /// A summary of its executor, for display; `None` if it has never run.
         executor: Option<Arc<stopped::StoppedExecutor>>,
     },
-    /// A placeholder while `start_member` or `stop_member` has moved the real value out. No other code sees it.
+    /// A placeholder that `start_member` and `stop_member` leave in the list while they own the real value. No other
+    /// code sees it.
     Moving,
 }
 
@@ -161,7 +162,7 @@ pub struct Sim {
     disk_losses: Vec<DiskLoss>,
     /// One for each node whose disk is synced at intervals, ordered by node id.
     periodic_syncs: Vec<periodic_sync::PeriodicSync>,
-    /// Each node's slow work in progress. Empty until a duration or a disk stall is configured.
+    /// Each node's slow work in progress. Empty until [`Durations`] are set or a disk is stalled.
     workloads: Vec<workload::Workload>,
     /// At most one for each node, ordered by node id.
     backups: Vec<Backup>,
@@ -202,7 +203,8 @@ impl Sim {
         ))
     }
 
-    /// Creates every node as stopped, with its initial disk, and then starts all but the reserve nodes.
+    /// Creates every node as stopped, with its initial disk, and then starts all but the reserve nodes. `is_preview`
+    /// selects the digests and event numbers of [`with_preview_names`](Self::with_preview_names).
     fn start(mut settings: SimSettings, extensions: Extensions, is_preview: bool) -> Self {
         assert!((1..=crate::raft::REPLICAS_MAX).contains(&settings.replicas), "{} replicas", settings.replicas);
         // This count includes the reserve nodes, unlike `settings.replicas` and `sim.replicas()`.

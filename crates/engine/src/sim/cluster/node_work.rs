@@ -1,7 +1,7 @@
 //! Getters for a node's disk and executor: its disk settings, its unsynced entries, its queued tasks and its work in
 //! progress.
 //!
-//! *Work* is a disk sync, the application of entries or a snapshot, each of which can be given a duration. A *stall* is
+//! *Work* is a disk sync, the application of entries or a snapshot, each of which can take simulated time. A *stall* is
 //! a period in which a disk completes no sync or snapshot. See [`durations`](super::durations).
 
 use super::Sim;
@@ -31,8 +31,8 @@ impl Sim {
     #[must_use]
     pub fn first_unsynced(&self, id: ReplicaId, now_us: u64) -> Option<u64> {
         let replica = self.replica(id)?;
-        // Periodic syncs are performed lazily. If one is due by `now_us`, its saved copy of the disk is out of date,
-        // and the writes count as synced.
+        // A periodic sync is performed only when the next step begins. If one is due by `now_us`, it covers all writes
+        // so far, so the copy of the disk from the previous sync is ignored.
         let periodic =
             self.periodic_syncs.iter().find(|sync| sync.replica == id && self.due_sync_us(sync, now_us).is_none());
         let synced_end = match (periodic, self.workloads.get(id.index())) {

@@ -49,8 +49,8 @@ impl Sim {
 
     /// Stops a running node, which loses its volatile state and its unanswered client requests.
     ///
-    /// Its disk keeps what the replica has [flushed](super::disks), or with `keep_unflushed` everything that it has
-    /// written. `failure` is the fatal error that stopped it, if any.
+    /// The disk keeps the writes that the replica has [flushed](super::disks). With `keep_unflushed`, it keeps the
+    /// unflushed writes too. `failure` is the fatal error that stopped the node, if any.
     pub(super) fn stop_member(&mut self, id: ReplicaId, keep_unflushed: bool, failure: Option<Failure>) {
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
@@ -65,8 +65,9 @@ impl Sim {
                 };
                 let executor = Some(StoppedExecutor::from_driver(&driver).into());
                 let disk = driver.stop(keep_unflushed);
-                // A deliberately flawed variant of Raft may not persist its term, for example. The safety checks must
-                // then accept a lower term after the restart, and report only the harm that follows from it.
+                // A deliberately flawed variant of Raft can fail to persist state, such as the term. The status is
+                // therefore taken from the disk. The safety checks must accept the lower term after the restart, and
+                // report only the violations that result from it.
                 if self.settings.protocol.variants().next().is_some() {
                     status = disk.status_after_crash(status);
                     self.checker.lower_epoch(id, status.epoch);
@@ -96,8 +97,8 @@ impl Sim {
 
     /// Calls `f` on a node's [`RaftClient`]; `None` if the node is down.
     ///
-    /// It first advances the executor's clock to the present. Afterwards it refreshes the time of the node's next
-    /// event, because `f` may have queued or removed tasks.
+    /// The executor's clock is advanced to the present before `f` runs. The time of the node's next event is refreshed
+    /// afterwards, because `f` may have queued or removed tasks.
     pub(super) fn with_raft_client<T>(
         &mut self,
         id: ReplicaId,
@@ -118,8 +119,8 @@ impl Sim {
         result
     }
 
-    /// Recomputes the cached time of a node's next event, from which the main loop chooses the next step. It must be
-    /// called after every change to the node's executor. Does nothing if `id` is a client of the cluster.
+    /// Recomputes the cached time of a node's next event, from which the main loop chooses the next step. Call this
+    /// after every change to the node's executor. Does nothing if `id` is a client of the cluster.
     pub(super) fn refresh_due_time(&mut self, id: ReplicaId) {
         if client_number(id).is_some() {
             return;

@@ -18,8 +18,8 @@ pub(super) struct PeriodicSync {
 }
 
 impl PeriodicSync {
-    /// The time of the latest sync scheduled up to `now_us`; `None` if it has been performed already. Syncs are
-    /// scheduled at the multiples of the interval.
+    /// The time of the latest sync that is scheduled at or before `now_us`; `None` if that sync has been performed
+    /// already. Syncs are scheduled at the multiples of the interval.
     pub fn due_us(&self, now_us: u64) -> Option<u64> {
         Some(now_us - now_us % u64::from(self.interval_us)).filter(|&due_us| due_us > self.synced_us)
     }

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 impl Sim {
     /// Changes a node's volatile state directly, and checks the safety properties.
     ///
-    /// Of the tasks that this queues, only the state machine update runs now. A new leader therefore sends no heartbeat
-    /// yet, and further edits can first set its nextIndex and matchIndex.
+    /// Of the tasks that the edit queues, only the state machine update runs now. A new leader therefore sends no
+    /// heartbeat yet, and further edits can first set its nextIndex and matchIndex.
     pub(super) fn edit(&mut self, id: ReplicaId, edit: StateEdit) {
         self.with_raft_client(id, |client, env| client.edit(edit, env));
         self.assume_synced(id);

@@ -31,9 +31,9 @@ impl Sim {
         }
     }
 
-    /// A copy of the cluster whose settings have the unmodified protocol, and in which node `id` has already switched
-    /// to it. If `state` is given, it replaces the node's protocol state. The node keeps its timers, so the copy has
-    /// the same next event.
+    /// A copy of the cluster in which node `id` runs the unmodified protocol. The copy's settings are reset to that
+    /// protocol too. If `state` is given, it replaces the node's protocol state. The node keeps its timers, so the copy
+    /// has the same next event.
     #[doc(hidden)]
     #[must_use]
     pub fn with_standard_rules(&self, id: ReplicaId, state: Option<&NodeState>) -> Self {

@@ -44,9 +44,9 @@ impl Sim {
     /// Runs a single executor task, starting the next [step](crate::sim#terms) if necessary. If the step has further
     /// tasks, it stays open and the next call continues it. Returns false if no event is pending.
     pub fn step_task(&mut self) -> bool {
-        // This call runs a task unconditionally, unless it starts a step whose event is the end of slow work. That
-        // event has no task of its own, and the node's next task may need a separate step, which `must_end_step`
-        // decides below. The event is inspected here because `begin_event` consumes it.
+        // Normally this function runs one task. The exception is a new step whose event is the end of slow work,
+        // because that event has no task of its own. In that case, `must_end_step` decides below whether the node's
+        // next task belongs to this step. The event is inspected first, because `begin_event` consumes it.
         let must_run_task = self.open_step.is_some()
             || !self.is_timed()
             || self
@@ -141,14 +141,15 @@ impl Sim {
 
     /// Runs one task on a node's executor, and executes its effects, such as sending messages.
     ///
-    /// With a `number`, it runs that task, even out of order. Otherwise it runs the first task, if that is due. Returns
-    /// false if there is no such task, or if the node is down, paused or blocked by slow work.
+    /// If `number` is given, the task with that number runs, even out of order. Otherwise the first task in the queue
+    /// runs, provided that it is due. Returns false if there is no such task, or if the node is down, paused or blocked
+    /// by slow work.
     pub(super) fn run_task(&mut self, id: ReplicaId, number: Option<u64>) -> bool {
         if self.is_paused(id) || self.is_timed() && self.busy(id).is_some() {
             return false;
         }
-        // A state poll has its own call, because that also reports whether it was *quiet*, that is, found nothing to
-        // do.
+        // Try `poll_state_if_due` first, which runs the first task only if it is a state poll. Unlike `poll`, it also
+        // reports whether the task was *quiet*, that is, found nothing to do.
         let completed = self.with_driver(id, |driver, time, env, failure| match number {
             None => {
                 driver.poll_state_if_due(time, env, failure).or_else(|| Some((driver.poll(time, env, failure)?, false)))
@@ -168,16 +169,19 @@ impl Sim {
     /// The queue would run up to three tasks: a state poll if the last one is too old, the message, and another state
     /// poll. (In a state poll, the replica does whatever is due, such as sending heartbeats.) This function runs the
     /// same tasks under the same numbers, so the trace and the digests are the same. The one exception, a cancelled
-    /// poll, is described in the body. Nearly every step is a delivery, and the queue would double its cost.
+    /// poll, is described in the body. Nearly every step is a delivery, and going through the queue would double the
+    /// cost of each one.
     ///
     /// # Errors
     /// Returns the message if the caller must queue it instead, for example because the node is paused or has other
     /// tasks due.
     pub(super) fn handle_now(&mut self, from: ReplicaId, id: ReplicaId, message: AnyMessage) -> Result<(), AnyMessage> {
-        // The user can cancel the state poll that follows a message. The next message then makes up for that poll if it
-        // is queued, but not on this path. An earlier version queued every message while any client request was
-        // pending, and otherwise used this path. Saved runs must replay unchanged, so the missed poll is made up for in
-        // exactly that case.
+        // The user can cancel the state poll that follows a message. If the next message goes through the queue, its
+        // task first does the work of the missed poll. This fast path does not.
+        //
+        // Saved runs depend on which of the two happens. Some were recorded by a version that queued every message
+        // while any client request was pending. After a cancelled poll, the message is therefore queued if a client
+        // request is pending, and otherwise takes the fast path.
         let needs_queued_poll =
             !self.pending_requests.is_empty() && self.raft_client(id).is_some_and(SimRaftClient::needs_state_poll);
         if needs_queued_poll || self.is_paused(id) {

@@ -23,8 +23,8 @@ impl StoppedExecutor {
     pub(super) fn from_driver(driver: &RaftClientDriver<MockEventExecutor<Task>>) -> Self {
         let client = driver.client();
         let mut dropped = client.queue();
-        // A graceful shutdown has already emptied the queue. In this mode each armed timer had a task of its own, so
-        // those tasks can be reconstructed from the timers, though without their numbers.
+        // A graceful shutdown has already emptied the queue. In `SeparateEvents` mode each armed timer had a task of
+        // its own, so those tasks can be reconstructed from the timers, though without their numbers.
         if client.ended().is_some() && client.settings().form == ExecutorMode::SeparateEvents {
             let timers = client
                 .waking()

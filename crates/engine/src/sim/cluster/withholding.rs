@@ -11,14 +11,16 @@
 //! | An acknowledgement of unsynced entries | After the sync |
 //! | Any other, from a task whose work blocks the node | When that work ends |
 //!
-//! If the task's work also blocks the node, a message that waits for a sync waits for that work too.
+//! The last row also applies on top of the first and third. If the task that produced such a message has caused
+//! blocking work, the message waits for both the sync and that work.
 //!
 //! During a long background sync, a leader would stop hearing from a follower whose acknowledgements are all withheld.
-//! The follower therefore sends a *fallback*, which acknowledges only its synced entries. In Raft it does so when it
-//! responds to a heartbeat. In KRaft, where a Fetch request is the acknowledgement, it does so once that request has
-//! been withheld for its maximum wait (`max_wait_ms`).
+//! The follower therefore sends a *fallback*, which acknowledges only its synced entries. In Raft, the fallback is the
+//! response to a heartbeat. In KRaft, a Fetch request is the acknowledgement, and the fallback replaces a Fetch that
+//! has been withheld for its maximum wait (`max_wait_ms`).
 //!
-//! Incoming messages wait in the node's task queue while it is blocked. [`QUEUE_MAX`] limits both directions.
+//! While a node is blocked, incoming messages wait in its task queue. [`QUEUE_MAX`] limits both that queue and the
+//! number of withheld messages.
 
 use super::Sim;
 use super::workload::{Fallback, WithheldMessage};
@@ -36,8 +38,8 @@ impl Sim {
     pub(super) fn has_queue_room(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
         let has_room = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
-        // In this mode a message waits in an inbox instead of being a task, so the task queue does not show that it
-        // waited.
+        // In `OnePoll` mode a message waits in an inbox instead of being a task, so the task queue does not show that
+        // the message waited. `has_backlog` records the wait instead, for `must_end_step`.
         let enters_inbox = has_room && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = ExtendedNote::TaskQueued { work: work.kind, from };
@@ -61,9 +63,9 @@ impl Sim {
             NetworkMessage::Peer(message)
                 if !workload.is_synced() && message.acknowledged_end() > synced.matching_end =>
             {
-                // When to send the fallback. A Fetch request waits for its maximum wait. An AppendEntries response does
-                // not wait at all if its task wrote nothing, as for a heartbeat. If the task did write, there is no
-                // fallback, and the response waits for the sync.
+                // Choose the delay before the fallback is sent. For a Fetch request, it is the request's maximum wait.
+                // For an AppendEntries response, it is 0 if the task wrote nothing, as with a heartbeat. If the task
+                // did write, there is no fallback, and the response waits for the sync.
                 let fallback_delay_us = message.max_wait_us().or((!workload.has_just_written).then_some(0));
                 // Only a background sync has a fallback. During a blocking sync the node sends nothing.
                 let partial = message

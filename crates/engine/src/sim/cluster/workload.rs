@@ -4,8 +4,8 @@
 //! and [`withholding`](super::withholding) decides which messages wait. All times are global microseconds.
 //!
 //! Each task that writes something that must be synced gets the next *write number*. One sync runs at a time, and
-//! covers all writes that were made before it began. A write is thus durable once the last completed sync has reached
-//! its number.
+//! covers all writes that were made before it began. A write is thus durable once a sync that covers its number has
+//! completed.
 
 use crate::executor::NEVER;
 use crate::raft::{AnyDisk, Encoder, ReplicaId, TaskKind, Writes};
@@ -21,8 +21,8 @@ pub(super) struct DiskImage {
     pub disk: Arc<AnyDisk>,
     /// The number of the last write that it includes.
     pub write: u64,
-    /// The offset up to which the node's log still matches this copy, exclusive. Truncating the log lowers it, and
-    /// later appends do not raise it again.
+    /// The offset up to which the node's current log still matches this copy, exclusive. Truncating the current log
+    /// lowers this offset, and later appends do not raise it again.
     pub matching_end: u64,
 }
 
@@ -43,9 +43,10 @@ impl DiskImage {
 pub(super) struct WithheldMessage {
     pub to: ReplicaId,
     pub message: NetworkMessage,
-    /// The number of the write that must be synced before it is sent; 0 for none.
+    /// The number of the write that must be synced before the message is sent; 0 for none.
     pub awaited_write: u64,
-    /// Whether it waits until the work that blocked the node when the message was produced has ended.
+    /// Whether the message must wait until the node is no longer busy. This is set if work was blocking the node when
+    /// the message was produced.
     pub waits_while_busy: bool,
     /// What to send instead if the sync takes too long.
     pub fallback: Option<Fallback>,
@@ -55,7 +56,7 @@ pub(super) struct WithheldMessage {
 /// entries, so that the leader still hears from a follower with a slow disk.
 #[derive(Clone, Debug)]
 pub(super) struct Fallback {
-    /// When it is sent, unless the sync has completed by then.
+    /// When the fallback is sent, unless the sync has completed by then.
     pub at_us: u64,
     /// The offset after the last entry that it acknowledges.
     pub end_offset: u64,
@@ -136,8 +137,8 @@ impl Workload {
         self.running.or(self.sync_work().filter(|_| !self.is_background()))
     }
 
-    /// The time at which `work` ends under the current durations and stall, or `now_us` if that is later. `is_periodic`
-    /// means that the disk is synced at intervals, in which case the node does not wait for syncs.
+    /// The time at which `work` ends under the node's current [`Durations`] and disk stall, or `now_us` if that is
+    /// later. `is_periodic` means that the disk is synced at intervals, in which case the node does not wait for syncs.
     pub fn end_us(&self, work: &Work, is_periodic: bool, now_us: u64) -> u64 {
         let Durations { sync_us, apply_us, snapshot_us, .. } = self.durations;
         let end_us = match work.kind {
@@ -163,16 +164,17 @@ impl Workload {
         self.withheld.iter().filter_map(|withheld| Some(withheld.fallback.as_ref()?.at_us)).min()
     }
 
-    /// The next time at which work ends or a [`Fallback`] is due, and the number of the task that caused that work. The
-    /// event is named after that task. A fallback counts as an event of the sync that it is waiting for.
+    /// The next event in which work ends or a [`Fallback`] is due, as (time, number of the task that caused the work).
+    /// The task number is used in the event's [name](crate::sim::EventName::Task). A fallback counts as an event of the
+    /// sync that it is waiting for.
     pub fn next_event(&self) -> Option<(u64, u64)> {
         let fallback_us = self.fallback_us().unwrap_or(NEVER);
         let sync = self.sync_work().map(|work| (work.end_us.min(fallback_us), work.task));
         sync.into_iter().chain(self.running.map(|work| (work.end_us, work.task))).min()
     }
 
-    /// Abandons all work, because the node has stopped. No write counts as unsynced afterwards: the caller decides
-    /// which of them survive.
+    /// Abandons all work, because the node has stopped. Every write counts as synced afterwards. If a crash is to lose
+    /// the unsynced writes, the caller must save `synced` first and revert the disk to it.
     pub fn abandon(&mut self) {
         (self.sync, self.running, self.synced.write) = (None, None, self.last_write);
         self.has_backlog = false;

@@ -5,22 +5,23 @@
 //!
 //! The simulation is deterministic, so a history stores only the user's actions and occasional *checkpoints*, which are
 //! clones of the simulation. To *seek* to a position, it restores the nearest earlier checkpoint and replays from
-//! there. A checkpoint is taken every [`SPACING`] steps. When there are more than [`CHECKPOINTS_MAX`], every second one
-//! is dropped and the spacing doubles. Checkpoints are shared, so cloning a history to start a branch is cheap.
+//! there. At first, a checkpoint is taken every [`SPACING`] steps. When there are more than [`CHECKPOINTS_MAX`], every
+//! second one is dropped and the spacing doubles. Clones of a history share their checkpoints, so it is cheap to clone
+//! one and try an alternative continuation.
 //!
 //! An action is in one of three lists:
 //!
 //! - A *recorded* action has a position, at which every replay performs it.
 //! - A *plan*, or *scheduled action*, has a time instead. It waits until then, and becomes recorded when it runs.
-//! - A plan is *skipped* if it is impossible at its time, such as crashing a node that is already down. This takes no
-//!   step. A saved run lists skipped and waiting plans together, so a replay tries the skipped ones again, and again
-//!   skips them.
+//! - A plan is *skipped* if it is impossible at its time, such as crashing a node that is already down. Skipping a plan
+//!   does not count as a step. A saved run lists skipped and waiting plans together, so a replay tries each skipped
+//!   plan again, with the same result.
 //!
 //! The history also collects the [`Mark`]s, the notable events that the timeline shows for the whole run.
 //!
 //! # Invariants
 //!
-//! Every waiting plan runs after all recorded actions.
+//! No waiting plan runs until all recorded actions have been performed, even if the plan's time has passed.
 
 mod cached;
 mod released;
@@ -33,7 +34,8 @@ use cached::Cached;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The initial number of steps between checkpoints, which stays within [`CHECKPOINTS_MAX`] for about a million steps.
+/// The initial number of steps between checkpoints. At this spacing, a run reaches [`CHECKPOINTS_MAX`] checkpoints
+/// after about a million steps, and the spacing then doubles.
 const SPACING: u64 = 512;
 const CHECKPOINTS_MAX: usize = 2_000;
 
@@ -74,8 +76,8 @@ fn rejection(sim: &Sim, plan: &Plan<Action>) -> Option<CommandError> {
 }
 
 impl History {
-    /// A history that starts with the new cluster `sim`. As it advances, it performs each of `actions` at its position
-    /// and each of `plans` at its time.
+    /// A history that starts with the new cluster `sim`. As the run advances, the history performs each of `actions` at
+    /// its position and each of `plans` at its time.
     #[must_use]
     pub fn starting_from(sim: Sim, actions: Vec<Placed<Action>>, mut plans: Vec<Plan<Action>>) -> Self {
         plans.sort_by_key(|plan| plan.at_us);
@@ -111,7 +113,8 @@ impl History {
     /// The scheduled actions that have not run or been skipped yet, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan<Action>] {
-        // The deque is only built from a `Vec` or made contiguous after a push, so it never wraps.
+        // The deque is always contiguous: it is built in one piece, and `schedule` makes it contiguous again after a
+        // push. Its first slice therefore holds every plan.
         let (all, wrapped) = self.plans.as_slices();
         debug_assert!(wrapped.is_empty(), "the plans are contiguous");
         all
@@ -123,8 +126,8 @@ impl History {
         self.skipped.iter().filter(move |&&(step, ..)| step <= current_step).map(|&(_, plan, error)| (plan, error))
     }
 
-    /// The scheduled actions up to `at_us` that the next step will skip because they are impossible, with the reasons.
-    /// The list ends before the first action that is possible.
+    /// The scheduled actions that are due by `at_us` and are impossible in the current state, with the reasons. The
+    /// list ends before the first action that is possible, and is empty while recorded actions remain to be replayed.
     pub fn about_to_skip(&self, at_us: u64) -> impl Iterator<Item = (Plan<Action>, CommandError)> {
         let is_replay_finished = self.performed == self.actions.len();
         let due = self.plans.iter().take_while(move |plan| is_replay_finished && plan.at_us <= at_us);
@@ -133,8 +136,9 @@ impl History {
 
     /// The scheduled actions to store when the run is saved: both skipped and waiting ones, ordered by time.
     ///
-    /// A skipped action is omitted if a replay would wrongly perform it. That can happen if it has the same time as the
-    /// last recorded action: it was rejected before that action, but a replay would try it afterwards.
+    /// A skipped action is omitted if a replay would wrongly perform it. That can happen if the skipped action has the
+    /// same time as the last recorded action. The original run tried the skipped action first, but a replay tries it
+    /// second, when it may have become possible.
     #[must_use]
     pub fn all_scheduled(&self) -> Vec<Plan<Action>> {
         let mut skipped = self.skipped.clone();
@@ -162,8 +166,8 @@ impl History {
         self.previous_state.as_deref()
     }
 
-    /// The end of the run: the highest number of completed steps that it has reached. Rewinding does not lower it, but
-    /// a new action does.
+    /// The end of the run: the highest number of completed steps that it has reached. Rewinding does not lower this
+    /// number. A new action after a rewind can, because it discards the later steps.
     #[must_use]
     pub const fn end(&self) -> u64 {
         self.furthest_step
@@ -205,8 +209,8 @@ impl History {
         self.performed == self.actions.len() && self.plans.is_empty()
     }
 
-    /// The time of the next step, in global microseconds: that of the recorded action at the current position, of a due
-    /// plan or of the next event.
+    /// The time of the next step, in global microseconds. That step is the recorded action at the current position, if
+    /// there is one. Otherwise it is a due plan or, failing that, the next event.
     #[must_use]
     pub fn next_due_us(&self) -> u64 {
         if self.has_no_future_actions() {
@@ -227,14 +231,16 @@ impl History {
         let end_us = self.next_due_us().saturating_add(1);
         match self.actions[self.performed..].last() {
             None => self.skip_rejected(0, end_us),
-            // Recorded actions remain to be replayed, and no plan may run before the last of them. Until then, a plan
-            // is tried only at its own time, in order to skip it as the original run did. A plan whose time has passed
-            // was not skipped then, so it stays and runs after the last recorded action.
+            // Recorded actions remain to be replayed, and no plan may run before the last of them. A plan is still
+            // checked when the replay reaches its time, so that an impossible one is skipped as in the original run. A
+            // plan that is still in the list when the clock passes its time waits until the last recorded action has
+            // run.
             Some(last) => self.skip_rejected(self.sim.now_us(), end_us.min(last.at_us)),
         }
     }
 
-    /// Skips the plans in `start_us..end_us`, up to the first one that the cluster would accept.
+    /// Skips the plans whose times are in `start_us..end_us`, stopping before the first one that the cluster would
+    /// accept.
     fn skip_rejected(&mut self, start_us: u64, end_us: u64) {
         let first = self.plans.partition_point(|plan| plan.at_us < start_us);
         let (sim, skipped_before) = (&self.sim, self.skipped.len());
@@ -257,8 +263,8 @@ impl History {
     }
 
     /// Runs one step: the action recorded at the current position, a due plan or the next event. If an action is
-    /// recorded in the middle of the step, this stops just before it, and the next call performs it. Returns false if
-    /// no action, plan or event is left to run.
+    /// recorded in the middle of the step, this call stops just before that action, and the next call performs it.
+    /// Returns false if no action, plan or event is left to run.
     ///
     /// # Errors
     /// [`CommandError`] if a recorded action cannot be executed at its position. The run stops before that action.
@@ -343,8 +349,8 @@ impl History {
 
     /// Discards the recorded actions after the current position. Those that came from plans are scheduled again.
     fn discard_later_actions(&mut self) {
-        // A plan that was skipped just before a step which has not begun yet is scheduled again too, because it may
-        // succeed once the run continues differently.
+        // Plans that were skipped at or after the current position are scheduled again too, because they may succeed if
+        // the run continues differently. In an open step, those skipped before that step began stay skipped.
         let steps_begun = self.sim.steps() + u64::from(self.sim.tasks_into() > 0);
         let skipped =
             self.skipped.extract_if(.., |&mut (step, ..)| step >= steps_begun).map(|(step, plan, _)| (step, plan));
@@ -387,14 +393,15 @@ impl History {
     }
 
     /// Discards the run after the current position: its marks, its checkpoints and the actions that the user performed
-    /// directly. Scheduled actions are kept, and those that ran or were skipped later are scheduled again.
+    /// directly. Scheduled actions are kept, and those that ran or were skipped in the discarded part are scheduled
+    /// again.
     pub fn forget_ahead(&mut self) {
         self.discard_later_actions();
         self.truncate(self.sim.steps());
     }
 
-    /// Performs and records a new action at the current position, which replaces `placed.step` and `placed.tasks`. The
-    /// run after that position is discarded, as by [`forget_ahead`](Self::forget_ahead).
+    /// Performs a new action and records it at the current position, ignoring `placed.step` and `placed.tasks`. The run
+    /// after the current position is discarded, as by [`forget_ahead`](Self::forget_ahead).
     ///
     /// # Errors
     /// [`CommandError`] if the action cannot be executed. The history is then unchanged.
@@ -403,7 +410,8 @@ impl History {
         let interrupted_marks = self.marks_of_open_step();
         self.sim.check_action(placed.at_us, &placed.command)?;
         self.discard_later_actions();
-        // The action moves the clock past these plans, so they are skipped now, as they will be in a replay.
+        // The action advances the clock to its own time. Impossible plans that are due before that time are skipped
+        // now, as they will be in a replay.
         self.skip_rejected(0, placed.at_us);
         self.sim.perform(placed)?;
         self.actions.push(Placed { check: Some(self.sim.check_byte()), ..placed });
@@ -416,27 +424,28 @@ impl History {
     }
 
     /// Moves backward or forward to the position after `step` steps and `tasks` tasks of the next step. Stops early if
-    /// the run has no more actions or events, or if that next step ends or reaches an action after fewer than `tasks`
-    /// tasks.
+    /// the run has no more actions or events. Also stops early if, before `tasks` tasks have run, the step ends or an
+    /// action is due.
     ///
     /// # Errors
     /// [`CommandError`] if a recorded action fails during the replay.
     pub fn seek(&mut self, step: u64, tasks: u32) -> Result<(), CommandError> {
         let usable = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() <= step);
         let index = usable.saturating_sub(1);
-        // A checkpoint has no trace. Start before the target, so that the replay regenerates the trace of the last
-        // step.
+        // A checkpoint does not store the trace of its last step. If the checkpoint is exactly at `step`, use the
+        // previous one, so that the replay regenerates that trace.
         let index = if self.checkpoints[index].steps() == step { index.saturating_sub(1) } else { index };
         let checkpoint = &self.checkpoints[index];
         let is_backward = (step, tasks) < (self.sim.steps(), self.sim.tasks_into());
-        // Continue from the current state instead, if it lies between the checkpoint and the target.
+        // Restore the checkpoint, unless the current state is already between the checkpoint and the target.
         if is_backward || checkpoint.steps() > self.sim.steps() {
             self.sim = Sim::clone(checkpoint);
             let restored_step = self.sim.steps();
             self.performed = self.actions.partition_point(|placed| placed.step < restored_step);
             self.previous_state = None;
         }
-        // `previous_state` is saved after this many steps: before the last step, or at the start of an unfinished one.
+        // Save `previous_state` at the start of the last step that the seek runs, whether in full or in part.
+        // `before_step` is the number of steps completed at that point.
         let before_step = step.saturating_sub(u64::from(tasks == 0));
         while self.sim.steps() < step {
             if self.sim.steps() == before_step {
@@ -466,7 +475,7 @@ impl History {
         let usable = self.checkpoints.partition_point(|checkpoint| checkpoint.steps() < first.max(1));
         let start = &self.checkpoints[usable.saturating_sub(1)];
         // The copy needs no plans, because those that ran are among the recorded actions. The `u64::MAX` values prevent
-        // it from taking checkpoints and collecting marks.
+        // the copy from taking checkpoints and collecting marks.
         let mut copy = Self {
             sim: Sim::clone(start),
             checkpoints: vec![Arc::clone(start)],

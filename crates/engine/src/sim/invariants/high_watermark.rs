@@ -11,7 +11,7 @@ use crate::raft::{RoleKind, Status, Voters};
 /// The state of both checks.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct HighWatermark {
-    /// The highest high watermark of any leader so far.
+    /// The greatest high watermark that any leader has reached so far.
     highest: u64,
     /// The configuration under which `highest` was committed.
     voters: Voters,
@@ -19,7 +19,8 @@ pub(super) struct HighWatermark {
     leader_epoch: u32,
     /// That leader's configuration at its last check.
     last_voters: Voters,
-    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
+    /// The first step in which a node truncated its log, and so left a committed entry on fewer than a quorum of
+    /// voters.
     pub first_discard: Option<u64>,
 }
 
@@ -65,8 +66,8 @@ impl HighWatermark {
         }
     }
 
-    /// Whether a quorum of `voters` have logs that reach `highest`. Only the lengths are compared, because other checks
-    /// compare the entries.
+    /// Whether a quorum of `self.voters` have logs that reach `self.highest`. Only the lengths are compared, because
+    /// other checks compare the entries.
     fn is_on_majority(&self, changed: &ChangedReplica<'_>) -> bool {
         let reaches_highest = |status: &Status| status.end_offset >= self.highest;
         let holders = self.voters.all().iter().filter(|id| {

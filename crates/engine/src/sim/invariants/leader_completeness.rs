@@ -26,7 +26,7 @@ impl LeaderCompleteness {
             return;
         }
         self.leader_epoch = status.epoch;
-        // If a snapshot has replaced that entry in the leader's log, there is nothing to compare.
+        // If a snapshot has replaced the last committed entry in the leader's log, there is nothing to compare.
         let last = ever_committed.log.end_offset().checked_sub(1).filter(|&last| last >= log.start().end_offset);
         if let Some(last) = last.filter(|&last| !is_same_entry(log.get(last), ever_committed.log.get(last))) {
             violations.push(changed.violation(Property::LeaderCompleteness, Some(last)));

@@ -34,12 +34,12 @@ impl LogMatching {
         if (end, epoch) == (old_end, old_epoch) {
             return;
         }
-        // The log counts as merely extended if it is no shorter, and either still ends in the same epoch or still has
-        // that epoch at its old end.
+        // Decide whether entries were only appended. The log must be no shorter than before, and `old_epoch` must still
+        // be the epoch either of its last entry or of the entry just before `old_end`.
         let is_extended =
             end >= old_end && (old_epoch == epoch || epoch_before(log, old_end).unwrap_or(0) == old_epoch);
-        // In that case only the new entries are compared. After a truncation, all uncommitted entries are compared
-        // again.
+        // If entries were only appended, only the new ones are compared. After a truncation, all uncommitted entries
+        // are compared again.
         let first = if is_extended { old_end } else { changed.status.committed.unwrap_or(0).min(old_end) };
         for offset in first.max(log.start().end_offset)..log.end_offset() {
             let Some(own) = log.get(offset) else { break };

@@ -1,8 +1,8 @@
 //! Checks Raft's safety properties (Figure 3 of the paper), and several related ones, while a simulation runs.
 //!
-//! The checks observe all replicas from outside, and run whenever one of them changes. Each has its own file, which
-//! cites its source, and examines only what has changed. A violation is recorded and never causes a panic, because
-//! users break the protocol on purpose to see the result.
+//! The checks observe all replicas from outside, and run whenever a replica changes. Each check examines only what has
+//! changed, and has its own file, which cites the source of the property. A violation is recorded and never causes a
+//! panic, because users break the protocol on purpose to see the result.
 //!
 //! The checks serve both Raft and KRaft, and use Kafka's terms. An *epoch* is a term, an *offset* is a log index
 //! counted from 0, and the *high watermark* is commitIndex.
@@ -89,8 +89,8 @@ impl InvariantChecker {
         self.high_watermark.check(changed, violations);
     }
 
-    /// Checks a replica's state machine, `listener`, if it has client sessions or was loaded from a snapshot. Comparing
-    /// logs is not enough for those.
+    /// Checks a replica's state machine, `listener`. Call this for a state machine that has client sessions or was
+    /// loaded from a snapshot, because comparing logs does not verify such a state machine.
     pub fn check_state_machine(&mut self, replica: ReplicaId, status: Status, listener: &Listener, step: u64) {
         if self.is_disabled {
             return;
@@ -99,7 +99,8 @@ impl InvariantChecker {
         let violation = |property, other| Violation { property, step, replica, other, epoch: status.epoch, offset };
         let is_unreported =
             |property| !self.violations.iter().any(|known| (known.property, known.replica) == (property, replica));
-        // The flag stays set once a command has been applied twice, so report it only once for each replica.
+        // `has_run_twice` stays true once a command has been applied twice, so report only one violation for each
+        // replica.
         if listener.has_run_twice() && is_unreported(Property::ExactlyOnce) {
             self.violations.push(violation(Property::ExactlyOnce, None));
         }
@@ -135,9 +136,10 @@ impl InvariantChecker {
         self.monotonic.lower_epoch(replica, epoch);
     }
 
-    /// Forgets that a replica led any epoch after `epoch`, because it crashed before that epoch was synced to disk. A
-    /// node sends no message while its epoch is unsynced. It can thus have won such an epoch only as the sole voter,
-    /// and no other node has learned of it.
+    /// Forgets that a replica led any epoch after `epoch`, the last one that it had synced to disk when it crashed.
+    ///
+    /// This hides no real violation, because a node sends no message while its epoch is unsynced. The replica can thus
+    /// have won a later epoch only as the sole voter, and no other node has learned of that election.
     pub(super) fn forget_epochs_after(&mut self, replica: ReplicaId, epoch: u32) {
         self.election_safety.forget_after(replica, epoch);
     }
@@ -152,7 +154,8 @@ impl InvariantChecker {
         &self.committed.log
     }
 
-    /// The first step in which a node's truncation of its log left a committed entry on fewer than a quorum of voters.
+    /// The first step in which a node truncated its log, and so left a committed entry on fewer than a quorum of
+    /// voters.
     pub(super) const fn first_discard(&self) -> Option<u64> {
         self.high_watermark.first_discard
     }

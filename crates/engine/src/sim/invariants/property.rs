@@ -74,14 +74,15 @@ pub struct ChangedReplica<'a> {
     /// The status after the event.
     pub status: Status,
     pub log: &'a Log,
-    /// The log before this event compacted it; the same as `log` if it did not. One event can commit entries and
-    /// replace them with a snapshot, and they must still be checked.
+    /// The log as it was just before this event compacted it, or the same as `log` if there was no compaction. One
+    /// event can commit entries and replace them with a snapshot, and those entries must still be checked.
     pub uncompacted_log: &'a Log,
     /// The replica's current configuration, with the quorum size that commits an entry.
     pub voters: Voters,
-    /// The status of every replica, by index. This replica's own status there is the one from before the event.
+    /// The status of every replica, by index. The entry for the changed replica still holds its status from before the
+    /// event.
     pub statuses: &'a [Status],
-    /// Looks up a replica's log, on its disk if it is down.
+    /// Looks up any replica's log. For a replica that is down, this is the log on its disk.
     pub logs: &'a dyn Fn(ReplicaId) -> Option<&'a Log>,
     /// The number of the current step, counted from 1.
     pub step: u64,

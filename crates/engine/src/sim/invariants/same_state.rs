@@ -10,7 +10,8 @@ use crate::raft::{Encoder, Listener, ReplicaId};
 /// The number of offsets for which a hash is kept.
 const HASHES_MAX: usize = 256;
 
-/// The hashes at the highest applied offsets, as (offset, hash, first replica to reach that offset), ordered by offset.
+/// The expected state machine hashes for the [`HASHES_MAX`] highest offsets seen, ordered by offset. Each is stored as
+/// (number of entries applied, hash, first replica that was checked at that offset).
 #[derive(Clone, Debug, Default)]
 pub(super) struct SameState {
     seen: Vec<(u64, u64, ReplicaId)>,

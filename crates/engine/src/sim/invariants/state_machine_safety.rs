@@ -2,8 +2,8 @@
 //! §5.4.3, Figure 3; Kafka's ConsistentCommittedData).
 //!
 //! The first entry that is committed at an offset is added to [`Committed`]. Whenever another replica commits that
-//! offset, its entry is compared with this one. If a log is truncated, the entries that replace the removed ones are
-//! compared too.
+//! offset, its entry is compared with the recorded one. If a log is truncated, the entries that replace the removed
+//! ones are compared too.
 
 use super::committed::{Committed, is_same_entry};
 use super::property::{ChangedReplica, Property, Violation};

@@ -51,7 +51,7 @@ pub enum Payload {
         /// The directory id of the changed voter, which identifies its disk.
         directory: u16,
         /// A version number that represents the changed voter's network addresses, which Kafka calls its listeners.
-        /// They are unrelated to the state machine.
+        /// The name has nothing to do with [`Listener`](crate::raft::Listener), this crate's state machine.
         listeners: u8,
     },
     /// The first entry of a leader's term in the paper's Raft (§8).

@@ -482,7 +482,7 @@ impl Network {
         self.links[self.index(from, to)].conditions
     }
 
-    /// Encodes all state that affects later steps, for the state digest.
+    /// Encodes all state that affects later steps, for the [state digest](super::Digests::state).
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         for link in &self.links {

@@ -155,8 +155,8 @@ impl ClassicReplica {
         ) {
             return Err(ChangeError::Invalid.into());
         }
-        // If a transfer is in progress and did not block the change above, its target is about to stop being a voter.
-        // The transfer is therefore aborted.
+        // `blocking_transfer` allows a change during a leadership transfer only if the transfer's target is not a voter
+        // in the new configuration. That target cannot lead, so abort the transfer.
         if self.extensions.transfer.is_some() {
             self.abort_transfer(cx);
         }

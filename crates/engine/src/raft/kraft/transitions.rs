@@ -32,8 +32,8 @@ impl KRaftReplica {
         cx.persist();
     }
 
-    /// Records a completed transition for display, and queues an update of the state machine, whose leader may have
-    /// changed.
+    /// Records a completed transition for display, and queues a notification to the state machine, which must learn of
+    /// any change of leader.
     fn note_role(&self, from: RoleKind, cause: Cause, cx: &mut Cx<'_>) {
         cx.note(Note::Became {
             from: Some(from),
@@ -98,9 +98,9 @@ impl KRaftReplica {
     pub(super) fn become_unattached(&mut self, epoch: u32, cause: Cause, cx: &mut Cx<'_>) {
         let from = self.role.kind();
         // A running election timer keeps its deadline. Otherwise a candidate that cannot win could postpone this
-        // replica's election forever by raising the epoch. A deadline that has already passed is kept too, so a replica
-        // that gets here through its election timeout becomes Prospective at once. The exception is a replica whose
-        // PreVote a majority has rejected: it starts a new timeout.
+        // replica's election forever by raising the epoch. An expired deadline is kept too, so a replica that becomes
+        // Unattached because its election timer expired moves on to Prospective at its next poll. The exception is a
+        // replica whose PreVote a majority has rejected: it starts a new timeout.
         let keeps_deadline = match &self.role {
             Role::Unattached { .. } | Role::Candidate { .. } | Role::Resigned { .. } => true,
             Role::Prospective { .. } => cause != Cause::MajorityRefused,

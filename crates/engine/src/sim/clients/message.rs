@@ -20,7 +20,8 @@ pub enum ClientOperation {
 impl ClientOperation {
     pub(super) fn encode(self, out: &mut Encoder) {
         match self {
-            // `Set` adds no bytes, which preserves the digests of runs that predate the other operations.
+            // `Set` adds no bytes, so that runs saved before the other operations existed keep their digests, the
+            // hashes that verify a replay.
             Self::Set => {}
             Self::Add { session } => {
                 out.u8(1);
@@ -146,7 +147,7 @@ impl NetworkMessage {
         }
     }
 
-    /// Encodes the message for a digest.
+    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Peer(message) => message.encode(out),

@@ -149,7 +149,7 @@ impl PendingRequests {
     }
 
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
-        // Omitting a count of 0 preserves the digests of runs that predate tickets.
+        // Omitting a count of 0 preserves the digests (the hashes that verify a replay) of runs that predate tickets.
         if self.tickets > 0 {
             out.u32(self.tickets);
         }

@@ -14,7 +14,7 @@ impl Sim {
     /// Checks the safety properties after a task and executes its effects.
     ///
     /// `is_quiet` means that the task was a [state poll](crate::raft::Task::PollState) that found nothing to do. Such a
-    /// task changes nothing, so it is only added to the trace and the run digest.
+    /// task changes nothing, so it is only added to the trace and the run [digest](super::Digests).
     #[inline(always)]
     pub(super) fn after_task(&mut self, id: ReplicaId, completed: CompletedTask, is_quiet: bool) {
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };

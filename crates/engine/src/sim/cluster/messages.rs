@@ -199,7 +199,8 @@ impl Sim {
         if self.is_timed() { self.send_or_withhold(from, to, message) } else { self.transmit(from, to, message) }
     }
 
-    /// Hands a message to the network now, and records it in the statistics, the protocol digest and the trace.
+    /// Hands a message to the network now, and records it in the statistics, the trace and the protocol
+    /// [digest](super::Digests).
     pub(super) fn transmit(&mut self, from: ReplicaId, to: ReplicaId, message: NetworkMessage) {
         let now_us = self.time.now_us();
         let summary = message.summary();

@@ -28,8 +28,8 @@ impl Sim {
                     random: &mut self.random[id.index()],
                     effects: &mut self.scratch.effects,
                 };
-                // Task numbers, and timer numbers below, continue from before the restart, so that event names stay
-                // unique.
+                // The task and timer counters continue from before the restart. Saved runs identify an event by these
+                // numbers (see `EventName`), so they must not repeat.
                 let mut executor = MockEventExecutor::for_simulation(tasks);
                 executor.see(&self.time);
                 let clock = self.clocks[id.index()];

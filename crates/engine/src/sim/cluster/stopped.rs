@@ -15,7 +15,7 @@ pub struct StoppedExecutor {
     pub idle: u64,
     /// The last task that it ran.
     pub last: Option<CompletedTask>,
-    /// The tasks that were still queued: due time in global microseconds, number (0 if unknown) and kind.
+    /// The tasks that were still queued: due time in global microseconds, task number (0 if unknown) and kind.
     pub dropped: Vec<(u64, u64, TaskKind)>,
 }
 

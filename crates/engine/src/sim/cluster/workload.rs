@@ -69,7 +69,8 @@ pub(super) struct Workload {
     pub durations: Durations,
     /// The end of a disk stall that the user has injected. No sync or snapshot completes before this time.
     pub stalled_until_us: u64,
-    /// When work last ended or was rescheduled. A task that was due before then has had to wait for work.
+    /// When a sync, an apply or a snapshot last ended or was rescheduled. A queued task that was due before this time
+    /// was delayed by that operation.
     pub last_work_end_us: u64,
     /// Whether messages that arrived while the node was blocked are still unhandled. This is needed only with
     /// [`ExecutorMode::OnePoll`](crate::raft::ExecutorMode::OnePoll), where messages wait in an inbox instead of being
@@ -164,9 +165,10 @@ impl Workload {
         self.withheld.iter().filter_map(|withheld| Some(withheld.fallback.as_ref()?.at_us)).min()
     }
 
-    /// The next event in which work ends or a [`Fallback`] is due, as (time, number of the task that caused the work).
-    /// The task number is used in the event's [name](crate::sim::EventName::Task). A fallback counts as an event of the
-    /// sync that it is waiting for.
+    /// The earliest end of work or deadline of a [`Fallback`], as (time, task number).
+    ///
+    /// The number is that of the task that started the work or, for a fallback, the sync that it awaits. It identifies
+    /// the event in its [name](crate::sim::EventName::Task).
     pub fn next_event(&self) -> Option<(u64, u64)> {
         let fallback_us = self.fallback_us().unwrap_or(NEVER);
         let sync = self.sync_work().map(|work| (work.end_us.min(fallback_us), work.task));

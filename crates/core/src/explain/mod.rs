@@ -101,7 +101,6 @@ pub struct Explanation {
 
 /// Like [`explain_step`], for a trace without extended events.
 #[must_use]
-#[deprecated(since = "1.6.0", note = "use `explain_step`")]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
     explain_step(StepTrace::new(trace, &[]), is_open)
 }
@@ -109,6 +108,7 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
 /// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet. [`Trigger`] cannot
 /// hold an extended action, so such an action is reported as a task of its node.
 #[must_use]
+#[doc(hidden)]
 pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trace = step.events;
     let trigger = trace

@@ -81,8 +81,8 @@ pub enum TaskError {
 }
 
 impl Work for Task {
-    /// For a user request, the log offset that [`Replica::request`](crate::raft::Replica::request) returns. For an append,
-    /// that is the offset of the last record, as in Kafka's `prepareAppend`. `None` for all other tasks.
+    /// For a user request, the log offset that [`Replica::request`](crate::raft::Replica::request) returns. For an
+    /// append, that is the offset of the last record, as in Kafka's `prepareAppend`. `None` for all other tasks.
     type Value = Option<u64>;
     type Error = TaskError;
 }

@@ -272,7 +272,7 @@ impl ClassicReplica {
         for read in reads {
             match read.reader {
                 Reader::Client { ticket, .. } => {
-                    self.respond_to_client(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx)
+                    self.respond_to_client(ticket, ClientResponse::NotLeader { leader: self.leader() }, cx);
                 }
                 Reader::Follower { id, ticket } => {
                     cx.send(id, ClassicMessage::ReadIndexAnswer { ticket, index: None });

@@ -58,9 +58,9 @@ pub struct ClassicReplica {
     pub(super) id: ReplicaId,
     /// The voters of the current configuration, with the quorum that elects a leader.
     pub(super) voters: Voters,
-    /// The deviations from standard Raft, such as disabled rules and variants. The settings hold them in the field
-    /// `off`, which `poll_state`, `handle`, `poll_listeners` and `request` each copy here first. A caller can therefore
-    /// pass other settings to find out what the node would do under other rules.
+    /// The disabled rules and selected variants: a copy of `ClassicSettings::off`. `poll_state`, `handle`,
+    /// `poll_listeners` and `request` refresh the copy when they start, so a caller can pass other settings to see what
+    /// the node would do under other rules.
     pub(super) options: RuleOptions,
     /// The other nodes to which this node replicates while it is the leader: voters, learners and new voters that are
     /// catching up.

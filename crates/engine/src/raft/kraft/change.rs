@@ -429,9 +429,9 @@ impl KRaftReplica {
         if let Some(PendingChange { kind, .. }) = self.pending_change.filter(is_committed) {
             applied!(rulebook::CHANGE_COMMITTED);
             self.end_change(Ok(()), cx);
-            // A leader that is not a voter resigns if the committed change is a removal. If the request for its own
-            // removal timed out before the commit, it keeps leading, as in Kafka, even after it commits a later
-            // addition. Under the rules before `V4`, it also resigns after an addition.
+            // A leader that is no longer a voter resigns when a pending removal commits. A removal that has timed out
+            // is no longer pending, so the leader keeps leading, as in Kafka. Committing a later addition does not make
+            // it resign, except under the rules before `V4`.
             let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);
             if let Role::Leader { must_resign, .. } = &mut self.role {
                 *must_resign |= is_removed;

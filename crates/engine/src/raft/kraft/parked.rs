@@ -10,7 +10,8 @@ use crate::raft::ids::ReplicaId;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ParkedFetch {
     pub(super) from: ReplicaId,
-    /// The sender's directory id, which identifies its disk; 0 in a static quorum that cannot be upgraded.
+    /// The id of the sender's disk (its directory id). It is 0 if the voters are fixed in the configuration, and the
+    /// cluster cannot switch to storing them in the log.
     pub(super) directory: u16,
     /// The request's id, which the response repeats.
     pub(super) correlation: u32,

@@ -132,7 +132,8 @@ impl KRaftReplica {
         true
     }
 
-    /// Whether Kafka would have a second connection to the leader, as a bootstrap server of a dynamic quorum.
+    /// Whether the leader is also one of this replica's bootstrap servers (its configured contact nodes) in a dynamic
+    /// quorum. Kafka then has a second connection to it, which stays usable while the first backs off.
     fn has_bootstrap_connection_to_leader(&self, cx: &Cx<'_>) -> bool {
         let servers = cx.settings.voters(self.connections.replica_count());
         cx.settings.voters_from == VoterSource::Log

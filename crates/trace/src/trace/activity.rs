@@ -5,7 +5,7 @@
 
 use super::calls::{Calls, Stage, stage};
 use super::import::{Format, Trace};
-use super::line::{Event, EventKind, Kind, Message, Note};
+use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -86,6 +86,11 @@ pub struct Activity {
     leaderless_term: Option<u32>,
     #[serde(skip)]
     unreachable: ReplicaSet,
+    /// For hashicorp/raft: whether it has logged a pre-vote, and whether it has timed out since its last campaign.
+    #[serde(skip)]
+    uses_pre_vote: bool,
+    #[serde(skip)]
+    has_timed_out: bool,
 }
 
 impl Activity {
@@ -192,6 +197,29 @@ impl Activity {
         }
     }
 
+    /// hashicorp/raft enters the candidate state for a pre-vote too, so other lines must tell the two apart.
+    fn read_hashicorp_campaign(&mut self, event: usize, what: &EventKind, now: &ReportedState) {
+        match (what, now.role) {
+            (EventKind::Note(Note::Timeout { .. }), _) => self.has_timed_out = true,
+            (_, Some(RoleKind::Candidate)) => {
+                // An election uses up its term. The target of a transfer skips both the timeout and the pre-vote.
+                let repeats_term = now.term.is_some() && self.campaign.as_ref().is_some_and(|it| it.term == now.term);
+                let has_timed_out = std::mem::take(&mut self.has_timed_out);
+                self.start_campaign(event, now.term, has_timed_out && (self.uses_pre_vote || repeats_term));
+            }
+            (EventKind::Note(note @ (Note::PreVoteTally(_) | Note::Tally(_))), role) => {
+                let has_failed = role == Some(RoleKind::Prospective);
+                self.uses_pre_vote |= matches!(note, Note::PreVoteTally(_));
+                match &mut self.campaign {
+                    Some(campaign) => campaign.is_pre_vote = has_failed,
+                    None if has_failed => self.start_campaign(event, None, true),
+                    None => {}
+                }
+            }
+            _ => {}
+        }
+    }
+
     fn read_state(&mut self, format: Format, event: usize, Event { node, what, now, .. }: &Event) {
         self.has_lines = true;
         match *what {
@@ -205,7 +233,11 @@ impl Activity {
         }
         self.observe_term(now.term, event);
         let term = now.term;
+        if format == Format::Hashicorp {
+            self.read_hashicorp_campaign(event, what, now);
+        }
         match (now.role, now.leader) {
+            (Some(RoleKind::Candidate | RoleKind::Prospective), _) if format == Format::Hashicorp => {}
             (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
                 let is_pre_vote = role == RoleKind::Prospective;
                 // A known system logs changes of role, while another program may repeat its role in every line.

@@ -126,6 +126,19 @@ impl<'a> Authors<'a> {
         lines.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)))
     }
 
+    /// The only node of a source. A rotated file may have no line in which its node names itself.
+    fn only_node(&self, source: &str) -> Option<&String> {
+        self.by_source.get(source).filter(|all| all.len() == 1 && source != "?")?.first()
+    }
+
+    /// The node that wrote a line which is not a record, or else the name of its source.
+    pub(super) fn of_line(&self, file: &str, origin: &str, line: u32) -> &str {
+        let source = self.sources.name(origin, file);
+        let streams = self.parts.iter().zip(&self.streams).find(|(part, _)| part.file == file);
+        let author = streams.and_then(|(_, streams)| streams.get(origin)?.author(line, false));
+        author.or_else(|| self.only_node(source)).map_or(source, String::as_str)
+    }
+
     /// The records of a part whose author is known, with `node` filled in.
     pub(super) fn records(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
         self.attempts(file).filter(|record| !record.draft.node.is_empty())
@@ -158,9 +171,7 @@ impl<'a> Authors<'a> {
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);
-            // A rotated file may have no line in which its node names itself.
-            let in_other_file = || self.by_source.get(source).filter(|all| all.len() == 1 && source != "?")?.first();
-            draft.node = match stream.author(record.line, is_banner).or_else(in_other_file) {
+            draft.node = match stream.author(record.line, is_banner).or_else(|| self.only_node(source)) {
                 Some(node) => node.clone(),
                 None if stands_alone || stream.is_raft && stream.spans.is_empty() => {
                     // Peers know this node by an address that cannot be related to the file.

@@ -4,18 +4,19 @@ use super::authors::Authors;
 use super::calls::{Calls, Tag};
 use super::clock::{Clock, align};
 use super::clusters::Clusters;
-use super::draft::Identity;
+use super::draft::{Draft, Identity};
 use super::error::{Limit, ReadError};
 use super::histories::{self, History};
 use super::import::{Format, Import, Section, Trace};
-use super::line::Event;
+use super::line::{Event, EventKind, Note};
 use super::nodes::Nodes;
 use super::split::Part;
 use super::tester::Outcome;
 use super::timestamp::Stamp;
+use super::troubles::ProblemReports;
 use super::{infer, order, printing, rotation};
-use crate::raft::REPLICAS_MAX;
-use std::collections::BTreeMap;
+use crate::raft::{REPLICAS_MAX, RoleKind};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The spacing of events without a time, in microseconds.
 const STEP_US: u64 = 20_000;
@@ -38,7 +39,32 @@ struct Cluster {
 }
 
 /// Adds the sections to the import, and corrects its counts for the lines that belong to no node.
-pub(super) fn merge(mut parts: Vec<Part>, import: &mut Import) -> Result<(), ReadError> {
+///
+/// A server's file without timestamps cannot be placed among files that have them, so it is checked separately. The
+/// exception is a term that is won in both kinds of file, which may be a violation.
+pub(super) fn merge(parts: Vec<Part>, import: &mut Import, troubles: &mut ProblemReports) -> Result<(), ReadError> {
+    let is_untimed = |part: &Part| {
+        let events = || part.records().filter(|it| it.draft.is_event());
+        part.format.is_known_system() && events().next().is_some() && events().all(|it| it.draft.time.is_none())
+    };
+    let (mut untimed, mut timed): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_untimed);
+    let has_times = || timed.iter().flat_map(Part::records).any(|it| it.draft.is_event() && it.draft.time.is_some());
+    if !untimed.is_empty() && (!has_times() || !won_terms(&untimed).is_disjoint(&won_terms(&timed))) {
+        timed.append(&mut untimed);
+    }
+    [timed, untimed].into_iter().filter(|it| !it.is_empty()).try_for_each(|it| merge_parts(it, import, troubles))
+}
+
+fn won_terms(parts: &[Part]) -> BTreeSet<u32> {
+    let wins = |draft: &Draft, format| {
+        draft.role == Some(RoleKind::Leader)
+            || format == Format::Hashicorp && matches!(draft.what, EventKind::Note(Note::Tally(_)))
+    };
+    let victories = parts.iter().flat_map(|part| part.records().filter(move |it| wins(&it.draft, part.format)));
+    victories.filter_map(|it| it.draft.term).collect()
+}
+
+fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut ProblemReports) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file.cmp(&other.file));
     let (format, authors) = (parts[0].format, Authors::new(&parts)?);
@@ -50,6 +76,9 @@ pub(super) fn merge(mut parts: Vec<Part>, import: &mut Import) -> Result<(), Rea
     }
     let collect = |cluster| Cluster::collect(&parts, &authors, &clusters, cluster);
     let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
+    if format == Format::Hashicorp {
+        troubles.name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|it| it.nodes.name(id)));
+    }
 
     let unused =
         parts.iter().map(|it| it.statements).sum::<usize>() - clusters.iter().map(|it| it.used_lines).sum::<usize>();

@@ -57,6 +57,11 @@ impl Nodes {
         })
     }
 
+    /// The name that the report gives a node.
+    pub(super) fn name(&self, id: &str) -> Option<&String> {
+        self.ids.get(id).map(|id| &self.names[id.index()])
+    }
+
     /// The event of a draft; `None` if it is no event, or that of an omitted observer.
     pub(super) fn event(&self, line: u32, draft: Draft, servers: &Servers) -> Option<Event> {
         let id = |name: &str| self.ids.get(servers.name(name, draft.time)).copied();

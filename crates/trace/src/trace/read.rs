@@ -275,8 +275,9 @@ impl Importer {
         import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
         import.understood = import.understood.saturating_sub(self.splitter.late_lines);
         import.between_tests += self.splitter.late_lines;
+        self.troubles.use_addresses();
         for parts in self.splitter.finish() {
-            merge(parts, &mut import)?;
+            merge(parts, &mut import, &mut self.troubles)?;
         }
         self.troubles.finish(&mut import)?;
         if !import.sections.is_empty() {

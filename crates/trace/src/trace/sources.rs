@@ -8,7 +8,8 @@ pub(super) struct Sources {
     names: BTreeMap<String, String>,
 }
 
-fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
+/// Identifies a source across its rotated files.
+pub(super) fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     let origin_or_file = if origin.is_empty() { file } else { origin };
     // A host's name may contain `.log`.
     let extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);

@@ -1,5 +1,6 @@
 //! Collects the problems that a server logs without a change of leader. They are counted, and are not events.
 
+use super::authors::Authors;
 use super::draft::Draft;
 use super::elections::elections;
 use super::error::ReadError;
@@ -7,6 +8,7 @@ use super::expression::Expression;
 use super::import::{Format, Import, Section};
 use super::merge::merge;
 use super::problem::{Problem, ProblemReport};
+use super::sources;
 use super::split::{Record, Splitter};
 use super::tester::shortened;
 use super::timestamp;
@@ -16,9 +18,22 @@ use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
 pub(super) struct ProblemReports {
-    all: Vec<ProblemReport>,
+    /// Each problem, with the place of its first line until its node has the name that the election table uses.
+    all: Vec<(ProblemReport, Option<Place>)>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
+}
+
+#[derive(Debug)]
+struct Place {
+    file: String,
+    origin: String,
+}
+
+impl Place {
+    fn source(&self) -> &str {
+        sources::key(&self.origin, &self.file)
+    }
 }
 
 /// The maximum number of problems that are kept. Each may name another node.
@@ -62,7 +77,9 @@ impl ProblemReports {
         let Some((system, node)) = speaker else { return false };
         let [system, node, subject, detail] = [system, node, subject, detail].map(shortened);
         let time = timestamp::of_line(line, statement.start());
-        self.add(ProblemReport { problem, system, node, subject, detail, count: 1, lines: [number; 2], time });
+        let trouble = ProblemReport { problem, system, node, subject, detail, count: 1, lines: [number; 2], time };
+        let place = Place { file: file.to_owned(), origin: origin(line).to_owned() };
+        self.add(trouble, Some(place).filter(|_| problem != Problem::WrongVoterKey));
         true
     }
 
@@ -86,35 +103,66 @@ impl ProblemReports {
         Some((Problem::UnreachablePeer, peer, ERROR.group(rest).unwrap_or_default()))
     }
 
-    fn add(&mut self, new: ProblemReport) {
-        if let Some(known) = self.all.iter_mut().find(|known| known.is_same(&new)) {
+    fn add(&mut self, new: ProblemReport, place: Option<Place>) {
+        let source = place.as_ref().map(Place::source);
+        let mut same_source = self.all.iter_mut().filter(|(_, place)| place.as_ref().map(Place::source) == source);
+        if let Some((known, _)) = same_source.find(|(known, _)| known.is_same(&new)) {
             known.count += new.count;
             known.lines = [known.lines[0].min(new.lines[0]), known.lines[1].max(new.lines[1])];
             if !new.detail.is_empty() {
                 known.detail = new.detail;
             }
         } else if self.all.len() < TROUBLES_MAX {
-            self.all.push(new);
+            self.all.push((new, place));
+        }
+    }
+
+    /// Replaces the IDs of peers with their addresses.
+    pub(super) fn use_addresses(&mut self) {
+        for (trouble, place) in std::mem::take(&mut self.all) {
+            let subject = self.addresses.get(&trouble.subject).unwrap_or(&trouble.subject).clone();
+            self.add(ProblemReport { subject, ..trouble }, place);
+        }
+    }
+
+    /// Gives the servers of one hashicorp/raft section their names in its election table.
+    pub(super) fn name_servers<'a>(
+        &mut self,
+        title: &str,
+        authors: &Authors<'_>,
+        name: impl Fn(&str) -> Option<&'a String>,
+    ) {
+        for (trouble, place) in &mut self.all {
+            // Several products may share a host and its journal.
+            let is_same_product = ["Vault", "Nomad"].iter().all(|&it| title.ends_with(it) == (trouble.system == it));
+            let Some(Place { file, origin }) = place.as_ref().filter(|_| is_same_product) else { continue };
+            let [first, last] = trouble.lines.map(|line| authors.of_line(file, origin, line));
+            let Some(node) = name(first).filter(|_| first == last) else { continue };
+            trouble.node.clone_from(node);
+            if let Some(subject) = name(authors.servers.name(&trouble.subject, trouble.time)) {
+                trouble.subject.clone_from(subject);
+            }
+            *place = None;
         }
     }
 
     /// Gives each problem to its section. If its system has none, its first line becomes the event of a new one.
     pub(super) fn finish(mut self, import: &mut Import) -> Result<(), ReadError> {
-        for trouble in std::mem::take(&mut self.all) {
-            let subject = self.addresses.get(&trouble.subject).unwrap_or(&trouble.subject).clone();
-            self.add(ProblemReport { subject, ..trouble });
+        for (trouble, _) in std::mem::take(&mut self.all) {
+            self.add(trouble, None);
         }
+        let all: Vec<_> = std::mem::take(&mut self.all).into_iter().map(|(trouble, _)| trouble).collect();
         let mut splitter = Splitter::new(true);
-        for trouble in self.all.iter().filter(|trouble| section_of(import, trouble).is_none()) {
+        for trouble in all.iter().filter(|trouble| section_of(import, trouble).is_none()) {
             let draft = Draft { node: trouble.node.clone(), time: trouble.time, ..Draft::default() };
             let record =
                 Record { line: trouble.lines[0], origin: "", may_lack_start: false, may_lack_end: false, draft };
             let added = splitter.add(format(trouble), String::new(), &record);
             added.map_err(|problem| ReadError::File { name: String::new(), problem })?;
         }
-        splitter.finish().into_iter().try_for_each(|parts| merge(parts, import))?;
+        splitter.finish().into_iter().try_for_each(|parts| merge(parts, import, &mut self))?;
         // Single rejections are part of any election.
-        for trouble in self.all.into_iter().filter(|it| it.problem != Problem::RejectedCandidate || it.count > 1) {
+        for trouble in all.into_iter().filter(|it| it.problem != Problem::RejectedCandidate || it.count > 1) {
             if let Some(section) = section_of(import, &trouble) {
                 import.sections[section].troubles.push(trouble);
             }

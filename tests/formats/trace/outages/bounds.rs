@@ -99,23 +99,23 @@ fn omissions<'a>(
 fn check(system: System) {
     let (mut wrong, mut outages, mut bounded, mut bounded_in_damaged) = (Vec::new(), 0, 0, 0);
     let has_both = |row: &&ElectionRow| row.leaderless_min_ms.and(row.leaderless_max_ms).is_some();
-    // Seed 237 has two elections in one millisecond.
-    for seed in seeds(40).chain([237]) {
+    // These seeds have rare incidents, such as two elections in one millisecond or a partition that heals during one.
+    for seed in seeds(40).chain([157, 212, 237, 277, 315, 605, 680, 748, 1012, 2359, 3924]) {
         let mut cluster = Cluster::run(seed);
         let complete = logs(&cluster, system);
         for variant in 0..5 {
             let logs = if variant == 0 { complete.clone() } else { damage(&complete, &mut cluster) };
             let rows = rows(&logs);
+            let mut errors = errors(&cluster, &logs, &rows);
             if variant == 0 {
-                let terms = cluster.outages.iter().map(|outage| Some(outage.term));
-                assert!(rows.iter().map(|row| row.term).eq(terms), "seed {seed}: {rows:#?}");
                 outages += rows.len() - 1;
-                wrong.extend(
-                    omissions(&cluster, system, &rows).map(|row| format!("seed {seed}: {row:?} says too little")),
-                );
+                if rows.iter().map(|row| row.term).eq(cluster.outages.iter().map(|outage| Some(outage.term))) {
+                    errors.extend(omissions(&cluster, system, &rows).map(|row| format!("{row:?} says too little")));
+                } else {
+                    errors.push(format!("the terms are {:?}", Vec::from_iter(rows.iter().map(|row| row.term))));
+                }
             }
             *if variant == 0 { &mut bounded } else { &mut bounded_in_damaged } += rows.iter().filter(has_both).count();
-            let errors = errors(&cluster, &logs, &rows);
             if !errors.is_empty() {
                 let folder = format!("{}/outages/{system:?}-{seed}-{variant}", env!("CARGO_TARGET_TMPDIR"));
                 std::fs::create_dir_all(&folder).expect("a folder");
@@ -130,7 +130,7 @@ fn check(system: System) {
     println!(
         "{system:?}: both bounds for {bounded} of {outages} outages, and {bounded_in_damaged} times in damaged logs"
     );
-    assert!(wrong.is_empty(), "{} errors:\n{}", wrong.len(), wrong[..wrong.len().min(8)].join("\n"));
+    assert!(wrong.is_empty(), "{} errors:\n{}", wrong.len(), wrong.join("\n"));
     assert!(bounded * 3 > outages * 2 && bounded_in_damaged * 4 > outages);
 }
 

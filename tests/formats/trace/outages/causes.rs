@@ -10,7 +10,7 @@ fn log(name: &str) -> String {
     std::fs::read_to_string(path("outages").join(name)).expect(name)
 }
 
-fn rows(import: &Import) -> Vec<ElectionRow> {
+pub fn rows(import: &Import) -> Vec<ElectionRow> {
     report(import).into_iter().flat_map(|section| section.elections).collect()
 }
 
@@ -23,7 +23,7 @@ fn bounds(row: &ElectionRow) -> (Option<f64>, Option<f64>) {
 }
 
 /// Nomad's text log, from lines of the form `server seconds statement`.
-fn nomad(lines: &[&str]) -> String {
+pub fn nomad(lines: &[&str]) -> String {
     let line = |line: &&str| {
         let [server, seconds, statement] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
         let state = |role: &str| {

@@ -2,6 +2,7 @@
 
 mod bounds;
 mod causes;
+mod excerpts;
 mod model;
 mod recorded;
 mod wording;

@@ -28,6 +28,8 @@ struct Absence {
     lost: Option<usize>,
     /// Since this event, it has had no leader at all.
     searching: Option<usize>,
+    /// Its previous search, if that ended without a sign of a leader: it restarted or became a quiet follower.
+    searched: Option<Interval>,
     /// Whether its vote requests to the old leader failed.
     has_missed_leader: bool,
     /// The term of its first campaign since it had a leader.
@@ -69,18 +71,40 @@ impl Absence {
             }
             _ if !history.names_leaders && (is_start(event) || now.role == Some(RoleKind::Follower)) => {
                 // A hashicorp/raft candidate that becomes a follower without a leader has seen a later term.
-                let was_candidate = self.searching.take().is_some() && !is_start(event);
+                let was_candidate = self.searching.is_some() && !is_start(event);
                 self.is_final |= was_candidate && history.format == Format::Hashicorp;
-                *self = if self.is_final { *self } else { Self::default() };
+                self.end_search(history, if is_start(event) { self.last_event } else { place });
+                *self = if self.is_final { *self } else { Self { searched: self.searched, ..Self::default() } };
             }
             _ => {}
         }
         // The term of a hashicorp/raft candidate may be that of a pre-vote.
         let is_real_term = history.format != Format::Hashicorp && now.role != Some(RoleKind::Prospective);
         if is_real_term && signs.term().is_some() && now.term > signs.term() {
-            (self.left, self.is_final) = (self.left.or(Some(place)), true);
+            let has_returned = self.may_have_returned(history, signs, event.node, place);
+            (self.left, self.is_final) = (self.left.filter(|_| !has_returned).or(Some(place)), true);
         }
         self.last_event = place;
+    }
+
+    fn end_search(&mut self, history: &History<'_>, to: usize) {
+        let Some(since) = self.searching.take() else { return };
+        let earlier = self.searched.filter(|it| continues(history, *it, since));
+        self.searched = Some(Interval { from: earlier.map_or(since, |it| it.from), to });
+    }
+
+    /// Whether it had lost only its connection to the old leader, and logs a new one at the time of this event.
+    fn may_have_returned(
+        &self,
+        history: &History<'_>,
+        signs: &ElectionEvidence,
+        node: ReplicaId,
+        place: usize,
+    ) -> bool {
+        let mut now = history.events_from(node, place).take_while(|it| history.elapsed_us(place, it.0) == 0);
+        !self.is_final
+            && self.searching.is_none()
+            && signs.leader.is_some_and(|leader| now.any(|it| it.1.what == EventKind::Note(Note::Reachable(leader))))
     }
 
     fn record_lost_leader(&mut self, place: usize) {
@@ -93,6 +117,11 @@ impl Absence {
         self.left.get_or_insert(place);
         self.searching.get_or_insert(place);
     }
+}
+
+/// Whether a search for a leader continues an earlier one. A campaign without a timeout was prompted by a leader.
+fn continues(history: &History<'_>, earlier: Interval, since: usize) -> bool {
+    history.is_near(earlier.to, since) && history.events[since].now.role != Some(RoleKind::Candidate)
 }
 
 /// The period before one row of the election table.
@@ -140,6 +169,7 @@ impl<'a> Outage<'a> {
         let winner = self.victory.map(|it| self.absences[it.leader.index()]);
         let is_gone = winner.is_some_and(|it| {
             it.has_missed_leader
+                && self.signs.leader_started.is_none()
                 && is_first_to_campaign(it)
                 && it.searching.is_some_and(|since| self.history.is_near(sign, since))
         });
@@ -164,14 +194,20 @@ impl<'a> Outage<'a> {
             }
             None => false,
         };
-        self.signs.is_after_unlisted || has_room && !self.would_log_any_leader(self.signs.start, self.explanation.event)
+        self.signs.is_after_unlisted
+            || self.victory.is_some_and(|it| it.follows_unlisted)
+            || has_room && !self.would_log_any_leader(self.signs.start, self.explanation.event)
     }
 
-    /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and no node stayed leaderless
-    /// throughout.
+    /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and the nodes did not search
+    /// for a leader throughout. One node's search may continue another's.
     pub(super) fn is_stale(&self, sign: usize) -> bool {
         let (history, end) = (self.history, self.explanation.event);
-        let search = self.absences.iter().filter_map(|it| it.searching).min().unwrap_or(end);
+        let mut search = self.absences.iter().filter_map(|it| it.searching).min().unwrap_or(end);
+        let earlier = || self.absences.iter().filter_map(|it| it.searched);
+        while let Some(it) = earlier().find(|it| it.from < search && continues(history, *it, search)) {
+            search = it.from;
+        }
         let falls_silent = || (sign..end).any(|place| history.elapsed_us(place, place + 1) > TIMEOUT_MAX_US);
         !self.is_next_term()
             && !self.would_log_any_leader(sign, end)
@@ -184,7 +220,7 @@ impl<'a> Outage<'a> {
         let to = if victory.is_exact { victory.event } else { self.before_any_vote(victory)? };
         let from = [self.leader_left(), self.followers_left(to), self.leader_crashed()].into_iter().flatten().min()?;
         let is_only_outage = victory.is_exact && self.is_next_term() || self.would_log_any_leader(from, to);
-        (from < to && is_only_outage).then_some(Interval { from, to })
+        (from < to && is_only_outage && !victory.follows_unlisted).then_some(Interval { from, to })
     }
 
     /// The first event in the winner's term. The election comes later if the logs of enough voters to block a majority
@@ -219,8 +255,16 @@ impl<'a> Outage<'a> {
 
     /// The event from which enough voters to block a majority no longer supported the old leader.
     fn followers_left(&self, to: usize) -> Option<usize> {
+        let (history, signs) = (self.history, self.signs);
         let left = |(node, it): (ReplicaId, &Absence)| {
-            it.left.filter(|&left| it.is_final || self.history.covers(node, left, to))
+            let left = it.left.filter(|_| !it.may_have_returned(history, signs, node, to))?;
+            // It may have left one leader for another whose election is not in the log.
+            let is_same_outage = match signs.elected {
+                Some(_) => self.is_next_term() || history.covers(node, signs.start, left),
+                None => Some(left) >= self.explanation.first_sign,
+            };
+            let left = if is_same_outage { left } else { it.searching? };
+            (it.is_final || history.covers(node, left, to)).then_some(left)
         };
         let mut all: Vec<_> = self.voters().filter_map(left).collect();
         all.sort();
@@ -295,7 +339,8 @@ impl<'a> Outage<'a> {
     }
 
     pub(super) fn on_one_node(&self) -> Option<Interval> {
-        let sign = self.explanation.first_sign.filter(|_| self.explanation.cause != Cause::Unknown)?;
+        let is_same_outage = self.explanation.cause != Cause::Unknown || self.is_next_term();
+        let sign = self.explanation.first_sign.filter(|_| is_same_outage)?;
         let interval = |(node, it): (ReplicaId, &Absence)| {
             let victory = self.victory.filter(|victory| self.history.events[victory.event].node == node);
             let to = if self.victory.is_some() { victory?.event } else { it.last_event };

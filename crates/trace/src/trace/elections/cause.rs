@@ -76,6 +76,8 @@ pub(super) fn explain(
         _ if is_startup => Cause::Startup,
         (Some(Cause::Shutdown), _) if transfer.is_some() => Cause::ShutdownWithTransfer,
         (Some(Cause::Timeout | Cause::Unknown), Some(Cause::QuorumLost)) => Cause::QuorumLost,
+        // hashicorp/raft does not log the request with a higher term that deposes a leader.
+        (Some(Cause::Unknown), Some(Cause::Unknown)) if history.format == Format::Hashicorp => Cause::SteppedDown,
         // The only timeouts may be those of nodes that had restarted.
         (None | Some(Cause::Unknown), None) if signs.witnesses.iter().any(|it| it.timeouts > 0) => Cause::Timeout,
         (cause, _) => cause.unwrap_or(Cause::Unknown),

@@ -35,7 +35,7 @@ pub enum Cause {
     },
     /// A voter keeps rejecting this candidate.
     RejectedCandidate(ReplicaId),
-    /// The log begins where the leader steps down, and lacks the reason.
+    /// The leader stepped down, and the log lacks the reason.
     SteppedDown,
 }
 

@@ -196,6 +196,14 @@ impl<'a> Observer<'a> {
             && signs.quiet.contains(event.node)
             && witness.started.or(signs.leader_started).is_none()
             && signs.abdication.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
+        // Whether a line that shows this leader in office is about a later leadership than the signs are.
+        let is_successor = |leader: ReplicaId| {
+            signs.leader.is_some_and(|it| it != leader)
+                && Some(leader) != self.predecessor
+                && event.now.term.map_or(signs.abdication.is_some(), |term| Some(term) > signs.term())
+                && !history.covers(leader, signs.start, place)
+        };
+        let is_later_term = signs.term().is_some() && event.now.term > signs.term();
         let (named, is_another) = match event.what {
             _ if is_prompted => (None, has_outlived || witness.gave_up.is_some() && signs.transfer.is_none()),
             EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
@@ -206,9 +214,10 @@ impl<'a> Observer<'a> {
                 (Some(leader), has_outlived || signs.leader.is_some_and(|it| it != leader) && !is_lagging)
             }
             EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
-            EventKind::Note(Note::LostLeader(leader) | Note::TimeoutNow(leader)) => (Some(leader), false),
+            EventKind::Note(Note::LostLeader(leader)) => (Some(leader), leader == event.node && is_successor(leader)),
+            EventKind::Note(Note::TimeoutNow(leader)) => (Some(leader), is_later_term),
             EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
-                (Some(event.node), false)
+                (Some(event.node), is_later_term || is_successor(event.node))
             }
             EventKind::Note(Note::SteppedDown) => {
                 if signs.leader.is_none() {
@@ -304,6 +313,18 @@ impl<'a> Observer<'a> {
         now.term.is_some() && now.term == signs.term().or_else(last_term)
     }
 
+    /// The line in which a node learned of the term that it has just entered. In an excerpt, only etcd's later
+    /// `lost leader` shows that the node was the leader until then.
+    fn higher_term_before(&self, place: usize) -> Option<(usize, Cause)> {
+        let (history, lost) = (self.history, &self.history.events[place]);
+        let recent = (0..place).rev().take_while(|&it| history.is_near(it, place));
+        let mut own = recent.filter(|&it| history.events[it].node == lost.node);
+        let first = own.find(|&it| history.events[it].now.term.is_some_and(|term| Some(term) != lost.now.term))?;
+        let EventKind::Note(Note::HigherTerm { from, term }) = history.events[first].what else { return None };
+        let has_won = (first..place).any(|it| history.events[it].now.role == Some(RoleKind::Leader));
+        (Some(term) == lost.now.term && !has_won).then_some((first, Cause::HigherTerm(from)))
+    }
+
     fn read_leader(&self, signs: &mut ElectionEvidence, place: usize) {
         let event = &self.history.events[place];
         let is_in_office = signs.abdication.is_none();
@@ -311,6 +332,9 @@ impl<'a> Observer<'a> {
             let Peers { voters, unreachable, .. } = self.peers[event.node.index()];
             let voters = if voters.is_empty() { self.history.nodes } else { voters };
             signs.was_cut_off = unreachable.intersection(voters).len() as usize >= blocking(voters);
+        }
+        if is_in_office && event.what == EventKind::Note(Note::LostLeader(event.node)) {
+            signs.abdication = self.higher_term_before(place);
         }
         match event.what {
             EventKind::Note(Note::Transfer) => self.start_transfer(signs, place),
@@ -382,8 +406,13 @@ impl<'a> Observer<'a> {
             _ => now.role == Some(RoleKind::Prospective) || now.role == Some(RoleKind::Candidate) && is_later_term,
         };
         if gives_up {
+            if history.format != Format::Hashicorp {
+                witness.campaigns += u32::from(now.role == Some(RoleKind::Prospective));
+            } else if witness.gave_up.is_some() && matches!(what, EventKind::Note(Note::Timeout { .. })) {
+                // An excerpt may lack the timeout that began the first round.
+                witness.campaigns = 2;
+            }
             witness.gave_up.get_or_insert(place);
-            witness.campaigns += u32::from(now.role == Some(RoleKind::Prospective));
             witness.candidacies += u32::from(history.format == Format::Kafka && now.role == Some(RoleKind::Candidate));
         } else if now.leader.is_some_and(is_leader) && (now.term.is_none() || now.term == term) {
             // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.

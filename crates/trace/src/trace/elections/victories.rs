@@ -13,6 +13,8 @@ pub(super) struct Victory {
     pub event: usize,
     /// Whether the event is the election itself. Other lines name a leader some time after it was elected.
     pub is_exact: bool,
+    /// Whether a slightly later line names a leader of an earlier term, which therefore has no row.
+    pub follows_unlisted: bool,
 }
 
 /// The first event that shows each leadership, in the leader's own log or in a follower's.
@@ -44,10 +46,19 @@ pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
             });
             let is_logged = logs_roles.contains(leader) && history.covers(leader, event, event);
             if !is_known && !is_logged {
-                all.push(Victory { leader, term: None, event, is_exact: false });
+                all.push(Victory { leader, term: None, event, is_exact: false, follows_unlisted: false });
             }
             informed.extend(all.last().map(|it| (it.event, *node)));
             continue;
+        }
+        if let Some(named) = now.term.zip(now.leader)
+            && trace.format.is_known_system()
+            && *what != EventKind::Start
+            && now.term < highest
+            && !seen.contains(&named)
+        {
+            let later = all.iter_mut().rev().take_while(|it| it.term > now.term && history.is_near(it.event, event));
+            later.last().into_iter().for_each(|it| it.follows_unlisted = true);
         }
         let Some(leader) = claims.then_some(*node).or(now.leader.filter(is_reliable)) else { continue };
         let is_new = match now.term {
@@ -58,7 +69,7 @@ pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
         if is_new {
             highest = highest.max(now.term);
             let is_exact = claims && *what != EventKind::Note(Note::Announced);
-            all.push(Victory { leader, term: now.term, event, is_exact });
+            all.push(Victory { leader, term: now.term, event, is_exact, follows_unlisted: false });
         }
     }
     all

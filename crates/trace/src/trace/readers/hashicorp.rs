@@ -3,6 +3,7 @@
 //! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
 
 use super::statement::{Match, Statement, System, field};
+use crate::raft::RoleKind;
 use crate::trace::draft::{Draft, Identity};
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
@@ -31,6 +32,9 @@ const STATEMENTS: &[Statement] = &[
         it.note(Note::NoLeader).filter(|_| it.line.contains("No cluster leader") && !it.line.contains("rpc error"))
     }),
     (r"pre-vote successful, starting election", |it| it.note(Note::PreVoteTally(it.field("tally")?))),
+    (r"pre-vote campaign failed", |it| {
+        Some(Draft { role: Some(RoleKind::Prospective), ..it.note(Note::PreVoteTally(it.field("tally")?))? })
+    }),
     (r"[Ee]lection won", |it| {
         let tally = Note::Tally(it.field("tally").or_else(|| it.field("Tally"))?);
         Some(Draft { term: it.field("term"), ..it.state().with_note(tally) })

@@ -32,7 +32,8 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
         r#"(?x)^\[?(\w[\w./@-]*(?:[\s:\]\[]{1,3}\w[\w./@-]*){0,2}?)\]?:?\s+
             (?: \{" | (?:\[|raft)?\d{4}[-/]\d\d[-/] | \d\d-\d\d\s\d\d: | ==> | Node\sname: )"#,
     );
-    if line.starts_with('{') {
+    // rqlite prints the name of the library there, on every server.
+    if line.starts_with('{') || line.starts_with("[raft] ") {
         return "";
     }
     // Most lines have no prefix, and a match is much cheaper than its groups.

@@ -5,7 +5,9 @@ use super::proof::Step;
 use super::replay::plain;
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
-use crate::trace::{Calls, Entry, Hint, Import, Problem, ProblemReport, Section, Stall, Trace, Verdict};
+use crate::trace::{
+    Calls, Entry, Event, EventKind, Hint, Import, Kind, Problem, ProblemReport, Section, Stall, Trace, Verdict,
+};
 use crate::{label, tr};
 use serde::Serialize;
 
@@ -35,7 +37,11 @@ pub struct HintRow {
     pub(crate) lines: Vec<(u32, Option<usize>)>,
 }
 
-fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
+fn is_pre_vote(event: &Event) -> bool {
+    matches!(&event.what, EventKind::Send(response) if response.kind == Kind::PreVote)
+}
+
+fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
     macro_rules! hint {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
     }
@@ -93,11 +99,12 @@ fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
                 hint!("trace-hint-strict-voter", peer = peer, term = term, terms = terms, offered = offered, own = own);
             ("strict_voter", text, advice)
         }
-        Stall::RejectedCandidate { candidate, count } => (
-            "rejected_candidate",
-            hint!("trace-hint-rejected-candidate", peer = node(candidate), count = count),
-            label!("trace-hint-rejected-candidate-advice"),
-        ),
+        Stall::RejectedCandidate { candidate, count } => {
+            let are_pre_votes = hint.events.iter().all(|&event| is_pre_vote(&trace.events[event]));
+            let id = if are_pre_votes { "trace-hint-rejected-pre-votes" } else { "trace-hint-rejected-candidate" };
+            let text = hint!(id, peer = node(candidate), count = count);
+            ("rejected_candidate", text, label!("trace-hint-rejected-candidate-advice"))
+        }
         Stall::RejectedHeartbeats => (
             "rejected_heartbeats",
             hint!("trace-hint-rejected-heartbeats"),
@@ -117,7 +124,7 @@ fn wording(hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
 impl HintRow {
     fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
         let [first, last] = hint.events.map(|event| trace.events[event].at_us);
-        let (code, text, advice) = wording(hint, last.saturating_sub(first) / 1000);
+        let (code, text, advice) = wording(trace, hint, last.saturating_sub(first) / 1000);
         let (term, count, terms, prev_index) = match hint.stall {
             Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
             Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
@@ -139,13 +146,17 @@ impl HintRow {
         Self { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
     }
 
-    fn of_trouble(import: &Import, trouble: &ProblemReport) -> Self {
+    fn of_trouble(import: &Import, trace: &Trace, trouble: &ProblemReport) -> Self {
         let ProblemReport { problem, system, node, subject, detail, count, .. } = trouble;
+        let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
         let (code, id, advice) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
                 ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")
             }
             Problem::UnreachablePeer => ("unreachable_peer", "trace-trouble-failing-peer", "trace-trouble-peer-advice"),
+            Problem::RejectedCandidate if trouble.lines.iter().all(has_pre_vote) => {
+                ("rejected_candidate", "trace-trouble-pre-votes", "trace-trouble-candidate-advice")
+            }
             Problem::RejectedCandidate => {
                 ("rejected_candidate", "trace-trouble-candidate", "trace-trouble-candidate-advice")
             }
@@ -175,6 +186,6 @@ impl HintRow {
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
         let calls = section.calls.matching(&trace.events);
         let patterns = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
-        patterns.chain(section.troubles.iter().map(|trouble| Self::of_trouble(import, trouble))).collect()
+        patterns.chain(section.troubles.iter().map(|trouble| Self::of_trouble(import, trace, trouble))).collect()
     }
 }

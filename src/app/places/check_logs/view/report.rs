@@ -11,7 +11,7 @@ use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
 use crate::trace::{
-    Cause, Clock, Coverage, Election, Import, Interval, Restart, Section, Trace, Verdict, listed_elections,
+    Cause, Clock, Coverage, Election, Event, Import, Interval, Restart, Section, Trace, Verdict, listed_elections,
 };
 use serde::Serialize;
 
@@ -116,6 +116,14 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
     }
 }
 
+/// Whether the sign of a cause is known to precede its election. Without times, only terms order separate files.
+fn is_ordered_without_times(import: &Import, trace: &Trace, election: &Election) -> bool {
+    let Some(sign) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
+    let file = |event: &Event| import.locate(event.line).file;
+    let has_term = |event: &Event| event.node == trace.events[sign].node && event.now.term.is_some();
+    file(&trace.events[sign]) == file(&trace.events[election.event]) || trace.events[..=sign].iter().any(has_term)
+}
+
 impl ElectionRow {
     #[must_use]
     pub fn new(import: &Import, trace: &Trace, clock: Option<Clock>, election: &Election) -> Self {
@@ -123,7 +131,9 @@ impl ElectionRow {
         let date_at = |at_us| clock?.date(at_us);
         let (date, time) = (date_at(at_us), clock.map(|clock| clock.time(at_us)));
         let spans_days = date_at(0) != trace.events.last().and_then(|last| date_at(last.at_us));
-        let (cause, cause_text) = cause(trace, election);
+        let is_placed = clock.is_some() || is_ordered_without_times(import, trace, election);
+        let (cause, cause_text) =
+            if is_placed { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
         let unknown = || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
         let cells = [
@@ -164,7 +174,7 @@ impl ElectionRow {
             max_between: between(election.longest),
             may_follow_unlisted: election.may_follow_unlisted,
             at: cite(election.event),
-            cause_at: election.cause_event.map(cite),
+            cause_at: election.cause_event.filter(|_| is_placed).map(cite),
             cells,
         }
     }

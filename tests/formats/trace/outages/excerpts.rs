@@ -1,0 +1,165 @@
+//! Logs that end early, begin late or lack timestamps never give a false cause or a false name.
+
+use super::causes::{nomad, rows};
+use crate::trace::files::{fault_lines, import, table, text};
+use raftwerk::view::log_report::{SectionReport, report};
+
+const START: &str = "nomad.raft: initial configuration: index=9 servers=[]";
+const QUORUM_LOST: &str = "nomad.raft: failed to contact quorum of nodes, stepping down";
+
+/// The same lines without the prefix that names their server.
+fn file(lines: &[&str]) -> String {
+    nomad(lines).split_inclusive('\n').map(|line| &line["s1 | ".len()..]).collect()
+}
+
+/// rqlite's layout, with one line per second.
+fn rqlite(lines: &[&str]) -> String {
+    lines.iter().zip(10..).map(|(line, second)| format!("[raft] 2025/06/02 08:00:{second} [INFO]  {line}\n")).collect()
+}
+
+fn candidate(server: u8) -> String {
+    format!(r#"entering candidate state: node="Node at 192.0.2.{server}:4002 [Candidate]" term=5"#)
+}
+
+fn request_failed(peer: u8) -> String {
+    format!(r#"failed to make requestVote RPC: target="{{Voter {peer} 192.0.2.{peer}:4002}}" error=EOF"#)
+}
+
+fn only_section(files: &[(&str, String)]) -> SectionReport {
+    let [section] = report(&import(files)).try_into().expect("one section");
+    section
+}
+
+#[test]
+fn a_lost_majority_is_the_cause_whichever_server_wins() {
+    let outage = nomad(&[
+        "1 00.000 Candidate term=2",
+        "1 00.020 Leader",
+        &format!("1 05.000 {QUORUM_LOST}"),
+        "1 05.000 Follower leader-address=",
+        "1 07.000 timeout ",
+        "1 07.000 Candidate term=3",
+        &format!("2 30.000 {START}"),
+        "2 30.000 Follower leader-address=",
+    ]);
+    let follower = ["2 32.000 timeout ", "2 32.000 Candidate term=9", "1 32.010 Follower leader-address="];
+    for ending in [
+        &["1 32.000 Candidate term=9", "1 32.020 Leader"][..],
+        &[&follower[..], &["2 32.020 Leader"]].concat(),
+        &[&follower[..], &["1 34.000 timeout ", "1 34.000 Candidate term=10", "1 34.020 Leader"]].concat(),
+        &follower,
+    ] {
+        let row = rows(&text(outage.clone() + &nomad(ending))).remove(1);
+        assert_eq!((row.cause, row.cause_at.map(|at| at.line)), ("quorum_lost", Some(3)), "{ending:?}");
+    }
+}
+
+#[test]
+fn the_step_down_of_an_unlisted_leader_replaces_that_of_its_predecessor() {
+    let log = nomad(&[
+        "1 00.000 Candidate term=2",
+        "1 00.020 Leader",
+        &format!("1 05.000 {QUORUM_LOST}"),
+        "1 05.000 Follower leader-address=",
+        &format!("2 09.000 {QUORUM_LOST}"),
+        "2 09.000 Follower leader-address=",
+        "1 10.000 timeout ",
+        "1 10.000 Candidate term=4",
+        "1 10.020 Leader",
+    ]);
+    let row = rows(&text(log)).remove(1);
+    assert_eq!((&*row.cause_text, row.may_follow_unlisted), ("192.0.2.2:4647 lost contact with a majority", true));
+}
+
+#[test]
+fn a_file_without_timestamps_leaves_the_table_of_the_others_unchanged() {
+    let first = file(&[&format!("1 00.000 {START}"), "1 01.000 Candidate term=2", "1 01.020 Leader"]);
+    let second = file(&["2 09.000 timeout 192.0.2.1:4647", "2 09.000 Candidate term=3", "2 09.020 Leader"]);
+    let timed = [("a.log", first), ("b.log.1", second)];
+    let expected = table(&import(&timed));
+    let follower = "nomad.raft: entering follower state: follower=\"Node at 192.0.2.2:4647 [Follower]\"\n";
+    for untimed in ["", "==> Starting Nomad agent...\n", "==> Caught signal: terminated\n", follower] {
+        for name in ["a.log.1", "b.log", "b.log.2", "c.log"] {
+            let files = [&[(name, untimed.to_owned())], &timed[..]].concat();
+            assert_eq!(table(&import(&files)), expected, "{name}: {untimed}");
+        }
+    }
+}
+
+#[test]
+fn a_second_leader_is_found_in_a_file_without_timestamps() {
+    let files =
+        [("a.log", "2025-06-02 08:00:00.0 a became leader at term 4\n"), ("b.log", "b became leader at term 4\n")];
+    assert_eq!(fault_lines(&import(&files)).len(), 1);
+}
+
+#[test]
+fn without_any_timestamps_a_line_without_a_term_explains_no_election_in_another_file() {
+    let untimed = |lines: &[&str]| -> String {
+        nomad(lines).split_inclusive('\n').map(|line| line.split_once("Z ").unwrap().1).collect()
+    };
+    let winner = untimed(&["1 00.000 Candidate term=2", "1 00.020 Leader"]);
+    let other = untimed(&[&format!("2 09.000 {QUORUM_LOST}"), "2 09.000 Follower leader-address="]);
+    assert_eq!(rows(&import(&[("a.log", winner), ("b.log", other)]))[0].cause, "unknown");
+}
+
+#[test]
+fn an_etcd_member_that_loses_itself_as_leader_was_deposed_whichever_member_wins() {
+    let deposed = [
+        "a [term: 4] received a MsgVote message with higher term from b [term: 5]",
+        "a became follower at term 5",
+        "a [logterm: 4, index: 9, vote: 0] rejected MsgVote from b [logterm: 4, index: 8] at term 5",
+        "raft.node: a lost leader a at term 5",
+    ];
+    let wins = ["a is starting a new election at term 5", "a became candidate at term 6", "a became leader at term 6"];
+    for ending in [&wins[..], &wins[..2], &["raft.node: a elected leader c at term 6"], &[]] {
+        let lines = deposed.iter().chain(ending).zip(1..);
+        let log: String = lines.map(|(line, second)| format!("2025-06-02 08:00:0{second}.0 I | {line}\n")).collect();
+        let row = rows(&text(log)).remove(0);
+        assert_eq!(row.cause_text, "a stepped down: b had a higher term", "{ending:?}");
+        assert_eq!(row.cause_at.map(|at| at.line), Some(1));
+    }
+}
+
+#[test]
+fn failed_pre_votes_without_reachable_peers_show_a_missing_quorum() {
+    let failed = "pre-vote campaign failed, waiting for election timeout: term=5 tally=1 refused=2 votesNeeded=2";
+    let timeout = "Election timeout reached, restarting election";
+    let successful = "pre-vote successful, starting election: term=5 tally=2";
+    let lines = [&candidate(1), &request_failed(2), &request_failed(3), failed, timeout, &candidate(1), successful];
+    let section = |length: usize| only_section(&[("a.log", rqlite(&lines[..length]))]);
+    for (length, code) in [(4, "pre_vote"), (6, "pre_vote"), (7, "campaigned")] {
+        assert_eq!(section(length).ending[0].events[0].code, code, "{length} lines");
+    }
+    assert_eq!(section(6).elections[0].cause, "no_quorum");
+    assert_ne!(section(4).elections[0].cause, "no_quorum");
+}
+
+#[test]
+fn hints_name_each_server_as_the_table_does() {
+    let heartbeat = "failed to heartbeat to: peer=192.0.2.3:4002 error=EOF";
+    let rejection = "rejecting pre-vote request since we have a leader: from=192.0.2.3:4002";
+    for prefix in ["[raft] ", ""] {
+        let log = |lines: &[&str]| rqlite(lines).replace("[raft] ", prefix).replace("]  ", "]  raft: ");
+        let section = only_section(&[
+            ("a/raft.log.1", log(&[&candidate(1), heartbeat])),
+            ("a/raft.log", log(&[heartbeat])),
+            ("b/raft.log", log(&[&candidate(2), heartbeat, rejection, rejection])),
+        ]);
+        let hints: Vec<_> = section.hints.iter().map(|hint| (hint.node.as_str(), hint.count)).collect();
+        assert_eq!(hints, [("192.0.2.1:4002", Some(2)), ("192.0.2.2:4002", Some(1)), ("192.0.2.2:4002", Some(2))]);
+        assert!(section.hints[2].text.contains("192.0.2.2:4002 rejects 2 pre-vote requests"));
+    }
+}
+
+#[test]
+fn hints_use_consuls_node_names() {
+    let log = rqlite(&[
+        r#"agent.server: Adding LAN server: server="a (Addr: tcp/192.0.2.1:4002) (DC: east)""#,
+        r#"agent.server: Adding LAN server: server="b (Addr: tcp/192.0.2.2:4002) (DC: east)""#,
+        &format!("agent.server.raft: {}", candidate(1)),
+        &format!("agent.server.raft: {}", request_failed(2)),
+    ]);
+    let section = only_section(&[("consul.log", log.replace("[raft] ", ""))]);
+    assert!(section.hints[0].text.starts_with("Consul: a cannot reach b "), "{:?}", section.hints);
+}

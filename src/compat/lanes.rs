@@ -90,7 +90,7 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, ch
                 rows: (row(event.replica), row(to)),
                 flight_us: (event.at_us, at_us),
                 term: summary.epoch,
-                is_answer: summary.verdict != Verdict::Asks,
+                is_answer: summary.verdict != Verdict::REQUEST,
                 is_lost: matches!(fate, SendOutcome::Lost | SendOutcome::Cut),
                 is_quiet: is_routine_traffic(&summary),
                 part: thread.part((event.replica, to, number)),

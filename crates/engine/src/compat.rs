@@ -27,3 +27,29 @@ pub mod sim {
         SendOutcome as Fate, TraceEventKind as What,
     };
 }
+
+/// Standard names for released enum variants, which cannot be renamed. Each constant also works as a pattern.
+mod variants {
+    use crate::raft::{NoteCategory, Traffic, Verdict};
+    use crate::sim::ReplyStatus;
+
+    impl Verdict {
+        pub const REQUEST: Self = Self::Asks;
+        pub const ACKNOWLEDGED: Self = Self::Plain;
+    }
+
+    impl Traffic {
+        pub const QUORUM_CONTROL: Self = Self::Leading;
+        pub const RESIGNATION: Self = Self::Ending;
+        pub const HEARTBEATS: Self = Self::Quiet;
+    }
+
+    impl NoteCategory {
+        pub const TRUNCATION: Self = Self::Cut;
+        pub const WRITE_ACCEPTED: Self = Self::Taken;
+    }
+
+    impl ReplyStatus {
+        pub const OUTCOME_UNKNOWN: Self = Self::NoLonger;
+    }
+}

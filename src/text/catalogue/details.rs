@@ -148,7 +148,7 @@ impl<L: Localized> Details for L {
             ReplyStatus::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
             ReplyStatus::Declined { leader: None } => say!(self, "result-no-leader"),
             ReplyStatus::Full => say!(self, "result-full"),
-            ReplyStatus::NoLonger => say!(self, "result-unknown"),
+            ReplyStatus::OUTCOME_UNKNOWN => say!(self, "result-unknown"),
             ReplyStatus::Answered { value: Some(value), .. } => say!(self, "result-value", value),
             ReplyStatus::Answered { value: None, .. } => say!(self, "result-no-value"),
             ReplyStatus::HandsOver { to } => say!(self, "result-transferring", to),

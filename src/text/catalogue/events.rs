@@ -29,7 +29,8 @@ impl<L: Localized> Events for L {
         let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
         let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The client's call already says that the node accepted the request.
-        let is_acceptance = explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::Taken);
+        let is_acceptance =
+            explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
         let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
         let calls = explanation.calls.iter().take(2).map(|&(id, note)| call(locale, words, id, note));
         let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(calls).chain(effect));

@@ -7,17 +7,17 @@ use crate::text::Sentence;
 /// The label of a client's message. A request shows its command instead.
 pub fn client_label(locale: Locale, verdict: Verdict) -> &'static str {
     match verdict {
-        Verdict::Asks => "",
+        Verdict::REQUEST => "",
         Verdict::Granted => locale.label("message-ok"),
-        Verdict::Refused | Verdict::Plain => locale.label("message-not-leader"),
+        Verdict::Refused | Verdict::ACKNOWLEDGED => locale.label("message-not-leader"),
     }
 }
 
 pub fn client_message(locale: Locale, verdict: Verdict) -> &'static str {
     match verdict {
-        Verdict::Asks => locale.label("message-request"),
+        Verdict::REQUEST => locale.label("message-request"),
         Verdict::Granted => locale.label("message-committed"),
-        Verdict::Refused | Verdict::Plain => locale.label("message-not-accepted"),
+        Verdict::Refused | Verdict::ACKNOWLEDGED => locale.label("message-not-accepted"),
     }
 }
 

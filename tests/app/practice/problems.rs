@@ -42,7 +42,7 @@ fn assert_delivery(session: &mut Session, delivery: &Delivery, url: &str) {
     session.step();
     assert_state(session, &delivery.actual.state, url);
     let reply = session.last_step().iter().find_map(|event| match event.what {
-        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::Asks => {
+        TraceEventKind::Sent { summary, .. } if summary.verdict != Verdict::REQUEST => {
             Some(summary.verdict != Verdict::Refused)
         }
         _ => None,

@@ -149,7 +149,7 @@ impl Past {
         let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
         match link["code"].as_str().unwrap() {
             "sent" => {
-                let expected = (node(&args["to"]), Verdict::Asks, number(&args["entries"]));
+                let expected = (node(&args["to"]), Verdict::REQUEST, number(&args["entries"]));
                 let end = number(&args["prev_log_index"]) + expected.2;
                 // A message that waits for a sync is sent in a later state than the one that it describes.
                 let fits = |sim: &Sim| commit(sim, id()) == number(&args["leader_commit"]);

@@ -95,7 +95,8 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report)
 fn favourable_event(sim: &Sim, candidate: u8) -> Option<EventName> {
     let helps = |from, to, traffic, verdict| {
         traffic == Traffic::Votes
-            && (verdict == Verdict::Asks && from == id(candidate) || verdict == Verdict::Granted && to == id(candidate))
+            && (verdict == Verdict::REQUEST && from == id(candidate)
+                || verdict == Verdict::Granted && to == id(candidate))
     };
     let message = sim.flights().find_map(|(key, flight)| {
         let summary = flight.message.summary();

@@ -85,9 +85,9 @@ impl Election {
             let summary = flight.message.summary();
             summary.traffic() == Traffic::Votes
                 && match summary.verdict {
-                    Verdict::Asks => requests && key.from == self.candidate,
+                    Verdict::REQUEST => requests && key.from == self.candidate,
                     Verdict::Granted | Verdict::Refused => !requests && key.to == self.candidate,
-                    Verdict::Plain => false,
+                    Verdict::ACKNOWLEDGED => false,
                 }
         });
         let mut keys: Vec<_> = flights.map(|(key, _)| key).collect();

@@ -171,7 +171,7 @@ fn every_moment_can_be_simulated() {
     let mut traced = ImportedLogs::new(&joined("etcd-json")).expect("a log");
     traced.move_time(TimeMsg::GoToStep(u64::MAX));
     let session = traced.take_over().expect("valid").expect("a run");
-    assert_eq!((session.record().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));
+    assert_eq!((session.run().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));
 }
 
 /// Skews each clock, cuts each log at both ends, rotates it, drops files, and shuffles the rest.

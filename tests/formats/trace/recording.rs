@@ -6,7 +6,7 @@
 
 use raftwerk::raft::classic::{AppendOutcome, ClassicMessage};
 use raftwerk::raft::{Either, Family, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind};
-use raftwerk::scenario::Record;
+use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, NetworkMessage, PPM, Placed, Sim, Stream, TraceEventKind, scale};
 use serde_json::{Value, json};
@@ -79,8 +79,8 @@ impl Recording {
     pub fn new(seed: u64, change: &str, steps: u32) -> Self {
         let mut random = Stream::of_link(seed, ReplicaId(7), ReplicaId(8));
         let mut draw = |bound: u32| scale(random.draw(), bound);
-        let mut record =
-            Record { seed, replicas: [3, 3, 4, 5][draw(4) as usize], ..Record::of(Family::PAPER).into_new_run() };
+        let mut record = Run::of(Family::PAPER).into_new_run();
+        (record.seed, record.replicas) = (seed, [3, 3, 4, 5][draw(4) as usize]);
         (record.links.latency_min_us, record.links.latency_max_us) = (1_000, [5_000, 40_000, 90_000][draw(3) as usize]);
         record.links.reorder_ppm = PPM / 2 * draw(3);
         let ProtocolSettings::Classic(raft) = &mut record.protocol else { unreachable!() };
@@ -89,7 +89,7 @@ impl Recording {
         raft.batch = [1, 3, 8][draw(3) as usize];
         raft.off.set_pipelining(draw(2) == 0);
         assert!(change.is_empty() || record.protocol.apply_change(change), "{change}");
-        let (omits_terms, sim) = (draw(4) == 0, Session::open(record).expect("valid settings").sim().clone());
+        let (omits_terms, sim) = (draw(4) == 0, Session::from_run(record).expect("valid settings").sim().clone());
         let lifetimes = sim.ids().map(|id| (-1.0, id, true)).collect();
         let (calls, flights, disconnected, leaderships, leaders, states) = Default::default();
         let mut recording =

@@ -152,7 +152,7 @@ impl<'a> Builder<'a> {
         if hop.sent == 0 {
             return;
         }
-        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::Asks)
+        if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::REQUEST)
             && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent)
         {
             return self.add_campaign(campaign, DETAIL);

@@ -106,7 +106,7 @@ impl<'a> Builder<'a> {
             let is_rejection =
                 |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut has_rejected = false;
-            if self.journal.hop(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::Asks) {
+            if self.journal.hop(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST) {
                 self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
                     let mut sent =
                         trace.events.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. }));

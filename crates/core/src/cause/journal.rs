@@ -132,11 +132,11 @@ fn log_end(log: &[Entry]) -> LogEnd {
 }
 
 pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
-    matches!(message.traffic(), Traffic::Entries | Traffic::Quiet)
+    matches!(message.traffic(), Traffic::Entries | Traffic::HEARTBEATS)
 }
 
 fn is_resignation(hop: &Hop) -> bool {
-    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Ending, Verdict::Asks)
+    (hop.summary.traffic(), hop.summary.verdict) == (Traffic::RESIGNATION, Verdict::REQUEST)
 }
 
 /// The stable code of the reason for a change of role, in either protocol.

@@ -99,7 +99,7 @@ impl Period {
     /// Ignores all lost messages but the candidate's requests for votes and the responses to them.
     pub fn of_votes(mut self) -> Self {
         self.lost.retain(|(_, Hop { from, summary, .. })| {
-            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::Asks)
+            summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::REQUEST)
         });
         self
     }

@@ -165,7 +165,7 @@ impl Builder<'_> {
         let end = self.journal.first(&|it| it.node == node && it.step > attempt.step && is_timeout(it))?.step - 1;
         let voters = self.state(attempt.step).votes(node)?.voters;
         let responders = self.journal.senders(node, &(attempt.step..end + 1), &|it| {
-            it.traffic() == Traffic::Votes && it.verdict != Verdict::Asks
+            it.traffic() == Traffic::Votes && it.verdict != Verdict::REQUEST
         });
         let (period, limit_us) =
             (self.period(node, attempt.step..end).of_votes(), self.session.base().protocol.vote_timeout_us());

@@ -37,9 +37,9 @@ fn has_stray_entries(sim: &Sim) -> bool {
     sim.flights().any(|(key, flight)| {
         let it = flight.message.summary();
         let changes_log = if is_raft {
-            (it.traffic(), it.verdict) == (Traffic::Entries, Verdict::Asks)
+            (it.traffic(), it.verdict) == (Traffic::Entries, Verdict::REQUEST)
         } else {
-            matches!(it.traffic(), Traffic::Entries | Traffic::Quiet) && it.verdict != Verdict::Asks
+            matches!(it.traffic(), Traffic::Entries | Traffic::HEARTBEATS) && it.verdict != Verdict::REQUEST
         };
         changes_log && sim.status(key.from).is_none_or(|from| (from.role, from.epoch) != (RoleKind::Leader, it.epoch))
     })

@@ -112,7 +112,7 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
         |term| holders.iter().filter_map(|id| sim.status(id)).any(|it| (it.role, it.epoch) == (RoleKind::Leader, term));
     let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|it| {
         let may_truncate = it.traffic() == Traffic::Entries && it.verdict != Verdict::Refused
-            || sim.settings().protocol.family() != crate::raft::Family::PAPER && it.traffic() == Traffic::Quiet;
+            || sim.settings().protocol.family() != crate::raft::Family::PAPER && it.traffic() == Traffic::HEARTBEATS;
         may_truncate && it.epoch > entry.epoch && !has_holding_leader(it.epoch)
     });
     !voters.all().is_empty() && !voters.is_majority(others) && !lacking.iter().any(is_threat) && !may_conflict

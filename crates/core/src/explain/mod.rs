@@ -155,7 +155,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
                 NoteCategory::Vote
                 | NoteCategory::VoteRefused
                 | NoteCategory::Log
-                | NoteCategory::Cut
+                | NoteCategory::TRUNCATION
                 | NoteCategory::Refusal,
             ),
         ) => (line(role), line(other)),
@@ -165,7 +165,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
             let log = all
                 .iter()
                 .rev()
-                .find(|(.., summary)| matches!(summary.theme, NoteCategory::Log | NoteCategory::Cut))
+                .find(|(.., summary)| matches!(summary.theme, NoteCategory::Log | NoteCategory::TRUNCATION))
                 .copied();
             if log.is_some() { (line(log), line(other)) } else { (line(other), None) }
         }
@@ -218,7 +218,7 @@ mod tests {
     fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
         let event = |what| TraceEvent { at_us: 0, replica: ReplicaId(1), what };
         let summary =
-            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::Asks, entries: 0 };
+            MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::REQUEST, entries: 0 };
         let delivered = TraceEventKind::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };
         let became = |to, cause| {
             TraceEventKind::Note(Either::KRaft(Note::Became {

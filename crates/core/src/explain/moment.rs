@@ -104,8 +104,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     (None, NoteCategory::Count) => Change::Counted { candidate: id, from: sender, is_yes: is_granted },
                     (None, NoteCategory::Vote) => Change::Vote { by: id, to: sender, is_yes: true },
                     (None, NoteCategory::VoteRefused) => Change::Vote { by: id, to: sender, is_yes: false },
-                    (None, NoteCategory::Log | NoteCategory::Taken) => Change::Log(id),
-                    (None, NoteCategory::Cut) => Change::Cut(id),
+                    (None, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED) => Change::Log(id),
+                    (None, NoteCategory::TRUNCATION) => Change::Cut(id),
                     (None, NoteCategory::Voters | NoteCategory::Snapshot) => Change::Noted { by: id, note },
                     (None, NoteCategory::Commit) if is_commit => Change::Committed { leader: id, end: note.commit()? },
                     (None, NoteCategory::Commit | NoteCategory::Role | NoteCategory::Refusal | NoteCategory::Other) => {

@@ -106,7 +106,9 @@ impl<'a> Trial<'a> {
             let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
-                (Traffic::Votes, Verdict::Asks) if key.from == self.id => self.deliver_request(key.to, message.clone()),
+                (Traffic::Votes, Verdict::REQUEST) if key.from == self.id => {
+                    self.deliver_request(key.to, message.clone());
+                }
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.id => {
                     if is_counted(self.sim, self.now_us, self.id, key.from, &flight.message) {
                         self.counted.insert(key.from);

@@ -57,12 +57,12 @@ fn nominate(run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
                 run.drop_where(|(from, ..)| from == voter);
             }
         }
-        let requests = messages(run).into_iter().filter(|it| pair.contains(&it.from) && it.verdict == Verdict::Asks);
+        let requests = messages(run).into_iter().filter(|it| pair.contains(&it.from) && it.verdict == Verdict::REQUEST);
         for request in requests {
             run.run_now(request.event);
         }
         // A response that arrives after the pre-vote is won has no effect, but would crowd the picture.
-        let responses = messages(run).into_iter().filter(|it| pair.contains(&it.to) && it.verdict != Verdict::Asks);
+        let responses = messages(run).into_iter().filter(|it| pair.contains(&it.to) && it.verdict != Verdict::REQUEST);
         for response in responses {
             run.run_now(response.event);
         }
@@ -76,7 +76,7 @@ fn nominate(run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
 fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()> {
     let others = running_voters(run.sim()).into_iter().filter(|id| !pair.contains(id));
     let favourites: Vec<_> = others.zip(pair.into_iter().cycle()).collect();
-    let requests = messages(run).into_iter().filter(|it| (it.verdict, it.term) == (Verdict::Asks, term));
+    let requests = messages(run).into_iter().filter(|it| (it.verdict, it.term) == (Verdict::REQUEST, term));
     let (first, second): (Vec<_>, Vec<_>) = requests.partition(|it| favourites.contains(&(it.to, it.from)));
     let pending = run.sim().pending();
     let arrival_us = |event| pending.iter().find(|next| next.name == event).map(|next| next.at_us);

@@ -31,7 +31,7 @@ fn divide_votes(run: &mut Script, term: u32) {
             .collect()
     };
     for voter in run.sim().ids() {
-        let requests = messages(run).into_iter().filter(|it| (it.to, it.verdict) == (voter, Verdict::Asks));
+        let requests = messages(run).into_iter().filter(|it| (it.to, it.verdict) == (voter, Verdict::REQUEST));
         let sim = run.sim();
         let is_harmless = |it: &Message| {
             let with_voter = votes(sim, it.from).union(ReplicaSet::only(voter));

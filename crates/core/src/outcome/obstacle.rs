@@ -90,9 +90,9 @@ impl<'a> Proofs<'a> {
         let carrying = sim.flights().filter(|(_, flight)| {
             let it = flight.message.summary();
             match it.traffic() {
-                Traffic::Entries => !self.is_raft || it.verdict == Verdict::Asks,
+                Traffic::Entries => !self.is_raft || it.verdict == Verdict::REQUEST,
                 // An empty Fetch response can truncate.
-                Traffic::Quiet => !self.is_raft && it.verdict != Verdict::Asks,
+                Traffic::HEARTBEATS => !self.is_raft && it.verdict != Verdict::REQUEST,
                 _ => false,
             }
         });
@@ -163,7 +163,7 @@ impl<'a> Proofs<'a> {
                 && self.has(voter, |it| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id))
                 && delivers(sim, voter, id)
                 && (can_ask && delivers(sim, id, voter)
-                    || is_candidate && self.is_pending(id, voter, Verdict::Asks, term))
+                    || is_candidate && self.is_pending(id, voter, Verdict::REQUEST, term))
         };
         tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !is_free(voter)).collect()
     }

@@ -49,7 +49,7 @@ fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
         })
     };
     let may_grant = |voter| {
-        is_pending(id, voter, Verdict::Asks)
+        is_pending(id, voter, Verdict::REQUEST)
             || is_pending(voter, id, Verdict::Granted)
             || [id, voter].into_iter().any(|node| sim.has_unfinished_work(node))
     };
@@ -105,7 +105,7 @@ fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> Candidat
 fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     let mut run = DryRun::new(session);
     let term = run.sim().status(id).map(|status| status.epoch);
-    for request in messages(&mut run).into_iter().filter(|it| (it.from, it.verdict) == (id, Verdict::Asks)) {
+    for request in messages(&mut run).into_iter().filter(|it| (it.from, it.verdict) == (id, Verdict::REQUEST)) {
         run.run_now(request.event);
     }
     for vote in messages(&mut run).into_iter().filter(|it| (it.to, it.verdict) == (id, Verdict::Granted)) {

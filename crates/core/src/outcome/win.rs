@@ -69,7 +69,7 @@ fn campaign(mut run: Script, id: ReplicaId) -> Option<Script> {
         let mut has_moved = false;
         for Message { event, from, to, verdict, term } in all {
             let is_useful = match verdict {
-                Verdict::Asks => from == id,
+                Verdict::REQUEST => from == id,
                 Verdict::Granted => to == id,
                 _ => to == id && (status.epoch + 1..goal).contains(&term),
             };

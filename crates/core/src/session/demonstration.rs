@@ -33,7 +33,7 @@ struct Campaign {
 fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
         (key.from, key.to, key.number, key.is_copy) == message
-            && node == if flight.message.summary().verdict == Verdict::Asks { key.from } else { key.to }
+            && node == if flight.message.summary().verdict == Verdict::REQUEST { key.from } else { key.to }
             && !sim.is_paused(key.to)
             && flight.message.summary().traffic() == Traffic::Votes
     })

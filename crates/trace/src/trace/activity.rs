@@ -170,7 +170,7 @@ impl Activity {
                 self.record_leader_contact(Contact { event, leader: Some(leader), term: None });
             }
             Note::SteppedDown if self.contact.is_none() => {
-                self.record_leader_contact(Contact { event, leader: Some(node), term: None })
+                self.record_leader_contact(Contact { event, leader: Some(node), term: None });
             }
             _ => {}
         }
@@ -185,7 +185,7 @@ impl Activity {
             }
             Note::LostLeader(_) => self.record_no_leader(event, term),
             Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
-                self.record_unreachable(peer, event)
+                self.record_unreachable(peer, event);
             }
             Note::Reachable(peer) => self.unreachable.remove(peer),
             // An excerpt may lack the line in which the node became a candidate.

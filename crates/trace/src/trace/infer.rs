@@ -41,7 +41,7 @@ fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
             let Event { what, now, .. } = &mut events[between];
             match what {
                 EventKind::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => {
-                    vote.term = vote.term.or(Some(term))
+                    vote.term = vote.term.or(Some(term));
                 }
                 EventKind::State if now.vote.is_some() || now.role == Some(RoleKind::Leader) => now.term = Some(term),
                 _ => {}

@@ -265,7 +265,7 @@ impl StateChecker {
                 }
                 Some(before) if term < before => self.found.push(FaultKind::TermFell { from: before, to: term }),
                 _ if term < mind.told && !is_arrival => {
-                    self.found.push(FaultKind::IgnoredTerm { told: mind.told, term })
+                    self.found.push(FaultKind::IgnoredTerm { told: mind.told, term });
                 }
                 _ => {}
             }
@@ -302,7 +302,7 @@ impl StateChecker {
         let before = mind.voted.filter(|&(in_term, _)| in_term == term).map(|(_, whom)| whom);
         match (before, vote) {
             (Some(first), whom) if mind.is_fresh && whom != Some(first) => {
-                self.found.push(FaultKind::ForgotVote { term })
+                self.found.push(FaultKind::ForgotVote { term });
             }
             (Some(first), Some(second)) if first != second => {
                 self.found.push(FaultKind::VotedTwice { term, first, second });

@@ -64,7 +64,7 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
             // Pre-votes repeat without anything that identifies the round.
             EventKind::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
             EventKind::Receive(message) if message.from != message.to => {
-                drop(sends.insert(message_key(message), Vec::new()))
+                drop(sends.insert(message_key(message), Vec::new()));
             }
             _ if format.is_known_system() => reached.extend(required_milestone(event).map(|it| (it, None))),
             _ => {}

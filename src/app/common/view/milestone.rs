@@ -72,7 +72,7 @@ impl Milestone {
         });
         let mut events = session.last_step().iter();
         let has_loss = events
-            .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Cut));
+            .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::TRUNCATION));
         marked
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)

@@ -83,7 +83,7 @@ fn earlier_request(
     earlier.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
         TraceEventKind::Delivered { from, summary, .. }
             if (from, event.replica) == link
-                && summary.verdict == Verdict::Asks
+                && summary.verdict == Verdict::REQUEST
                 && is_vote(&summary) == is_vote(reply) =>
         {
             summary.kind.rpc()
@@ -101,11 +101,11 @@ impl Namer {
             let mut request = None;
             for event in trace {
                 match event.what {
-                    TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Asks => {
+                    TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::REQUEST => {
                         request = summary.kind.rpc();
                     }
                     TraceEventKind::Sent { to, number, summary, .. }
-                        if summary.verdict != Verdict::Asks
+                        if summary.verdict != Verdict::REQUEST
                             && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries")) =>
                     {
                         let name = request.or_else(|| earlier_request(session, step, (to, event.replica), &summary));
@@ -161,10 +161,10 @@ impl Namer {
             name.clone()
         };
         let outcome = match summary.verdict {
-            Verdict::Asks => None,
+            Verdict::REQUEST => None,
             Verdict::Refused => Some(label!("rpc-rejected")),
             Verdict::Granted if summary.traffic() == Traffic::Votes => Some(label!("rpc-granted")),
-            Verdict::Granted | Verdict::Plain => Some(label!("rpc-success")),
+            Verdict::Granted | Verdict::ACKNOWLEDGED => Some(label!("rpc-success")),
         };
         Rpc { name, title, outcome }
     }
@@ -208,7 +208,7 @@ impl Namer {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }
-                ReplyStatus::NoLonger => rpc.outcome = Some(label!("rpc-unknown")),
+                ReplyStatus::OUTCOME_UNKNOWN => rpc.outcome = Some(label!("rpc-unknown")),
                 _ => {}
             },
         }

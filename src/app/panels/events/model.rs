@@ -58,7 +58,7 @@ impl Bulk {
                 }
             }
             let is_routine =
-                (0..before.len()).all(|kind| kind == Traffic::Quiet as usize || before[kind] == sim.sent()[kind]);
+                (0..before.len()).all(|kind| kind == Traffic::HEARTBEATS as usize || before[kind] == sim.sent()[kind]);
             routine = if is_routine { routine + 1 } else { 0 };
         }
         commands

@@ -208,11 +208,11 @@ impl MessageSummary<MessageKind> {
             | MessageKind::Vote
             | MessageKind::TimeoutNow
             | MessageKind::Transfer => Traffic::Votes,
-            MessageKind::Appended if self.entries == 0 && self.verdict == Verdict::Plain => Traffic::Quiet,
+            MessageKind::Appended if self.entries == 0 && self.verdict == Verdict::ACKNOWLEDGED => Traffic::HEARTBEATS,
             MessageKind::AppendEntries | MessageKind::Appended | MessageKind::InstallSnapshot | MessageKind::Stored => {
                 Traffic::Entries
             }
-            MessageKind::Heartbeat => Traffic::Quiet,
+            MessageKind::Heartbeat => Traffic::HEARTBEATS,
             MessageKind::Client | MessageKind::ReadIndex | MessageKind::ReadIndexAnswer => Traffic::Clients,
         }
     }
@@ -327,28 +327,28 @@ impl ClassicMessage {
     pub fn summary(&self) -> MessageSummary<MessageKind> {
         let summary = |kind, epoch: u32, verdict| MessageSummary { kind, epoch, verdict, entries: 0 };
         match self {
-            Self::RequestVote { term, pre_vote: true, .. } => summary(MessageKind::PreVote, *term, Verdict::Asks),
-            Self::RequestVote { term, .. } => summary(MessageKind::RequestVote, *term, Verdict::Asks),
+            Self::RequestVote { term, pre_vote: true, .. } => summary(MessageKind::PreVote, *term, Verdict::REQUEST),
+            Self::RequestVote { term, .. } => summary(MessageKind::RequestVote, *term, Verdict::REQUEST),
             Self::Vote { term, granted, .. } => {
                 summary(MessageKind::Vote, *term, if *granted { Verdict::Granted } else { Verdict::Refused })
             }
-            Self::AppendEntries { term, records: None, .. } => summary(MessageKind::Heartbeat, *term, Verdict::Asks),
+            Self::AppendEntries { term, records: None, .. } => summary(MessageKind::Heartbeat, *term, Verdict::REQUEST),
             Self::AppendEntries { term, records: Some(records), .. } => {
                 let entries = u8::try_from(records.entries().len()).unwrap_or(u8::MAX);
-                MessageSummary { entries, ..summary(MessageKind::AppendEntries, *term, Verdict::Asks) }
+                MessageSummary { entries, ..summary(MessageKind::AppendEntries, *term, Verdict::REQUEST) }
             }
             Self::Appended { term, count, outcome, .. } => {
                 let verdict = match outcome {
-                    AppendOutcome::Matches { .. } => Verdict::Plain,
+                    AppendOutcome::Matches { .. } => Verdict::ACKNOWLEDGED,
                     AppendOutcome::Refused { .. } | AppendOutcome::Stale => Verdict::Refused,
                 };
                 MessageSummary { entries: *count, ..summary(MessageKind::Appended, *term, verdict) }
             }
-            Self::InstallSnapshot { term, .. } => summary(MessageKind::InstallSnapshot, *term, Verdict::Asks),
-            Self::Stored { term, .. } => summary(MessageKind::Stored, *term, Verdict::Plain),
-            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::Asks),
-            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::Asks),
-            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::Asks),
+            Self::InstallSnapshot { term, .. } => summary(MessageKind::InstallSnapshot, *term, Verdict::REQUEST),
+            Self::Stored { term, .. } => summary(MessageKind::Stored, *term, Verdict::ACKNOWLEDGED),
+            Self::TimeoutNow { term } => summary(MessageKind::TimeoutNow, *term, Verdict::REQUEST),
+            Self::Transfer { .. } => summary(MessageKind::Transfer, 0, Verdict::REQUEST),
+            Self::ReadIndex { .. } => summary(MessageKind::ReadIndex, 0, Verdict::REQUEST),
             Self::ReadIndexAnswer { index, .. } => {
                 let verdict = if index.is_some() { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::ReadIndexAnswer, 0, verdict)

@@ -345,7 +345,7 @@ impl ResponseHeader {
     }
 
     const fn verdict(self) -> Verdict {
-        if matches!(self.error, ErrorCode::None) { Verdict::Plain } else { Verdict::Refused }
+        if matches!(self.error, ErrorCode::None) { Verdict::ACKNOWLEDGED } else { Verdict::Refused }
     }
 }
 
@@ -355,15 +355,15 @@ impl MessageSummary<MessageKind> {
     pub const fn traffic(&self) -> Traffic {
         match self.kind {
             MessageKind::PreVote | MessageKind::Vote | MessageKind::VoteAnswer => Traffic::Votes,
-            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochAnswer => Traffic::Leading,
-            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochAnswer => Traffic::Ending,
+            MessageKind::BeginQuorumEpoch | MessageKind::BeginQuorumEpochAnswer => Traffic::QUORUM_CONTROL,
+            MessageKind::EndQuorumEpoch | MessageKind::EndQuorumEpochAnswer => Traffic::RESIGNATION,
             MessageKind::FetchAnswer if self.entries > 0 => Traffic::Entries,
             MessageKind::FetchSnapshot | MessageKind::FetchSnapshotAnswer => Traffic::Entries,
             MessageKind::ChangeVoters(_)
             | MessageKind::ChangeVotersAnswer(_)
             | MessageKind::ApiVersions
-            | MessageKind::ApiVersionsAnswer => Traffic::Leading,
-            MessageKind::Fetch | MessageKind::FetchAnswer => Traffic::Quiet,
+            | MessageKind::ApiVersionsAnswer => Traffic::QUORUM_CONTROL,
+            MessageKind::Fetch | MessageKind::FetchAnswer => Traffic::HEARTBEATS,
             MessageKind::Client => Traffic::Clients,
         }
     }
@@ -524,23 +524,23 @@ impl KRaftMessage {
         let summary =
             |kind, epoch, verdict| MessageSummary { kind, epoch: displayed_epoch(epoch), verdict, entries: 0 };
         match &self.body {
-            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::Asks),
-            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::Asks),
+            Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::REQUEST),
+            Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::REQUEST),
             Body::VoteResponse { answer, granted } => {
                 let verdict = if *granted { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::VoteAnswer, answer.epoch, verdict)
             }
             Body::BeginQuorumEpochRequest { epoch, .. } => {
-                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::Asks)
+                summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::REQUEST)
             }
             Body::BeginQuorumEpochResponse { answer } => {
                 summary(MessageKind::BeginQuorumEpochAnswer, answer.epoch, answer.verdict())
             }
-            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::Asks),
+            Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::REQUEST),
             Body::EndQuorumEpochResponse { answer } => {
                 summary(MessageKind::EndQuorumEpochAnswer, answer.epoch, answer.verdict())
             }
-            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::Asks),
+            Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::REQUEST),
             Body::FetchResponse { answer, outcome, .. } => {
                 let entries = match outcome {
                     FetchOutcome::Records(Some(records)) => u8::try_from(records.entries().len()).unwrap_or(u8::MAX),
@@ -552,20 +552,20 @@ impl KRaftMessage {
                 };
                 MessageSummary { entries, ..summary(MessageKind::FetchAnswer, answer.epoch, verdict) }
             }
-            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::Asks),
+            Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::REQUEST),
             Body::FetchSnapshotResponse { answer, .. } => {
                 summary(MessageKind::FetchSnapshotAnswer, answer.epoch, answer.verdict())
             }
             Body::ChangeRequest(change) => {
                 let epoch = if let Change::Update { epoch, .. } = change { *epoch } else { 0 };
-                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::Asks)
+                summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::REQUEST)
             }
             Body::ChangeResponse { kind, answer } => {
                 let verdict = if answer.error == ErrorCode::None { Verdict::Granted } else { Verdict::Refused };
                 summary(MessageKind::ChangeVotersAnswer(*kind), answer.epoch, verdict)
             }
-            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::Asks),
-            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::Plain),
+            Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::REQUEST),
+            Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::ACKNOWLEDGED),
         }
     }
 }

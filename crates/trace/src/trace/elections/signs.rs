@@ -160,7 +160,7 @@ impl<'a> Observer<'a> {
                 peers.connected.remove(peer);
             }
             EventKind::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => {
-                peers.unreachable.insert(peer)
+                peers.unreachable.insert(peer);
             }
             EventKind::Note(Note::Reachable(peer)) => {
                 peers.unreachable.remove(peer);
@@ -288,7 +288,7 @@ impl<'a> Observer<'a> {
         }
         match *what {
             EventKind::Note(Note::TimeoutNow(leader)) if signs.leader == Some(leader) => {
-                self.start_transfer(signs, place)
+                self.start_transfer(signs, place);
             }
             _ if signs.leader == Some(*node) => self.read_leader(signs, place),
             _ => self.read_follower(signs, place),

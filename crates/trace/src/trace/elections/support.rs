@@ -33,7 +33,7 @@ pub(super) fn leadership_end(
                 own_end = own_end.or((!is_last_moment).then_some((position, Cause::Shutdown)));
             }
             (EventKind::Start, _) if is_leader && is_in_office => {
-                own_end = own_end.or(Some((position, Cause::Restart)))
+                own_end = own_end.or(Some((position, Cause::Restart)));
             }
             (EventKind::Stop, _) if !is_leader && !calls.is_teardown(events, position) => {
                 unreached.get_or_insert((position, Cause::QuorumLost));

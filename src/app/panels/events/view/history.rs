@@ -31,7 +31,7 @@ impl EventFilter {
         };
         let is_answer_to_campaign = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
-                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks)
+                if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
         };
         let is_kind = match self.kind {
             1 => has(&[NoteCategory::Role]),
@@ -41,7 +41,7 @@ impl EventFilter {
             }
             3 => has(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
             4 => has(&[NoteCategory::Commit]),
-            5 => has(&[NoteCategory::Log, NoteCategory::Cut, NoteCategory::Taken]),
+            5 => has(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || step.action().is_some()

@@ -99,7 +99,7 @@ impl Effects<'_> {
         Some(match self.notes().filter_map(|note| note.role_change()).next_back().map(|it| it.to) {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
             Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = say.term(is.epoch)),
-            _ if self.notes().any(|it| it.summary().theme == NoteCategory::Cut) => {
+            _ if self.notes().any(|it| it.summary().theme == NoteCategory::TRUNCATION) => {
                 tr!(for say, "preview-truncates", node = node, entries_word = say.1.entries)
             }
             // A leader's commit is news to the cluster, and a follower's is not.

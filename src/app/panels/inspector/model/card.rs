@@ -77,9 +77,9 @@ fn continuation(sim: &Sim, event: &EventView) -> Option<Offer> {
     let is_response = |name: FlightName| {
         event.reaction.as_ref().is_some_and(|it| it.sent.contains(&name))
             && Some(name.1) == sender
-            && summary(name).is_some_and(|it| it.verdict != Verdict::Asks)
+            && summary(name).is_some_and(|it| it.verdict != Verdict::REQUEST)
     };
-    let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::Quiet);
+    let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::HEARTBEATS);
     let is_obsolete = |name: FlightName| {
         let [sender, receiver] =
             [name.0, name.1].map(|id| sim.ids().find(|&it| it == id).and_then(|id| sim.status(id)));

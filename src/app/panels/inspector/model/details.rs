@@ -218,7 +218,7 @@ fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
     let answers = session.sent().filter_map(|event| match event.what {
         TraceEventKind::Sent { to, number, summary, .. }
-            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::Asks =>
+            if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST =>
         {
             Some((id, to, number, false))
         }

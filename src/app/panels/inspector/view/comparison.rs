@@ -239,7 +239,7 @@ impl Arrival<'_> {
                 )
             }
             ("prevLogIndex" | "fetchOffset", _) => consistency("inspector-previous-entry"),
-            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::Asks => {
+            ("lastIncludedIndex", _) if self.summary.verdict == Verdict::REQUEST => {
                 consistency("inspector-snapshot-entry")
             }
             ("divergingEpoch", Value::EpochEnd(theirs)) => {
@@ -287,7 +287,8 @@ pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightNa
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
     let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.compare(name, value)).collect();
     rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.compare_again(name, value)));
-    if arrival.summary.verdict == Verdict::Asks && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote")) {
+    if arrival.summary.verdict == Verdict::REQUEST && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
+    {
         rows.push(arrival.vote());
     }
     rows.sort_by_key(|row| row.topic as u8);

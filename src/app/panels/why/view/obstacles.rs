@@ -10,10 +10,10 @@ use crate::tr;
 /// "3 heartbeats", or "3 messages" if they are of several kinds.
 fn messages(session: &Session, lost: &[Hop]) -> Sentence {
     let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, wording::words(session).pulls) {
-        (Traffic::Quiet, Verdict::Asks, false) => "unheard-heartbeats",
-        (Traffic::Quiet, Verdict::Asks, true) => "unheard-fetches",
-        (Traffic::Votes, Verdict::Asks, _) => "unheard-vote-requests",
-        (_, Verdict::Asks, _) => "unheard-messages",
+        (Traffic::HEARTBEATS, Verdict::REQUEST, false) => "unheard-heartbeats",
+        (Traffic::HEARTBEATS, Verdict::REQUEST, true) => "unheard-fetches",
+        (Traffic::Votes, Verdict::REQUEST, _) => "unheard-vote-requests",
+        (_, Verdict::REQUEST, _) => "unheard-messages",
         _ => "unheard-responses",
     };
     let common = lost.iter().map(noun).reduce(|one, next| if one == next { one } else { "unheard-messages" });
@@ -22,7 +22,7 @@ fn messages(session: &Session, lost: &[Hop]) -> Sentence {
 
 pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
-        && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::Quiet | Traffic::Entries));
+        && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));
     let message = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",

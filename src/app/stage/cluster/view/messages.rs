@@ -72,11 +72,11 @@ impl Flight {
 }
 
 fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
-    let is_quiet = summary.traffic() == Traffic::Quiet;
+    let is_quiet = summary.traffic() == Traffic::HEARTBEATS;
     match summary.verdict {
-        Verdict::Asks if is_quiet && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::HEARTBEAT,
-        Verdict::Asks => MessageStyle::REQUEST,
-        Verdict::Plain if is_quiet => MessageStyle::HEARTBEAT_RESPONSE,
+        Verdict::REQUEST if is_quiet && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::HEARTBEAT,
+        Verdict::REQUEST => MessageStyle::REQUEST,
+        Verdict::ACKNOWLEDGED if is_quiet => MessageStyle::HEARTBEAT_RESPONSE,
         _ => MessageStyle::RESPONSE,
     }
 }
@@ -103,7 +103,7 @@ pub(crate) fn flight(
         is_touched: false,
         label: String::new(),
         held: None,
-        is_quiet: summary.traffic() == Traffic::Quiet,
+        is_quiet: summary.traffic() == Traffic::HEARTBEATS,
         kind: kind(summary),
     }
 }

@@ -179,8 +179,10 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             tr!(for phrases, "brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
-        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases
-            .note(id, &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::Taken))?),
+        Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(
+            id,
+            &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED))?,
+        ),
         Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
             phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }

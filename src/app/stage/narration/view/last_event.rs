@@ -16,7 +16,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
     let (step, trace) = session.recent().rev().find(|(_, trace)| {
         trace.iter().any(|event| {
             matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
-                if (event.replica, to, number) == reply && summary.verdict != crate::raft::Verdict::Asks)
+                if (event.replica, to, number) == reply && summary.verdict != crate::raft::Verdict::REQUEST)
         })
     })?;
     trace.iter().find_map(|event| match event.what {

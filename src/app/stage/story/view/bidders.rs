@@ -123,7 +123,7 @@ fn flight(bid: Bid, node: ReplicaId, manner: MessageStyle, sent_us: u64, vocabul
         lost: None,
         held: None,
         is_quiet: false,
-        kind: Traffic::Quiet as usize,
+        kind: Traffic::HEARTBEATS as usize,
     }
 }
 

@@ -137,9 +137,9 @@ fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc = summary.kind.rpc().map(|_| namer.summary((from, event.replica, number), &summary).name);
             let message = match (rpc, summary.verdict) {
-                (Some(rpc), Verdict::Asks) => rpc,
+                (Some(rpc), Verdict::REQUEST) => rpc,
                 (Some(rpc), _) => label!("timeline-response", rpc = rpc),
-                (None, Verdict::Asks) => label!("inspector-request"),
+                (None, Verdict::REQUEST) => label!("inspector-request"),
                 (None, _) => label!("inspector-response"),
             };
             return Some(label!(

@@ -21,9 +21,9 @@ use std::rc::Rc;
 /// The role that a request shows its sender to have had.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     Some(match (message.verdict, message.kind.rpc()?) {
-        (Verdict::Asks, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
-        | (Verdict::Granted | Verdict::Plain, "Fetch") => RoleKind::Leader,
-        (Verdict::Asks, "RequestVote" | "Vote") => RoleKind::Candidate,
+        (Verdict::REQUEST, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
+        | (Verdict::Granted | Verdict::ACKNOWLEDGED, "Fetch") => RoleKind::Leader,
+        (Verdict::REQUEST, "RequestVote" | "Vote") => RoleKind::Candidate,
         _ => return None,
     })
 }

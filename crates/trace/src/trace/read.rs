@@ -279,7 +279,10 @@ impl Importer {
         for parts in self.splitter.finish() {
             merge(parts, &mut import, &mut self.troubles)?;
         }
-        self.troubles.finish(&mut import)?;
+        for parts in self.troubles.missing_sections(&import)? {
+            merge(parts, &mut import, &mut self.troubles)?;
+        }
+        self.troubles.finish(&mut import);
         if !import.sections.is_empty() {
             return Ok(import);
         }

@@ -6,10 +6,9 @@ use super::elections::elections;
 use super::error::ReadError;
 use super::expression::Expression;
 use super::import::{Format, Import, Section};
-use super::merge::merge;
 use super::problem::{Problem, ProblemReport};
 use super::sources;
-use super::split::{Record, Splitter};
+use super::split::{Part, Record, Splitter};
 use super::tester::shortened;
 use super::timestamp;
 use super::unwrap::origin;
@@ -146,23 +145,27 @@ impl ProblemReports {
         }
     }
 
-    /// Gives each problem to its section. If its system has none, its first line becomes the event of a new one.
-    pub(super) fn finish(mut self, import: &mut Import) -> Result<(), ReadError> {
+    /// The parts of a new section for each system that has problems but no section. Their first lines are its events.
+    pub(super) fn missing_sections(&mut self, import: &Import) -> Result<Vec<Vec<Part>>, ReadError> {
         for (trouble, _) in std::mem::take(&mut self.all) {
             self.add(trouble, None);
         }
-        let all: Vec<_> = std::mem::take(&mut self.all).into_iter().map(|(trouble, _)| trouble).collect();
         let mut splitter = Splitter::new(true);
-        for trouble in all.iter().filter(|trouble| section_of(import, trouble).is_none()) {
+        for (trouble, _) in self.all.iter().filter(|(trouble, _)| section_of(import, trouble).is_none()) {
             let draft = Draft { node: trouble.node.clone(), time: trouble.time, ..Draft::default() };
             let record =
                 Record { line: trouble.lines[0], origin: "", may_lack_start: false, may_lack_end: false, draft };
             let added = splitter.add(format(trouble), String::new(), &record);
             added.map_err(|problem| ReadError::File { name: String::new(), problem })?;
         }
-        splitter.finish().into_iter().try_for_each(|parts| merge(parts, import, &mut self))?;
+        Ok(splitter.finish())
+    }
+
+    /// Gives each problem to its section.
+    pub(super) fn finish(self, import: &mut Import) {
+        let all = self.all.into_iter().map(|(trouble, _)| trouble);
         // Single rejections are part of any election.
-        for trouble in all.into_iter().filter(|it| it.problem != Problem::RejectedCandidate || it.count > 1) {
+        for trouble in all.filter(|it| it.problem != Problem::RejectedCandidate || it.count > 1) {
             if let Some(section) = section_of(import, &trouble) {
                 import.sections[section].troubles.push(trouble);
             }
@@ -173,7 +176,6 @@ impl ProblemReports {
                 section.troubles.retain(|trouble| trouble.count >= LASTING_MIN);
             }
         }
-        Ok(())
     }
 }
 

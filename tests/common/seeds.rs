@@ -4,6 +4,7 @@
 //! |---|---|
 //! | Not set | The first tenth of each test's seeds |
 //! | `full` | All of them, as in `cargo xtask test full` |
+//! | `10x` | Ten times as many as `full` |
 //! | `5000` or `1000..5000` | `0..5000` or that range, in every test |
 
 #![allow(dead_code, reason = "each test crate uses some of these functions")]
@@ -33,12 +34,15 @@ pub fn is_quick() -> bool {
 }
 
 fn select(setting: Option<&str>, full: u64) -> Range<u64> {
-    let number = |text: &str| {
-        text.parse().unwrap_or_else(|_| panic!("{VARIABLE} must be `full`, a count or a range such as 0..1000"))
+    let number = |text: &str| -> u64 {
+        text.parse().unwrap_or_else(|_| {
+            panic!("{VARIABLE} must be `full`, a factor such as 10x, a count or a range such as 0..1000")
+        })
     };
     match setting {
         None => 0..full.div_ceil(10),
         Some("full") => 0..full,
+        Some(text) if let Some(factor) = text.strip_suffix('x') => 0..number(factor) * full,
         Some(text) => {
             let (first, end) = text.split_once("..").unwrap_or(("0", text));
             number(first)..number(end)
@@ -47,7 +51,7 @@ fn select(setting: Option<&str>, full: u64) -> Range<u64> {
 }
 
 #[test]
-fn the_setting_is_a_tier_a_count_or_a_range() {
-    let selected = [None, Some("full"), Some("7"), Some("3..9")].map(|setting| select(setting, 41));
-    assert_eq!(selected, [0..5, 0..41, 0..7, 3..9]);
+fn the_setting_is_a_tier_a_factor_a_count_or_a_range() {
+    let selected = [None, Some("full"), Some("10x"), Some("7"), Some("3..9")].map(|setting| select(setting, 41));
+    assert_eq!(selected, [0..5, 0..41, 0..410, 0..7, 3..9]);
 }

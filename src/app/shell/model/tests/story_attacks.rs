@@ -206,7 +206,7 @@ fn attack(tab: &mut BrowserTab, random: &mut Random, pauses: bool, callouts: &mu
 
 #[test]
 fn no_verdict_receipt_or_callout_contradicts_the_settled_run() {
-    let seeds = std::env::var("RAFTWERK_SEEDS").map_or(2, |text| text.parse().unwrap_or(12));
+    let seeds = crate::seeds::seeds(12).end;
     let (mut solved, mut failed, mut callouts) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     for chapter in chapters() {
         let is_retest = matches!(chapter.activity, Activity::Repair { .. });

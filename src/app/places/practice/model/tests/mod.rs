@@ -15,7 +15,7 @@ mod fields;
 mod solver;
 
 fn seeds() -> u64 {
-    std::env::var("RAFTWERK_SEEDS").map_or(60, |it| it.parse().unwrap_or(200))
+    if crate::seeds::is_quick() { 60 } else { crate::seeds::seeds(200).end }
 }
 
 /// Answers the decision on screen as the solver does, and only with options that are offered.

@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub enum Slot {
     /// The user's own run, as the fragment of a link.
     Run,
-    /// Earlier runs, one per line. By default it also holds the [items](Outside::items).
+    /// Earlier runs, one per line. By default it also holds the [items](PageEnvironment::items).
     Earlier,
     /// The display preferences.
     Choices,

@@ -6,6 +6,7 @@
 use super::line::{Event, EventKind, Message, ReportedState};
 use super::numbering::{Numbering, Request};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// The call id and link state that a line states in addition to its message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,6 +61,8 @@ pub struct Calls {
     numbering: Numbering,
     /// How long the recording continued after its last line.
     pub(super) silence_us: u64,
+    /// The quorum size that a line states, by line number. `Event` is released and has no field for it.
+    pub(super) quorums: BTreeMap<u32, u32>,
 }
 
 /// The time in which a tester stops all nodes at the end of a test.
@@ -147,7 +150,7 @@ impl Calls {
             return Self::default();
         }
         let has_state = |event: &Event| stage(event).is_some() && event.now != ReportedState::default();
-        Self { links, has_only_messages: !events.iter().any(has_state), numbering, silence_us: 0 }
+        Self { links, has_only_messages: !events.iter().any(has_state), numbering, ..Self::default() }
     }
 
     /// Updates the links after the events were reordered. `targets` has each event's new position, or `None` if it was
@@ -167,9 +170,15 @@ impl Calls {
 
     /// Returns these links, or none if the caller has added or removed events since the import.
     pub fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls =
-            Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
-        if self.links.len() == events.len() { self } else { &NONE }
+        static NONE: Calls = Calls {
+            links: Vec::new(),
+            has_only_messages: false,
+            numbering: Numbering::UNKNOWN,
+            silence_us: 0,
+            quorums: BTreeMap::new(),
+        };
+        // Systems that log a quorum size have no links, and line numbers stay valid.
+        if self.links.len() == events.len() || !self.quorums.is_empty() { self } else { &NONE }
     }
 
     pub(crate) const fn is_empty(&self) -> bool {

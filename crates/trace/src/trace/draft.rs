@@ -50,6 +50,8 @@ pub(super) struct Draft {
     pub last_term: Option<u32>,
     pub log: Option<Vec<u32>>,
     pub voters: Option<Vec<String>>,
+    /// The number of votes that a candidate needs.
+    pub quorum: Option<u32>,
 }
 
 impl Draft {

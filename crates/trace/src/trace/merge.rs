@@ -35,6 +35,8 @@ struct Cluster {
     lost_line: Option<u32>,
     /// The ID of the data directory, for the events that state it.
     directories: BTreeMap<usize, String>,
+    /// The quorum size, for the lines that state it.
+    quorums: BTreeMap<u32, u32>,
     used_lines: usize,
 }
 
@@ -119,10 +121,11 @@ impl Cluster {
                 .min()
                 .map(|line| if files > 1 { 0 } else { line }),
             directories: BTreeMap::new(),
+            quorums: BTreeMap::new(),
             used_lines: 0,
             nodes,
         };
-        let Self { nodes, events, stamps, tags, directories, used_lines, .. } = &mut cluster;
+        let Self { nodes, events, stamps, tags, directories, quorums, used_lines, .. } = &mut cluster;
         for file in 0..files {
             for record in records(file) {
                 let (stamp, tag, may_lack_end) = (record.draft.time, record.draft.call, record.may_lack_end);
@@ -130,6 +133,7 @@ impl Cluster {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
                 };
+                quorums.extend(record.draft.quorum.map(|votes| (record.line, votes)));
                 *used_lines += usize::from(record.draft.is_counted());
                 let Some(event) = nodes.event(record.line, record.draft, servers) else { continue };
                 if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
@@ -146,7 +150,9 @@ impl Cluster {
     }
 
     fn sections(self, format: Format) -> Vec<Section> {
-        let Self { title, nodes, mut events, stamps, mut tags, test, is_recorded, lost_line, directories, .. } = self;
+        let Self {
+            title, nodes, mut events, stamps, mut tags, test, is_recorded, lost_line, directories, quorums, ..
+        } = self;
         let clock = align(&stamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
@@ -185,6 +191,7 @@ impl Cluster {
             calls.silence_us = test.silence_us;
             let mut moved =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
+            calls.quorums = events.iter().filter_map(|it| Some((it.line, *quorums.get(&it.line)?))).collect();
             if clock.is_none() {
                 events.iter_mut().zip(0..).for_each(|(event, place)| event.at_us = place * STEP_US);
                 moved = 0;

@@ -83,11 +83,13 @@ impl ProblemReports {
     }
 
     fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
-        static SERVER: Expression =
-            Expression::new(r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID":"([^"]+)","Address":"([^"]+)""#);
+        static SERVER: Expression = Expression::new(
+            r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID": ?"([^"]+)", ?"Address": ?"([^"]+)""#,
+        );
         static PEER: Expression =
-            Expression::new(r#"(?:server-id|peer)(?:=|":")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
-        static ERROR: Expression = Expression::new(r#"error(?:="|":")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
+            Expression::new(r#"(?:server-id|peer)(?:=|": ?")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
+        static ERROR: Expression =
+            Expression::new(r#"error(?:="|": ?")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
         let peer = match SERVER.captures(rest) {
             Some(server) => {
                 let mut groups = server.iter().skip(1).flatten().map(|group| group.as_str());
@@ -187,7 +189,7 @@ fn section_of(import: &Import, trouble: &ProblemReport) -> Option<usize> {
 }
 
 fn rejected_candidate(rest: &str) -> Option<(Problem, &str, &str)> {
-    static CANDIDATE: Expression = Expression::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|":")([^\s"]+)"#);
+    static CANDIDATE: Expression = Expression::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|": ?")([^\s"]+)"#);
     static REASON: Expression = Expression::new(r" since ([a-z ]*[a-z])");
     Some((Problem::RejectedCandidate, CANDIDATE.group(rest)?, REASON.group(rest)?))
 }

@@ -25,6 +25,19 @@ fn request_failed(peer: u8) -> String {
     format!(r#"failed to make requestVote RPC: target="{{Voter {peer} 192.0.2.{peer}:4002}}" error=EOF"#)
 }
 
+/// etcd's plain layout, with one line per second.
+fn etcd(lines: &[&str]) -> String {
+    lines.iter().zip(10..).map(|(line, second)| format!("2025-06-02 08:00:{second}.100 I | {line}\n")).collect()
+}
+
+/// Two rounds in which server 1 fails to reach these peers.
+fn failed_pre_votes(peers: &[u8], votes_needed: u8) -> String {
+    let mut round = vec!["Election timeout reached, restarting election".to_owned(), candidate(1)];
+    round.extend(peers.iter().copied().map(request_failed));
+    round.push(format!("pre-vote campaign failed: term=5 tally=1 refused={votes_needed} votesNeeded={votes_needed}"));
+    rqlite(&round.iter().chain(&round).map(String::as_str).collect::<Vec<_>>())
+}
+
 fn only_section(files: &[(&str, String)]) -> SectionReport {
     let [section] = report(&import(files)).try_into().expect("one section");
     section
@@ -162,4 +175,97 @@ fn hints_use_consuls_node_names() {
     ]);
     let section = only_section(&[("consul.log", log.replace("[raft] ", ""))]);
     assert!(section.hints[0].text.starts_with("Consul: a cannot reach b "), "{:?}", section.hints);
+}
+
+#[test]
+fn a_missing_quorum_takes_as_many_unreachable_peers_as_a_candidate_needs_votes() {
+    for (peers, votes_needed, cause) in
+        [(&[2][..], 2, "timeout"), (&[2, 3], 2, "no_quorum"), (&[2, 3], 3, "timeout"), (&[2, 3, 4], 3, "no_quorum")]
+    {
+        assert_eq!(rows(&text(failed_pre_votes(peers, votes_needed)))[0].cause, cause, "{peers:?}, {votes_needed}");
+    }
+}
+
+#[test]
+fn etcds_quorum_size_and_tally_show_voters_that_the_log_does_not_name() {
+    for (tally, cause) in [
+        ("a [quorum:2] has received 1 MsgVoteResp votes and 0 vote rejections", "no_quorum"),
+        ("a [quorum:3] has received 1 MsgVoteResp votes and 1 vote rejections", "timeout"),
+        ("a has received 3 MsgPreVoteResp votes and 0 vote rejections", "timeout"),
+    ] {
+        let log = etcd(&[
+            "a is starting a new election at term 4",
+            "a became candidate at term 5",
+            tally,
+            "peer b became inactive",
+            "peer c became inactive",
+            "a is starting a new election at term 5",
+        ]);
+        assert_eq!(rows(&text(log))[0].cause, cause, "{tally}");
+    }
+}
+
+#[test]
+fn one_server_that_starts_in_a_later_term_does_not_show_a_cluster_start() {
+    let campaign = |server: u8, term: u32| {
+        nomad(&[
+            &format!("{server} 00.000 {START}"),
+            &format!("{server} 02.000 timeout "),
+            &format!("{server} 02.000 Candidate term={term}"),
+        ])
+    };
+    let cause = |log: String| rows(&text(log))[0].cause;
+    assert_eq!(cause(campaign(1, 7)), "timeout");
+    assert_eq!(cause(campaign(1, 2)), "startup");
+    assert_eq!(cause(campaign(1, 7) + &campaign(2, 7)), "startup");
+    for (term, expected) in [(0, "startup"), (2, "unknown")] {
+        let start = format!("newRaft a [peers: [], term: {term}, commit: 0, applied: 0, lastindex: 0, lastterm: 0]");
+        assert_eq!(cause(etcd(&[&start, "raft.node: a elected leader b at term 2"])), expected);
+    }
+}
+
+#[test]
+fn the_time_since_a_step_down_is_given_only_if_the_winner_logs_its_election() {
+    let lost_quorum = ["a stepped down to follower since quorum is not active", "a became follower at term 4"];
+    let deposed = [
+        "a [term: 4] received a MsgAppResp message with higher term from b [term: 5]",
+        "a became follower at term 5",
+        "raft.node: a lost leader a at term 5",
+    ];
+    let (hears, wins) = ("raft.node: a elected leader c at term 5", "c became leader at term 5");
+    for (step_down, ending, cause, duration) in [
+        (&lost_quorum[..], hears, "quorum_lost", "unknown (2.0 s on a)"),
+        (&lost_quorum[..], wins, "quorum_lost", "2.0 s since a stepped down"),
+        (&deposed[..], hears, "higher_term", "unknown (1.0 s on a)"),
+    ] {
+        let row = rows(&text(etcd(&[step_down, &[ending]].concat()))).remove(0);
+        assert_eq!((row.cause, &*row.cells[3]), (cause, duration));
+    }
+}
+
+#[test]
+fn a_step_down_on_the_new_leaders_heartbeat_is_not_the_cause_of_its_election() {
+    let cause = |message: &str, ending: &[&str]| {
+        let higher = format!("a [term: 4] received a {message} message with higher term from b [term: 5]");
+        let deposed = ["a became leader at term 4", &higher, "a became follower at term 5"];
+        rows(&text(etcd(&[&deposed[..], ending].concat())))[1].cause
+    };
+    assert_eq!(cause("MsgHeartbeat", &["raft.node: a changed leader from a to b at term 5"]), "unknown");
+    let follows_later = ["raft.node: a lost leader a at term 5", "raft.node: a elected leader b at term 5"];
+    assert_eq!(cause("MsgVote", &follows_later), "higher_term");
+}
+
+#[test]
+fn hints_quote_the_error_of_json_with_spaces() {
+    let line = |fields: &str| {
+        format!(r#"{{"@module": "storage.raft", "@timestamp": "2025-06-02T08:00:00.000000Z", {fields}, "term": 5}}"#)
+    };
+    let state = line(r#""@message": "entering candidate state", "node": "Node at 192.0.2.1:8201 [Candidate]""#);
+    for target in [r#""{Voter b 192.0.2.2:8201}""#, r#"{"Suffrage": 0, "ID": "b", "Address": "192.0.2.2:8201"}"#] {
+        let failure = line(&format!(
+            r#""@message": "failed to make requestVote RPC", "target": {target}, "error": "dial 192.0.2.2:8201: EOF""#
+        ));
+        let hint = only_section(&[("a.log", format!("{state}\n{failure}\n"))]).hints.remove(0).text;
+        assert!(hint.contains("reach 192.0.2.2:8201") && hint.contains("“dial 192.0.2.2:8201: EOF”"), "{hint}");
+    }
 }

@@ -333,9 +333,11 @@ impl<'a> Outage<'a> {
         (elected.event..end).rev().find(shows_leader)
     }
 
+    /// The interval from the step-down to the election or to the end of the log. A line that only names the winner
+    /// does not date its election, which may even precede the step-down.
     pub(super) fn since_step_down(&self) -> Option<Interval> {
         let (from, _) = self.signs.abdication.filter(|it| matches!(it.1, Cause::QuorumLost | Cause::HigherTerm(_)))?;
-        Some(Interval { from, to: self.explanation.event })
+        self.victory.is_none_or(|it| it.is_exact).then_some(Interval { from, to: self.explanation.event })
     }
 
     pub(super) fn on_one_node(&self) -> Option<Interval> {

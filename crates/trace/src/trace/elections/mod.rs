@@ -94,7 +94,7 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
         return messages::elections(trace, calls);
     }
     let history = History::new(trace);
-    let mut observer = Observer::new(&history);
+    let mut observer = Observer::new(&history, &calls.quorums);
     let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
     for victory in victories(trace, &history).into_iter().map(Some).chain([None]) {
         let signs = observer.collect(previous, victory);

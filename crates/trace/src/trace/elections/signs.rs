@@ -6,6 +6,7 @@ use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, EventKind, Note};
+use std::collections::BTreeMap;
 
 /// How many events a node may log between stepping down and its first vote request.
 const CAMPAIGN_EVENTS: usize = 100;
@@ -104,11 +105,16 @@ pub(super) struct Observer<'a> {
     peers: Vec<Peers>,
     /// The leader before the current one.
     predecessor: Option<ReplicaId>,
+    /// The quorum sizes that lines state, by line number.
+    logged_quorums: &'a BTreeMap<u32, u32>,
+    /// The latest of these, or any higher tally since then: a candidate stops counting when it has a majority.
+    quorum: u32,
 }
 
 impl<'a> Observer<'a> {
-    pub(super) fn new(history: &'a History<'a>) -> Self {
-        Self { history, peers: vec![Peers::default(); history.nodes.len() as usize], predecessor: None }
+    pub(super) fn new(history: &'a History<'a>, logged_quorums: &'a BTreeMap<u32, u32>) -> Self {
+        let peers = vec![Peers::default(); history.nodes.len() as usize];
+        Self { history, peers, predecessor: None, logged_quorums, quorum: 0 }
     }
 
     /// Reads the events from one victory to the next, or from the start or to the end of the log.
@@ -118,13 +124,20 @@ impl<'a> Observer<'a> {
         let mut signs =
             ElectionEvidence { leader: previous.map(|it| it.leader), elected: previous, ..self.empty_signs(start) };
         let before = previous.map(|it| self.electorate(Some(it)));
-        for (place, event) in (start..).zip(&events[start..next.map_or(events.len(), |it| it.event)]) {
+        let period = &events[start..next.map_or(events.len(), |it| it.event)];
+        for (place, event) in (start..).zip(period) {
             self.track_peers(event);
+            self.track_quorum(event);
             self.notice_leader(&mut signs, place, next);
             self.read(&mut signs, place);
         }
         let after = self.electorate(next);
         signs.electorate = Electorate { blocking: after.blocking.max(before.map_or(0, |it| it.blocking)), ..after };
+        signs.missing_quorum = signs.missing_quorum.filter(|down| down.len() as usize >= self.blocking_by_quorum());
+        signs.has_startup = signs.has_startup && self.is_cluster_start(period, signs.electorate);
+        if next.is_some_and(|victory| self.steps_down_after(&signs, victory)) {
+            signs.abdication = None;
+        }
         self.peers.iter_mut().for_each(|peers| peers.before_return = None);
         self.predecessor = signs.leader;
         signs
@@ -146,8 +159,48 @@ impl<'a> Observer<'a> {
                 // A real cluster has three voters unless its winner needed another number of votes.
                 let assumed = if format.is_known_system() { blocking(nodes).max(2) } else { blocking(nodes) };
                 let tally = winner.map(|it| it.tally as usize).filter(|&votes| votes > 0);
-                Electorate { voters: nodes, blocking: tally.unwrap_or(assumed) }
+                Electorate { voters: nodes, blocking: tally.unwrap_or(assumed.max(self.blocking_by_quorum())) }
             }
+        }
+    }
+
+    /// How many voters certainly block a majority, given that the log may not name them all. It is 0 if a logged
+    /// configuration accounts for the quorum size.
+    fn blocking_by_quorum(&self) -> usize {
+        let quorum = self.quorum as usize;
+        let is_stated = self.peers.iter().any(|it| !it.voters.is_empty() && it.voters.len() as usize / 2 + 1 >= quorum);
+        if is_stated { 0 } else { quorum }
+    }
+
+    /// Whether the starts among these events are those of the cluster. A minority that starts in a later term may be
+    /// rejoining a cluster that kept running.
+    fn is_cluster_start(&self, period: &[Event], electorate: Electorate) -> bool {
+        // A new etcd cluster starts in term 1. hashicorp/raft does too, but first logs the term of a campaign.
+        let initial_term = match self.history.format {
+            Format::Kafka => 0,
+            Format::Hashicorp => 2,
+            _ => 1,
+        };
+        let started: ReplicaSet = period.iter().filter(|it| is_start(it)).map(|it| it.node).collect();
+        started.len() as usize >= electorate.blocking
+            || period.iter().any(|it| it.what == EventKind::Note(Note::NewServer))
+            || period.iter().filter_map(|it| it.now.term).min().is_none_or(|term| term <= initial_term)
+    }
+
+    /// Whether the leader stepped down on a message from its elected successor, so that the step-down did not cause
+    /// the election. It then follows the sender at once, without logging a vote or the loss of its leader.
+    fn steps_down_after(&self, signs: &ElectionEvidence, victory: Victory) -> bool {
+        let Some((place, _)) = signs.abdication.filter(|_| !victory.is_exact) else { return false };
+        let Event { node, what, .. } = &self.history.events[place];
+        let next = self.history.events_from(*node, place + 1).map(|(_, event)| event).take(2);
+        let mut states = next.take_while(|it| it.what == EventKind::State && it.now.term == victory.term);
+        victory.term.is_some_and(|term| *what == EventKind::Note(Note::HigherTerm { from: victory.leader, term }))
+            && states.any(|it| it.now.leader == Some(victory.leader))
+    }
+
+    fn track_quorum(&mut self, event: &Event) {
+        if let EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) = event.what {
+            self.quorum = self.logged_quorums.get(&event.line).copied().unwrap_or(self.quorum.max(votes));
         }
     }
 

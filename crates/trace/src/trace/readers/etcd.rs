@@ -38,8 +38,9 @@ const STATEMENTS: &[Statement] = &[
     (r"<node> received Msg(?<pre>Pre)?VoteResp (?<no>rejection )?from <peer> at term #term#", |it| {
         it.event(EventKind::Receive(vote(it)?.reversed()))
     }),
-    (r"<node> (?:\[quorum:\d+\] )?has received #votes# Msg(?<pre>Pre)?VoteResp votes", |it| {
-        it.note(if it.text("pre").is_some() { Note::PreVoteTally } else { Note::Tally }(it.get("votes")?))
+    (r"<node> (?:\[quorum:#quorum#\] )?has received #votes# Msg(?<pre>Pre)?VoteResp votes", |it| {
+        let tally = if it.text("pre").is_some() { Note::PreVoteTally } else { Note::Tally }(it.get("votes")?);
+        Some(Draft { quorum: it.get("quorum"), ..it.note(tally)? })
     }),
     (r"<node> \[term: #term#\] received a \w+ message with higher term from <peer> \[term: #higher#\]", |it| {
         it.note(Note::HigherTerm { from: it.get("peer")?, term: it.get("higher")? })

@@ -31,10 +31,8 @@ const STATEMENTS: &[Statement] = &[
     (r"failed to sync (?:remote state|changes)|[Cc]oordinate update error", |it| {
         it.note(Note::NoLeader).filter(|_| it.line.contains("No cluster leader") && !it.line.contains("rpc error"))
     }),
-    (r"pre-vote successful, starting election", |it| it.note(Note::PreVoteTally(it.field("tally")?))),
-    (r"pre-vote campaign failed", |it| {
-        Some(Draft { role: Some(RoleKind::Prospective), ..it.note(Note::PreVoteTally(it.field("tally")?))? })
-    }),
+    (r"pre-vote successful, starting election", pre_vote_result),
+    (r"pre-vote campaign failed", |it| Some(Draft { role: Some(RoleKind::Prospective), ..pre_vote_result(it)? })),
     (r"[Ee]lection won", |it| {
         let tally = Note::Tally(it.field("tally").or_else(|| it.field("Tally"))?);
         Some(Draft { term: it.field("term"), ..it.state().with_note(tally) })
@@ -98,12 +96,17 @@ fn group(line: &str) -> Option<String> {
 
 /// The address in `{Voter id address}`, or in the same structure as JSON.
 fn server(found: &Match<'_>) -> Option<String> {
-    static SERVER: Expression = Expression::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address":"([^"]+)""#);
+    static SERVER: Expression =
+        Expression::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address": ?"([^"]+)""#);
     SERVER.group(found.line).map(str::to_owned)
 }
 
 fn address(found: &Match<'_>, keys: &[&str]) -> Option<String> {
     keys.iter().find_map(|key| field(found.rest(), key)).map(str::to_owned)
+}
+
+fn pre_vote_result(found: &Match<'_>) -> Option<Draft> {
+    Some(Draft { quorum: found.field("votesNeeded"), ..found.note(Note::PreVoteTally(found.field("tally")?))? })
 }
 
 fn start(found: &Match<'_>) -> Option<Draft> {

@@ -184,6 +184,7 @@ impl Object<'_> {
             last_term: self.number("last_term")?,
             log: self.optional("log", "the terms of the entries, such as [1, 1, 2]", terms)?,
             voters: self.optional("voters", "a list of nodes", |list| list.as_array()?.iter().map(name).collect())?,
+            quorum: None,
         }))
     }
 

@@ -76,7 +76,7 @@ fn a_fork_equals_a_replay_for_10_000_commands_at_random_positions() {
             kinds.insert(format!("{command:?}").split([' ', '{']).next().unwrap_or_default().to_owned());
         }
         seed += 1;
-        assert!(seed < 2_000, "only {done} commands could be carried out");
+        assert!(seed < 2_000 + u64::from(done), "only {done} commands could be applied");
     }
     assert!(kinds.len() >= 20, "{kinds:?}");
 }

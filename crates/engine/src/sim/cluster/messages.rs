@@ -33,7 +33,7 @@ impl Sim {
         );
         match flight.message {
             // The receiver is busy and its queue is full, so the message is dropped.
-            NetworkMessage::Peer(_) if self.is_timed() && !self.has_queue_room(key.to, Some(key.from)) => {}
+            NetworkMessage::Peer(_) if self.is_timed() && !self.has_queue_capacity(key.to, Some(key.from)) => {}
             NetworkMessage::Peer(message) => {
                 let handled = if may_skip_queue { self.handle_now(key.from, key.to, message) } else { Err(message) };
                 if let Err(message) = handled {
@@ -220,7 +220,7 @@ impl Sim {
     /// Queues a request on a node's executor, and returns the number of its task. Returns `None` if the node is down,
     /// or is busy and has a full queue.
     pub(super) fn submit(&mut self, replica: ReplicaId, request: UserRequest) -> Option<u64> {
-        if self.is_timed() && !self.has_queue_room(replica, None) {
+        if self.is_timed() && !self.has_queue_capacity(replica, None) {
             return None;
         }
         // In a simulation, a running node's executor never rejects a task, so the error of `submit` cannot occur.

@@ -31,20 +31,20 @@ use crate::sim::extended_trace::{Extended, ExtendedNote};
 use crate::sim::work::QUEUE_MAX;
 
 impl Sim {
-    /// Whether a node's queue has room for a message from the node `from` or, if that is `None`, for a request from the
-    /// user or a client. Only a node that is blocked by work can run out of room. For such a node, the trace records
+    /// Whether a node's queue can accept a message from the node `from` or, if that is `None`, a request from the
+    /// user or a client. The queue can fill up only if work blocks the node. For such a node, the trace records
     /// whether the input is queued or dropped.
     #[cold]
-    pub(super) fn has_queue_room(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
+    pub(super) fn has_queue_capacity(&mut self, id: ReplicaId, from: Option<ReplicaId>) -> bool {
         let Some((work, client)) = self.busy(id).zip(self.raft_client(id)) else { return true };
-        let has_room = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
+        let has_capacity = client.executor().pending() + client.inbox_len() < QUEUE_MAX as usize;
         // In `OnePoll` mode a message waits in an inbox instead of being a task, so the task queue does not show that
         // the message waited. `has_backlog` records the wait instead, for `must_end_step`.
-        let enters_inbox = has_room && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
+        let enters_inbox = has_capacity && from.is_some() && client.settings().form == ExecutorMode::OnePoll;
         self.workloads[id.index()].has_backlog |= enters_inbox;
         let queued = ExtendedNote::TaskQueued { work: work.kind, from };
-        self.note(id, if has_room { queued } else { ExtendedNote::QueueFull { limit: QUEUE_MAX } });
-        has_room
+        self.note(id, if has_capacity { queued } else { ExtendedNote::QueueFull { limit: QUEUE_MAX } });
+        has_capacity
     }
 
     /// Sends a message now, or withholds it according to the table in the module documentation.

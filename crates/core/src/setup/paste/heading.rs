@@ -34,6 +34,8 @@ impl Heading {
             ([], 0) if cell.iter().all(|it| it.is_layout() && !it.is_mark("#")) => Self::Blank,
             ([] | [Word::Index | Word::Log | Word::Letter('i')], 1) | ([Word::Position], 0) => Self::Entry,
             ([Word::Letter('i')], 0) => Self::Index,
+            // An empty log with a remark, such as "∅ (candidate)".
+            ([], _) if cell[0].is_blank() => Self::Data,
             _ if cell.iter().any(|it| it.is(Word::Entry) || it.is(Word::Empty) || it.is_mark("=←")) => Self::Data,
             ([Word::Identifier(_) | Word::Letter(_) | Word::Role(_), ..], _)
                 if outer(cell).all(|at| !cell[at].is_number()) =>

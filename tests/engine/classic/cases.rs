@@ -659,3 +659,11 @@ fn an_append_entries_response_from_an_earlier_term_is_ignored() {
     lab.bring(2, 1, answer(2));
     assert_eq!(lab.progress(1, 2).1, 2);
 }
+
+#[test]
+fn a_term_hint_rejects_a_request_that_gives_index_0_a_term() {
+    let mut lab = figure_7(Backtracking::TermHint);
+    lab.bring(1, 2, append(8, (3, 0), &[], 0));
+    let ClassicMessage::Appended { outcome, .. } = lab.take(2, 1) else { panic!("a response") };
+    assert_eq!(outcome, AppendOutcome::Refused { prev: 0, hint: (0, 1) });
+}

@@ -294,7 +294,9 @@ impl ClassicReplica {
                 // The log is too short, so the leader continues after its last entry.
                 None => EntryId { term: 0, index: self.last_index() },
                 // The hint is the first index of the conflicting term, which directly follows all earlier terms.
-                Some(term) => EntryId { term, index: self.log.end_offset_for_epoch(term - 1).end_offset + 1 },
+                Some(term) => {
+                    EntryId { term, index: self.log.end_offset_for_epoch(term.saturating_sub(1)).end_offset + 1 }
+                }
             },
             Backtracking::TwoSidedHint => self.last_entry_within(prev_log),
         }

@@ -17,6 +17,10 @@ event-began = Nothing has happened yet. Select Step or Play to begin.
 event-more-tasks = The executor has more tasks to run.
 event-receiver-down = “{ $message }” from { $from } is lost because { $to } is down.
 event-message-queued = “{ $message }” from { $from } is queued on { $to }’s executor.
+event-message-causes-sends = “{ $message }” from { $from } reaches { $to }, which sends { $count ->
+        [one] a message
+       *[other] { $count } messages
+    }.
 event-message-no-effect = “{ $message }” from { $from } reaches { $to } and has no effect.
 event-timer = { $owner }: { $timer }.
 event-task-no-effect = { $node } runs the task “{ $task }”, which has no effect.
@@ -73,6 +77,7 @@ command-append = A client sends { $count } { $count ->
 command-shutdown = { $node } is asked to shut down gracefully.
 command-cancel = A waiting task is removed from { $node }’s executor. The node is not notified.
 command-time-out = { $node } is forced to time out.
+command-fire-timer = { $node }’s timer “{ $timer }” is fired by hand.
 command-deliver = { $message } is delivered immediately.
 command-run-now = The event “{ $event }” runs immediately.
 command-drop = { $message } is dropped.

@@ -1,7 +1,8 @@
 //! Describes the user's commands, and why one cannot be executed.
 
+use super::labels::timer_name;
 use super::locale::{Locale, Localized, selectable};
-use crate::raft::{MemberChange, StateEdit, StateMachineRequest};
+use crate::raft::{MemberChange, StateEdit, StateMachineRequest, TimerKind};
 use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAITING_MAX, Writes};
 use crate::text::keys::key_name;
 use crate::text::{Labels, Referent, Sentence};
@@ -55,7 +56,12 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Append { replica: node, count, .. } => say!(locale, "command-append", count, node),
         Command::Shutdown { replica: node, .. } => say!(locale, "command-shutdown", node),
         Command::Cancel { replica: node, .. } => say!(locale, "command-cancel", node),
-        Command::RunNow { event: EventName::Timer { replica: node, .. } } => say!(locale, "command-time-out", node),
+        Command::RunNow { event: EventName::Timer { replica: node, timer, .. } } if is_timeout(timer.kind) => {
+            say!(locale, "command-time-out", node)
+        }
+        Command::RunNow { event: EventName::Timer { replica: node, timer, .. } } => {
+            say!(locale, "command-fire-timer", node, timer = timer_name(locale, timer))
+        }
         Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
             say!(locale, "command-deliver", message = message((from, to, number, is_copy)))
         }
@@ -156,4 +162,10 @@ pub fn error(locale: Locale, error: &CommandError) -> Sentence {
         CommandError::HasCopy => say!(locale, "cannot-has-copy"),
         CommandError::WrongTime { at_us, now_us, next_us } => say!(locale, "cannot-wrong-time", at_us, now_us, next_us),
     }
+}
+
+/// Whether a timer limits a wait. The others schedule routine work, such as a heartbeat.
+const fn is_timeout(kind: TimerKind) -> bool {
+    use TimerKind::{BeginQuorumEpoch, Heartbeat, Linger, RetryBackoff, UpdateVoter};
+    !matches!(kind, Heartbeat | BeginQuorumEpoch | RetryBackoff | Linger | UpdateVoter)
 }

@@ -79,7 +79,7 @@ impl<L: Localized> Events for L {
     }
 }
 
-/// Describes a step that had no effect by its trigger.
+/// Describes a step without notes by its trigger.
 fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
@@ -88,6 +88,8 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
                 say!(locale, "event-receiver-down", message, from, to)
             } else if explanation.is_open {
                 say!(locale, "event-message-queued", message, from, to)
+            } else if explanation.sent > 0 {
+                say!(locale, "event-message-causes-sends", message, from, to, count = explanation.sent)
             } else {
                 say!(locale, "event-message-no-effect", message, from, to)
             }

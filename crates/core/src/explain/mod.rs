@@ -148,7 +148,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         _ if matches!(trigger, Trigger::Began) => (None, None),
         // The counted vote is the reason for the new role.
         (Some(_), Some(NoteCategory::Count)) => (line(other), line(role)),
-        // The node first adopted the higher epoch, and then responded to the candidate or the new leader.
+        // The node first adopted the higher epoch, and then handled the request of the candidate or the new leader.
         (
             Some(_),
             Some(
@@ -156,7 +156,8 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
                 | NoteCategory::VoteRefused
                 | NoteCategory::Log
                 | NoteCategory::TRUNCATION
-                | NoteCategory::Refusal,
+                | NoteCategory::Refusal
+                | NoteCategory::Snapshot,
             ),
         ) => (line(role), line(other)),
         (Some(_), _) => (line(role), None),

@@ -64,6 +64,7 @@ trace-column-leaderless = No leader for
 trace-column-line = Line
 trace-none = none
 trace-unknown = unknown
+trace-elected-by = { $time } or earlier
 trace-end = end of log
 trace-at-least = at least { $duration }
 trace-at-most = at most { $duration }

@@ -55,6 +55,7 @@ trace-column-leaderless = 无领导者时长
 trace-column-line = 行
 trace-none = 无
 trace-unknown = 未知
+trace-elected-by = { $time } 或更早
 trace-end = 日志结束
 trace-at-least = 至少 { $duration }
 trace-at-most = 至多 { $duration }

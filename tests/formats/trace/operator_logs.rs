@@ -37,9 +37,9 @@ fn a_consul_follower_lists_each_announced_leader() {
         ],
     );
     let expected = [
-        "– | b | 07:00:03.000 | – | cluster start",
-        "unknown | c | 07:00:21.700 | unknown (1.7 s on 192.0.2.1:8300) | timeout waiting for b",
-        "unknown | c | 07:00:50.000 | unknown | not recognized",
+        "– | b | 07:00:03.000 or earlier | – | cluster start",
+        "unknown | c | 07:00:21.700 or earlier | unknown (1.7 s on 192.0.2.1:8300) | timeout waiting for b",
+        "unknown | c | 07:00:50.000 or earlier | unknown | not recognized",
     ];
     assert_eq!(table(&text(&log)), expected);
     assert_eq!(text(&log).nodes().len(), 3);

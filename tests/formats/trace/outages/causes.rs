@@ -98,6 +98,13 @@ fn one_server_cannot_prove_an_outage_and_says_that_elections_are_missing() {
 }
 
 #[test]
+fn a_leader_that_only_a_follower_names_has_no_exact_election_time() {
+    let line = |statement: &str| last_row(&format!("raft2026/01/01 10:00:00 INFO: {statement}\n"));
+    assert_eq!(line("1 became leader at term 2").cells[2], "10:00:00");
+    assert_eq!(line("raft.node: 2 elected leader 1 at term 2").cells[2], "10:00:00 or earlier");
+}
+
+#[test]
 fn a_follower_that_stops_timing_out_had_a_leader() {
     let old = ["3 00.000 timeout 192.0.2.1:4647", "3 00.000 Candidate term=3", "3 00.300 Follower leader-address="];
     assert_eq!(table(&text(nomad(&old))), [""; 0]);

@@ -69,6 +69,9 @@ pub struct Election {
     pub term: Option<u32>,
     /// The first event that shows the leader, or the last event of a log that ends without one.
     pub event: usize,
+    /// Whether `event` only names a leader that was elected some time before it.
+    #[doc(hidden)]
+    pub is_after_election: bool,
     pub previous: Option<ReplicaId>,
     pub cause: Cause,
     /// The first sign that the previous leadership ended.

@@ -45,6 +45,7 @@ const fn unexplained(event: usize) -> Election {
         leader: None,
         term: None,
         event,
+        is_after_election: false,
         previous: None,
         cause: Cause::Unknown,
         cause_event: None,

@@ -45,6 +45,7 @@ fn row(
         leader: victory.map(|it| it.leader),
         term: victory.and_then(|it| it.term),
         event: explanation.event,
+        is_after_election: victory.is_some_and(|it| !it.is_exact),
         previous: signs.leader,
         cause: explanation.cause,
         cause_event,

@@ -136,13 +136,18 @@ impl ElectionRow {
             if is_placed { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
         let unknown = || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
+        let timestamp = time.as_ref().map(|time| match &date {
+            Some(date) if spans_days => format!("{date} {time}"),
+            _ => time.clone(),
+        });
         let cells = [
             election.term.map_or_else(unknown, |term| term.to_string()),
             leader.clone().unwrap_or_else(|| label!("trace-none")),
-            match (&leader, &date, &time) {
-                (None, ..) => label!("trace-end"),
-                (_, Some(date), Some(time)) if spans_days => format!("{date} {time}"),
-                (.., time) => time.clone().unwrap_or_else(|| label!("trace-unknown")),
+            match (&leader, timestamp) {
+                (None, _) => label!("trace-end"),
+                (_, None) => label!("trace-unknown"),
+                (_, Some(timestamp)) if election.is_after_election => label!("trace-elected-by", time = timestamp),
+                (_, Some(timestamp)) => timestamp,
             },
             duration(trace, clock, election)
                 .unwrap_or_else(|| if leader.is_none() { label!("trace-unknown") } else { unknown() }),

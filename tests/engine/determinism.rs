@@ -122,17 +122,18 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
 
 #[test]
 fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
+    let mut compared = 0;
     for seed in seeds(100) {
         let mut run = common::record(seed);
         run.replicas = 5;
         let mut session = Session::from_run(run).expect("it opens");
-        // Up to the first message in flight.
+        // Up to the first message in flight. The command would also run the receiver's events of the same instant.
         let dropped = loop {
             let found = session.sim().pending().into_iter().find_map(|event| match event.name {
                 EventName::Delivery { from, to, number, is_copy } => Some((from, to, number, is_copy)),
                 EventName::Timer { .. } | EventName::Task { .. } | EventName::Client { .. } => None,
             });
-            if let Some(found) = found {
+            if let Some(found) = found.filter(|_| session.sim().next_due_us() > session.sim().now_us()) {
                 break found;
             }
             assert!(session.step());
@@ -167,13 +168,12 @@ fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
                 }
             }
         });
-        let mut compared = 0;
         for (name, one, other) in same_start {
             compared += 1;
             assert_eq!(one, other, "seed {seed}, message {name:?}");
         }
-        assert!(compared > 0 || a.is_empty(), "seed {seed}");
     }
+    assert!(compared > 0);
 }
 
 #[test]

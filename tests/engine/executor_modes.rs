@@ -93,7 +93,7 @@ fn both_modes_behave_identically_over_2000_seeds_with_faults() {
 
 #[test]
 fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
-    // The stories agree where the digests do, and a lost message makes both differ.
+    let mut different = 0;
     for seed in seeds(20) {
         let separate = common::faulty_run(seed, 300).run();
         let mut one_poll = separate.clone();
@@ -105,8 +105,11 @@ fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
         let mut other = separate.clone();
         (other.seed, other.commands, other.position) = (separate.seed + 1, Vec::new(), 100);
         let (c, told_c) = replay(other);
-        assert!(told_c != told_a && c.digests().protocol != a.digests().protocol, "seed {seed}");
+        // A sole voter without commands can behave the same under another seed.
+        assert!(told_c == told_a || c.digests().protocol != a.digests().protocol, "seed {seed}");
+        different += usize::from(told_c != told_a);
     }
+    assert!(different > 0);
 }
 
 /// Tasks of an idle cluster of five, by kind, and messages, over `steps` events once it has a leader.

@@ -114,6 +114,21 @@ fn empty_table() -> Table {
     Table::at_moment(&Session::newcomer())
 }
 
+/// The model compares only texts, so all rows must be equal in their other fields.
+fn blank_row() -> Row {
+    let mut tab = Tab::new(&Origin::default());
+    tab.show(Panel::Situation);
+    tab.editor().table.rows[0].clone()
+}
+
+/// The same holds for steps.
+fn blank_step() -> Step {
+    let mut tab = Tab::new(&Origin::default());
+    tab.author(AuthorMsg::Open);
+    tab.author(AuthorMsg::Add);
+    tab.page.author.draft.steps[0].clone()
+}
+
 fn table_texts(table: &Table) -> Texts {
     table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect()
 }
@@ -193,7 +208,7 @@ impl Pair {
             let mut table = self.tab.editor().table.clone();
             match removed {
                 Some(at) => drop(table.rows.remove(at)),
-                None => table.rows.push(Row::default()),
+                None => table.rows.push(blank_row()),
             }
             self.tab.edit_table(EditorMsg::Set(table));
         } else {
@@ -210,11 +225,11 @@ impl Pair {
     fn receive(&mut self, text: &str) {
         let link = if self.kind == Kind::Table {
             let mut table = empty_table();
-            table.rows.truncate(1);
+            table.rows = vec![blank_row()];
             table.rows[0].set(Column::Name, text);
             table.link()
         } else {
-            Walkthrough::new(String::new(), vec![Step { note: text.into(), ..Step::at(&Session::newcomer()) }]).link()
+            Walkthrough::new(String::new(), vec![Step { note: text.into(), ..blank_step() }]).link()
         };
         self.tab.navigate(&link.unwrap());
         if self.kind == Kind::Walkthrough {

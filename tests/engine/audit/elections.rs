@@ -53,8 +53,8 @@ const REASONS: [(&str, Fact); 9] = [
         !(is_running(sim, voter) && delivers(sim, voter, candidate) && delivers(sim, candidate, voter))
     }),
     ("no vote is coming", |sim, voter, candidate, _| {
-        // A late pre-vote looks like a vote, but its sender has not voted.
-        sim.status(id(voter)).is_none_or(|it| it.voted != Some(id(candidate)))
+        // A late pre-vote looks like a vote, but its sender has not voted in this term.
+        sim.status(id(voter)).is_none_or(|it| it.voted != Some(id(candidate)) || it.epoch < term(sim, candidate))
             || !sim.flights().any(|(key, flight)| {
                 let summary = flight.message.summary();
                 (key.from, key.to, summary.traffic(), summary.verdict, summary.epoch)
@@ -92,7 +92,8 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report)
 }
 
 /// The next event that helps a candidate: work in progress, one of its requests, a grant, or a retry.
-fn favourable_event(sim: &Sim, candidate: u8) -> Option<EventName> {
+/// Messages of terms before `first_term` are left in flight.
+fn favourable_event(sim: &Sim, candidate: u8, first_term: u32) -> Option<EventName> {
     let helps = |from, to, traffic, verdict| {
         traffic == Traffic::Votes
             && (verdict == Verdict::REQUEST && from == id(candidate)
@@ -100,7 +101,7 @@ fn favourable_event(sim: &Sim, candidate: u8) -> Option<EventName> {
     };
     let message = sim.flights().find_map(|(key, flight)| {
         let summary = flight.message.summary();
-        let is_open = !sim.is_paused(key.to);
+        let is_open = !sim.is_paused(key.to) && summary.epoch >= first_term;
         (is_open && helps(key.from, key.to, summary.traffic(), summary.verdict))
             .then(|| (key.from, key.to, key.number, key.is_copy).into())
     });
@@ -142,7 +143,10 @@ fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventNa
 }
 
 fn wins_with_help(sim: &Sim, candidate: u8) -> bool {
-    wins(sim, candidate, |sim| favourable_event(sim, candidate))
+    // A response to a stale request takes a random draw of its link, which can decide whether the vote is lost.
+    [0, term(sim, candidate)]
+        .into_iter()
+        .any(|first_term| wins(sim, candidate, |sim| favourable_event(sim, candidate, first_term)))
 }
 
 fn wins_in_some_order(sim: &Sim, candidate: u8) -> bool {

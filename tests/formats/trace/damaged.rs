@@ -150,7 +150,9 @@ fn other_output_changes_nothing_unless_it_splits_a_line() {
             let column = 1 + case.below(split[place].len() - 1);
             split[place].insert_str(column, "node 2 ticks\n");
             let report = case.check(&split, &format!("line {place} split at {column}")).expect("a report");
-            assert!(unchecked(&report).contains(&"commit"), "{}: {}", case.name, split[place]);
+            // The last line is not needed to check the others.
+            let is_last = place + 1 == split.len();
+            assert!(is_last || unchecked(&report).contains(&"commit"), "{}: {}", case.name, split[place]);
         }
     }
 }

@@ -241,7 +241,8 @@ impl Cluster {
         if kind.ends_with("answer") && !it.open[from].is_empty() {
             it.open[from].remove(0);
         }
-        if *term > self.servers[id].term {
+        let raises_term = *term > self.servers[id].term;
+        if raises_term {
             if self.makes(Mistake::IgnoresHigherTerms) && kind.ends_with("answer") {
                 self.shows(Mistake::IgnoresHigherTerms, !is_late);
                 self.print(id, json!({}));
@@ -251,14 +252,14 @@ impl Cluster {
             self.print(id, json!({}));
         }
         match *kind {
-            "vote" => self.on_vote(from, id, message),
+            "vote" => self.on_vote(from, id, message, raises_term),
             "vote_answer" => self.on_vote_answer(from, id, message),
             "append" => self.on_append(from, id, message),
             _ => self.on_append_answer(from, id, message),
         }
     }
 
-    fn on_vote(&mut self, from: usize, id: usize, message: &Message) {
+    fn on_vote(&mut self, from: usize, id: usize, message: &Message, raises_term: bool) {
         let it = &self.servers[id];
         let is_free = |vote: Option<usize>| vote.is_none_or(|vote| vote == from);
         let is_now = message.term == it.term;
@@ -268,7 +269,8 @@ impl Cluster {
             && (is_free(it.vote) || self.makes(Mistake::VotesTwice))
             && (is_good || self.makes(Mistake::ComparesNoLogs));
         if let Some(mistake) = self.mistake {
-            self.shows(mistake, ok != right);
+            // Later in a term, a rejection could also follow a vote that the log omits.
+            self.shows(mistake, ok != right && (ok || raises_term));
         }
         let it = &mut self.servers[id];
         if ok {

@@ -88,8 +88,10 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
         }
         return;
     }
-    // An edited role, a delayed message or a configuration that changes in the event leaves too little to judge by.
-    let has_same_voters = event.voter_sets() == Event { configured: event.after, ..*event }.voter_sets();
+    // An edited role, a delayed message, a halt or a configuration that changes in the event leaves too little to
+    // judge by.
+    let has_same_voters = event.after.votes(callout.node).is_some()
+        && event.voter_sets() == Event { configured: event.after, ..*event }.voter_sets();
     if protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters {
         return;
     }

@@ -155,7 +155,7 @@ mod tests {
     #[test]
     fn the_caption_is_true_after_any_sequence_of_selections() {
         let mut kinds = std::collections::BTreeSet::new();
-        for seed in 0..200 {
+        for seed in crate::seeds::seeds(200) {
             let (mut election, mut draws) = (Election::default(), RandomStream::new(seed, 0));
             for turn in 0..40 {
                 let arrows = election.picture().scene.flights.iter().filter_map(|it| it.name).collect::<Vec<_>>();

@@ -86,8 +86,15 @@ impl App {
         let (session, mut address) = (page.session()?, route.clone());
         address.view.set("select", selection_parameter(page.context()));
         address.view.set(BEAT, page.school.beat_parameter());
-        match page.school.course().map(|course| course.walkthrough()) {
-            Some(Some(walkthrough)) if route.fragment.is_empty() => {
+        match page.school.course() {
+            Some(course) if route.fragment.is_empty() && course.is_goal() => {
+                (address.subject, address.fragment) =
+                    (Subject::Goal(page.lessons.goal.clone()), course.run().to_owned());
+            }
+            Some(course)
+                if route.fragment.is_empty()
+                    && let Some(walkthrough) = course.walkthrough() =>
+            {
                 address.fragment = walkthrough.link().unwrap_or_default();
             }
             Some(_) => {}

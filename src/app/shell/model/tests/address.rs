@@ -23,6 +23,8 @@ use crate::seeds::seeds;
 
 const STEP: Effect = Effect::Time(TimeMsg::Step { is_event: false });
 const PAGE_DOWN: AppMsg = AppMsg::Key(Key::Shortcut(Shortcut::Page(true)));
+/// Returns to a goal after the state editor has replaced the fragment of its link.
+const GOAL_WITHOUT_FRAGMENT_SEED: u64 = 91;
 
 fn lecture_link() -> String {
     let text =
@@ -85,7 +87,7 @@ fn the_address_and_the_copied_link_open_what_is_on_screen() {
         format!("?goal=no-majority#{}", run_link(2)),
         lecture_link(),
     ];
-    for seed in seeds(60) {
+    for seed in seeds(60).chain([GOAL_WITHOUT_FRAGMENT_SEED]) {
         let (mut tab, random, mut path) = (BrowserTab::sandbox(), &mut Random::new(seed), Vec::new());
         for _ in 0..25 {
             act_at_random(&mut tab, random, &links);

@@ -136,7 +136,7 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
     };
     let entry_term = |price| Some(u64::from(sim.log(id)?.get(own.iter().position(|&it| it == price)? as u64)?.epoch));
     let (all, has) = (u64::from(sim.replicas()), |phrase| text.contains(phrase));
-    let is_waiting = has("not saved") || has("cannot commit");
+    let is_waiting = has("not saved") || has("cannot commit") || has("do not know yet");
     let is_saved =
         |price| applied(sim, id).contains(&price) != is_waiting && !(has("not saved") && facts.saved.contains(&price));
     let is_true = match values[..] {

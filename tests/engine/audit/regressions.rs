@@ -109,3 +109,11 @@ fn a_sentence_starts_with_the_commit_before_a_snapshot_and_gives_the_purpose_of_
         &["to confirm that it is still the leader"],
     );
 }
+
+#[test]
+fn a_failed_check_after_a_commit_does_not_make_it_a_changed_rule() {
+    let text = quotation(
+        "1.AAEEAAgCZATIAQXIAQYACgILAQwBBQ0FAgAAAgAF9gYEAvjSAYDuBcCaDKCNBqCNBgMBAAUNAAEBATNfQAENEh01IA0AAAAAl9IhqZxMrKdCAPD0B6DsEMTiKKXmJevRCw0ZkAP6AQUAG2WQvwUZkAP6AQUAG2aQvwUDBAAAARPwkwkABAABBAAOAQQKAKmJHRPwkwkWAf71YgcBBAPg1APAqQfgpxIAAAQEBQ8AAAAADUTCIjakXLI2YBLkDPwI_AIA-ImvAgHxmv2cDwz0ywBw",
+    );
+    assert!(text.contains("offset 9") && !text.contains("Changed rule"), "{text}");
+}

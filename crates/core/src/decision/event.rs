@@ -143,8 +143,10 @@ impl<'a> Event<'a> {
             .checks
             .of_rules(&[RuleName::OwnTerm, RuleName::OwnEpoch])
             .rfind(|check| check.recorded.passed.is_some());
-        if self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]).is_some() {
-            return Some(self.finding(Outcome::Commit, own_term?));
+        if let Some(commit) = self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]) {
+            // Under the standard rules, a failed check belongs to another attempt in the same event.
+            let is_other_attempt = own_term?.has_failed() && self.sim.settings().protocol.changes().is_empty();
+            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit } else { own_term? }));
         }
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;

@@ -16,7 +16,6 @@ const runs = (await text(process.stdin)).trim().split("\n").map((line) => {
   const [id, link] = line.split(" ");
   return { id, link, lesson: id.split("/")[0] };
 });
-const lessons = [...new Set(runs.map(({ lesson }) => lesson))];
 const words = JSON.parse(readFileSync(`${directory}/lessons/en.json`, "utf8"));
 const [server, browser] = [await serve(directory), await launch()];
 
@@ -37,6 +36,27 @@ async function visit(url, work) {
 }
 
 /**
+ * @param {Page} page
+ * @param {string} lesson
+ */
+const checkbox = (page, lesson) => page.getByRole("checkbox", { name: words[lesson].title, includeHidden: true });
+
+/**
+ * The lessons whose challenges a new assignment can include.
+ * @param {Page} page
+ */
+async function offeredLessons(page) {
+  const all = page.getByRole("checkbox", { includeHidden: true });
+  await all.first().waitFor({ state: "attached" });
+  const offered = [];
+  for (const lesson of new Set(runs.map((run) => run.lesson))) {
+    if (await checkbox(page, lesson).count() > 0) offered.push(lesson);
+  }
+  assert.equal(offered.length, await all.count());
+  return offered;
+}
+
+/**
  * Returns the link for students.
  * @param {Page} page
  * @param {string[]} names
@@ -44,7 +64,7 @@ async function visit(url, work) {
 async function createAssignment(page, names) {
   await page.getByLabel("Title").fill("Challenges 挑战");
   await page.getByText("Challenges (0)").click();
-  for (const name of names) await page.getByRole("checkbox").nth(lessons.indexOf(name)).check();
+  for (const name of names) await checkbox(page, name).check();
   await button(page, "Create link").click();
   return page.getByRole("textbox", { name: "Link for students" }).inputValue();
 }
@@ -138,6 +158,7 @@ try {
     await grade(page, [student.result]);
     return { student, lecturer: { url: page.url(), storage: await storageOf(page) } };
   });
+  const lessons = await visit("?assignment", offeredLessons);
   const assignments = [];
   for (let first = 0; first < lessons.length; first += CHALLENGES_MAX) assignments.push(await gradeRuns(lessons.slice(first, first + CHALLENGES_MAX)));
   for (const [name, value] of [["challenges", { goals, learner, ...homework }], ["grades", assignments]]) {

@@ -19,7 +19,7 @@ use raftwerk_course::files;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-const VERSIONS: [&str; 4] = ["1.2", "1.3", "1.4", "1.5"];
+const VERSIONS: [&str; 5] = ["1.2", "1.3", "1.4", "1.5", "1.6"];
 const NOTES: [&str; 2] = ["Five \"followers\" 选举", "Who wins?"];
 
 fn area(version: &str, name: &str) -> BTreeMap<String, String> {
@@ -80,8 +80,8 @@ fn assert_walkthrough_is_whole(tab: &Tab) {
 
 #[test]
 fn the_tabs_run_opens_with_both_branches() {
-    // Since 1.3, the stored run includes the step that the recording takes for its walkthrough.
-    for (version, position) in [("1.2", 26), ("1.3", 27), ("1.4", 27), ("1.5", 27)] {
+    // The recording takes a step for its walkthrough. The stored run has it if the page saved it before the reload.
+    for (version, position) in [("1.2", 26), ("1.3", 27), ("1.4", 27), ("1.5", 27), ("1.6", 26)] {
         let mut shared = Tab::at(&Origin::default(), &fragment(version, "run"));
         shared.settle();
         assert_eq!(shared.session().run().to_link(), fragment(version, "run"));

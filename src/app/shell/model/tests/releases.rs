@@ -17,7 +17,7 @@ use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 2] = ["1.4", "1.5"];
+const VERSIONS: [&str; 3] = ["1.4", "1.5", "1.6"];
 
 fn recorded(name: &str, version: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("tests/golden/{name}-{version}.json")).unwrap()).unwrap()
@@ -82,7 +82,7 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 
 #[test]
 fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in ["1.3", "1.4", "1.5"]
+    for set in ["1.3", "1.4", "1.5", "1.6"]
         .map(|version| recorded("grades", version))
         .iter()
         .flat_map(|sets| sets.as_array().unwrap())
@@ -100,7 +100,8 @@ fn a_learner_keeps_their_record_and_continues_their_attempt() {
     for release in VERSIONS {
         let learner = &recorded("challenges", release)["learner"];
         let record = Record::load(&storage(learner));
-        assert_eq!(record.status(unit("figure-16")), Status::Solved);
+        let solved = if matches!(release, "1.4" | "1.5") { "figure-16" } else { "timing" };
+        assert_eq!(record.status(unit(solved)), Status::Solved);
         let missed: Vec<_> =
             record.missed(&UNITS).iter().map(|(it, at, _)| (it.lesson.name.as_str(), at.chapter)).collect();
         assert_eq!(missed, [("who-leads", 0)]);

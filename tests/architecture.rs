@@ -354,16 +354,18 @@ fn imports(here: &[String], source: &str) -> Paths {
 
 /// The edges that are part of a cycle.
 fn cycles(graph: &Graph) -> Vec<String> {
-    let reaches = |from: &Vec<String>, to: &Vec<String>| {
+    let reachable_from = |from| {
         let (mut seen, mut next) = (BTreeSet::new(), vec![from]);
         while let Some(node) = next.pop() {
             next.extend(graph.get(node).into_iter().flatten().filter(|other| seen.insert(*other)));
         }
-        seen.contains(to)
+        seen
     };
+    let reachable: BTreeMap<&Vec<String>, _> = graph.keys().map(|from| (from, reachable_from(from))).collect();
+    let reaches = |from, to| reachable.get(from).is_some_and(|all| all.contains(to));
     let edges = graph.iter().flat_map(|(from, all)| all.iter().map(move |to| (from, to)));
     edges
-        .filter(|(from, to)| from != to && reaches(to, from))
+        .filter(|(from, to)| from != to && reaches(*to, *from))
         .map(|(from, to)| format!("{} and {}", from.join("/"), to.join("/")))
         .collect()
 }

@@ -1,6 +1,7 @@
 //! The page without a browser: the open run, the state that persists between visits, and the effects of actions.
 
 use crate::outside::Storage;
+use crate::seeds::{is_quick, sample};
 use crate::storage::tab::begin_run;
 use raftwerk::lesson::{self, Lesson, LessonStart, LessonWording, Stage, StudentResponse};
 use raftwerk::page::acts::{ClusterAction, Selected, menu};
@@ -341,7 +342,7 @@ fn after_a_partition_heals_the_narration_names_the_entries_that_the_old_leader_d
 #[test]
 fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
     let (mut outside, mut answers) = (Storage::default(), 0);
-    for (lesson, _) in lessons().iter().filter(|(lesson, _)| !lesson.chapters.is_empty()) {
+    for (lesson, _) in sample(lessons().iter().filter(|(lesson, _)| !lesson.chapters.is_empty())) {
         let name = &lesson.name;
         let mut page = Page::new("", &mut outside);
         page.update(begin(name), 0, &mut outside);
@@ -358,7 +359,7 @@ fn a_played_lesson_shows_the_answers_that_its_runs_produce() {
             });
         }
     }
-    assert!(answers > 40, "{answers} answers");
+    assert!(answers > if is_quick() { 5 } else { 40 }, "{answers} answers");
 }
 
 /// What a class gets of a lesson belongs to the lesson's run: in a cluster of one's own it would be a link to something else.

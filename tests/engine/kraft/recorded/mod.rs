@@ -81,7 +81,7 @@ fn every_step_agrees_with_kafka_except_where_documented() {
 
 #[test]
 fn the_one_poll_mode_agrees_too() {
-    for recording in sample(&*RANDOM).chain(&*SCRIPTED) {
+    for recording in sample(RANDOM.iter().chain(&*SCRIPTED)) {
         assert_as_documented(recording, ExecutorMode::OnePoll);
     }
 }

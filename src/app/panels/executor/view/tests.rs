@@ -6,6 +6,7 @@ use super::queues::Mode;
 use crate::app::common::view::replay::Transition;
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
+use crate::seeds::{is_quick, sample};
 use crate::session::Session;
 use crate::sim::{Action, Command, Stream, TraceEventKind, scale};
 
@@ -28,7 +29,7 @@ fn picture(session: &Session, subject: Subject) -> Picture {
 
 /// Calls `check` after each action of seeded random runs, in both protocols and both executor modes.
 fn random_runs(check: impl Fn(&Session, &Picture, &str)) {
-    for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..6).map(move |seed| (family, seed))) {
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| sample(0..6).map(move |seed| (family, seed))) {
         let mut session =
             cluster(family, if seed % 2 == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll }, seed);
         let mut stream = Stream::of_link(seed.into(), ReplicaId(0), ReplicaId(1));
@@ -157,7 +158,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             count.set(count.get() + 1);
         }
     });
-    assert!(count.get() > 100);
+    assert!(count.get() > if is_quick() { 20 } else { 100 });
 }
 
 #[test]

@@ -31,6 +31,7 @@ use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
+use crate::seeds::is_quick;
 
 /// How to open a form, the message that types a text into it, and the state from which it is drawn.
 type Case = (Vec<AppMsg>, fn(String) -> AppMsg, fn(&App) -> String);
@@ -159,7 +160,7 @@ fn forms() -> Vec<Case> {
 #[test]
 fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back() {
     for (number, (open, type_text, read)) in forms().into_iter().enumerate() {
-        for seed in 0..4 {
+        for seed in 0..if is_quick() { 2 } else { 4 } {
             let (mut tab, random) = (BrowserTab::sandbox(), &mut Random::new(100 * number as u64 + seed));
             // The sandbox has a shared run or the user's own, and *Lessons* has a lesson to return to.
             tab.follow(&format!("#{}", run_link(1)));

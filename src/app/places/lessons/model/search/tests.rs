@@ -72,7 +72,8 @@ fn a_quoted_sentence_opens_its_chapter() {
             let is_answer = |text: &str| unit.answers.iter().any(|it| it.answer == text);
             Some(hit.and_then(|it| it.sentence).is_some_and(|it| it.ends_with(quote) || is_answer(&it)))
         };
-        let all: Vec<_> = units.iter().enumerate().filter(|(_, unit)| unit.is_listed()).filter_map(is_found).collect();
+        let listed = units.iter().enumerate().filter(|(_, unit)| unit.is_listed());
+        let all: Vec<_> = sample(listed).filter_map(is_found).collect();
         assert!(10 * all.iter().filter(|&&it| it).count() > 8 * all.len(), "{code}: {all:?}");
     }
 }

@@ -142,7 +142,7 @@ fn selecting_an_entry_twice_restores_the_answer() {
 #[test]
 fn only_the_sender_can_contest_the_latest_leader_in_the_picture() {
     let mut past_leaders = 0;
-    for seed in (0..seeds()).chain([499_931]) {
+    for seed in crate::seeds::sample(0..seeds()).chain([499_931]) {
         let mut attempt = Attempt::new(Problem::generate(Kind::Node, seed).unwrap());
         while attempt.submitted().is_none() {
             let scene = Board::of(&attempt).picture.scene;

@@ -51,6 +51,7 @@ preview-late-vote--stale-votes = { $node } grants the vote
 
 event-voted-for-older--by-length = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the lengths.
 event-voted-for-older--by-term = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the last terms.
+event-voted-for-older--logs-compared = { $node } has already voted for { $candidate }, so it repeats its vote without comparing the { GLOSSARY("log", "logs") }.
 event-pre-voted-for-older--by-length = { $node } grants a pre-vote to { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the lengths.
 event-pre-voted-for-older--by-term = { $node } grants a pre-vote to { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). Voters compare only the last terms.
 rejection-log-behind--by-length = the candidate’s { GLOSSARY("log", "log") } ({ $theirs }) is shorter than the voter’s ({ $ours })

@@ -45,6 +45,7 @@ preview-late-vote--stale-votes = { $node } 同意投票
 
 event-voted-for-older--by-length = { $node } 投票给{ $candidate }，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较长度。
 event-voted-for-older--by-term = { $node } 投票给{ $candidate }，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较最后的任期。
+event-voted-for-older--logs-compared = { $node } 已经投票给{ $candidate }，因此不再比较{ GLOSSARY("log", "日志") }，直接重复这一票。
 event-pre-voted-for-older--by-length = { $node } 同意{ $candidate } 的预投票，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较长度。
 event-pre-voted-for-older--by-term = { $node } 同意{ $candidate } 的预投票，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较最后的任期。
 rejection-log-behind--by-length = 候选人的{ GLOSSARY("log", "日志") }（{ $theirs }）比自己的（{ $ours }）短

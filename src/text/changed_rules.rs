@@ -22,6 +22,7 @@ const SUFFIXES: &[(&str, &[&str])] = &[
     ("kept-vote", &["keep_vote_across_terms"]),
     ("by-length", &["longest_log_wins"]),
     ("by-term", &["last_term_only"]),
+    ("logs-compared", &[]),
     ("strictly-newer", &["strictly_newer_log"]),
     ("no-reset", &["no_reset_on_append"]),
     ("reset-on-acceptance", &["no_reset_on_rejected_append"]),
@@ -49,7 +50,9 @@ impl Rules {
         let changes = protocol.changes();
         let selected =
             SUFFIXES.iter().enumerate().filter(|(_, (_, names))| changes.iter().any(|it| names.contains(it)));
-        Self(selected.map(|(bit, _)| 1 << bit).sum()).with("leases", protocol.has_leases())
+        Self(selected.map(|(bit, _)| 1 << bit).sum())
+            .with("leases", protocol.has_leases())
+            .with("logs-compared", !changes.contains(&"compare_logs"))
     }
 
     fn with(self, suffix: &str, is_selected: bool) -> Self {

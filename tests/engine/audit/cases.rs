@@ -133,6 +133,10 @@ pub const CRASHED_KRAFT_LEADER: &str =
 pub const UNAWARE_VOTER: &str =
     "1.AAECAAIHAQMKAgADAQIFBXEEAQUBBcCWsQLPzwsAoMIeAAUcAgABAwQCAwoABgIDAQACABgAAAAFM4DpINYIsQIAgI7OHAGFioVS3owbog";
 pub const LATE_SNAPSHOT: &str = "1.AZWPvUpDQRSEZ87ZvUbwp1IDKgrK9RHUJlbaWYkgWNuID2FtlWewsbFLaxG0tLWRkCoJqdMFQiBzkhQpk91qvmFnZkk6X9stZm6xQpOyXILLnLJZW_02ztGsfR1hfkonwKRamNphRkLSQlpIwwa1R8yDeTCHcx0mloKlYAmHDOqyM8yVk-mFfC_0bJYTHb4Wri-4SX9WqRVIrhwQ6kKWiKDpKu2TLELGKu2L8dW_3stP5-bq8Wmnev1_-zHu_x4M7k8vhme7J3f1y7fnvc_uw3FlH436Jkffw_ftCQCoz0XQ";
+/// A KRaft voter repeats its vote for a request with an older log.
+const REPEATED_VOTE: &str = "1.ASWKwQoBYRhF7_2_GTNj5l-TF1AYL-ElLOQBrDzCLC1YzWamJEslysLSVknhEVCikLGx0mTK7S5OnUMDyqFLyFcbKpkyesh4kPvf1JCCreiIkBY1jkFrGbvnrbkvIw2d_pDXE4H1TaA9AWhkITIqscJkY0DgCzyFOqsCosZMQ8FXyKab73YnvHcP895k9LEbWFwCMo1nkZUXvorqacpuxR8X-SF4Q";
+/// A resigned KRaft leader with an empty log receives a PreVote.
+const EMPTY_LOG_WITH_EPOCH: &str = "1.ARWOP0sDYQzG8yTv27ueJ4IeeMJ7tFtFBGcHN6GDg5tbP4vgdIOKWFBHt9KC_xDBQQ6HDgUdOogotnjQpTo5dFGhNP0lhJCQPA8M-fRg0ZuRoWc6sB0ECCGzEZgk9YTzWv4i5wcFTbKxwArYQIONAmtYQZy1hS5v-WuTfmvDE6brDJTd882HGRx7jU__vS7j_YCab6afom9OL3C38hpRTExgfSqSVhZ-6kUPEBV8bHp5Y54oBM0hkYIInOhqqeX_wVLIlCAUKiHWtgLHUL8gAG5anVriIrcX9X4DZZAT0UlZSIm31lz3e7c66l0ly0-D1Z1uqbV9FvlHfpXSvXUcPv-Pggk6_5y9Q";
 pub const LEARNERS: &str = "1.AAEBAQQAoJwBAcC4AgKIJwYDBAUGAQIBBgECBQUACRcBBwUAktIVkeUmAJbpDAUDAQAAARwBAgMEBQYXAQICAwwBAAEBHAEDAwQFBgAAAAVrJCb-qQgoAJmESAG1xd6sDg0wSvyg";
 
 /// The write of `LEARNERS` under a joint configuration, with every node in reach.
@@ -288,6 +292,8 @@ pub fn runs() -> impl Iterator<Item = Run> {
         CRASHED_KRAFT_LEADER,
         UNAWARE_VOTER,
         LATE_SNAPSHOT,
+        REPEATED_VOTE,
+        EMPTY_LOG_WITH_EPOCH,
         LEARNERS,
         DEPOSED_WITHOUT_SUCCESSOR,
         SUPPRESSED_TIMER,

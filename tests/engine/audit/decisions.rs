@@ -275,6 +275,9 @@ const VOTES: &[(&str, Check)] = &[
         r"{nodes} (?:votes for|grants a pre-vote to) {nodes}, whose log \({*}\) is less up-to-date than the voter’s \({*}\). Voters compare only the last terms.",
         |it| it.compares(2, |theirs, own| theirs < own && theirs.0 == own.0),
     ),
+    ("{nodes} has already voted for {nodes}, so it repeats its vote without comparing the logs.", |it| {
+        it.sends(1, Verdict::Granted) && it.was().voted == Some(id(it.other(1))) && it.was().epoch == it.is().epoch
+    }),
     (
         "{nodes} votes for {nodes}, although it already voted for {nodes} in term {n}. The one-vote rule is disabled.",
         |it| it.has("one_vote") && it.was().voted == Some(id(it.other(2))) && it.in_term(3),
@@ -520,7 +523,11 @@ fn has_several_inputs(trace: &[TraceEvent]) -> bool {
     });
     // A single poll can handle both a timer and a message.
     let deliveries = count(|what| matches!(what, TraceEventKind::Delivered { .. }));
-    requests.max(deliveries) + timers.max(timeouts) > 1
+    // A message that has waited for that poll was delivered in an earlier event.
+    let leader_contacts = count(|what| {
+        matches!(what, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::LeaderSpoke, .. })))
+    });
+    requests.max(deliveries).max(leader_contacts) + timers.max(timeouts) > 1
 }
 
 pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {

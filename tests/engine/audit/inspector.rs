@@ -47,7 +47,10 @@ fn expected(
     let any = |names: &[&str]| names.iter().find_map(|name| sent.get(name).copied());
     // Kafka counts positions from 0.
     let entry = |term: Option<u64>, end: u64| -> Vec<u64> {
-        if end == 0 { Vec::new() } else { term.into_iter().chain([end - u64::from(name.contains("record"))]).collect() }
+        match end {
+            0 => term.into_iter().filter(|&term| term > 0).collect(),
+            _ => term.into_iter().chain([end - u64::from(name.contains("record"))]).collect(),
+        }
     };
     let term = any(&["lastLogTerm", "lastOffsetEpoch", "prevLogTerm", "lastFetchedEpoch", "lastIncludedTerm"]);
     let peer = sim.replica(to)?.peers().and_then(|all| all.into_iter().find(|it| it.id == from));
@@ -70,7 +73,9 @@ fn expected(
             (Vec::new(), counts.into_iter().filter(|_| is_counting).map(u64::from).collect(), None)
         }
         "last entry" | "last record" if let Some(end) = any(&["lastLogIndex", "lastOffset"]) => {
-            let last = (term_at(log, own.end_offset), own.end_offset);
+            // A KRaft leader's log has its epoch before the first record of that epoch.
+            let last_term = term_at(log, own.end_offset).max(Some(log.last_epoch().into()));
+            let last = (last_term, own.end_offset);
             (entry(term, end), entry(last.0, last.1), Some((term, end) >= last))
         }
         "last entry" | "last record" => panic!("this message is not compared with the receiver's {name}"),

@@ -4,6 +4,7 @@ use raftwerk::reports::inspector::past_event;
 use raftwerk::reports::{Callout, causes, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
+use raftwerk::view::narration::narration;
 
 fn open(link: &str) -> Session {
     Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
@@ -116,4 +117,43 @@ fn a_failed_check_after_a_commit_does_not_make_it_a_changed_rule() {
         "1.AAEEAAgCZATIAQXIAQYACgILAQwBBQ0FAgAAAgAF9gYEAvjSAYDuBcCaDKCNBqCNBgMBAAUNAAEBATNfQAENEh01IA0AAAAAl9IhqZxMrKdCAPD0B6DsEMTiKKXmJevRCw0ZkAP6AQUAG2WQvwUZkAP6AQUAG2aQvwUDBAAAARPwkwkABAABBAAOAQQKAKmJHRPwkwkWAf71YgcBBAPg1APAqQfgpxIAAAQEBQ8AAAAADUTCIjakXLI2YBLkDPwI_AIA-ImvAgHxmv2cDwz0ywBw",
     );
     assert!(text.contains("offset 9") && !text.contains("Changed rule"), "{text}");
+}
+
+#[test]
+fn a_repeated_vote_for_an_older_log_does_not_blame_a_disabled_rule() {
+    let text = sentence(
+        "1.ASWKwQoBYRhF7_2_GTNj5l-TF1AYL-ElLOQBrDzCLC1YzWamJEslysLSVknhEVCikLGx0mTK7S5OnUMDyqFLyFcbKpkyesh4kPvf1JCCreiIkBY1jkFrGbvnrbkvIw2d_pDXE4H1TaA9AWhkITIqscJkY0DgCzyFOqsCosZMQ8FXyKab73YnvHcP895k9LEbWFwCMo1nkZUXvorqacpuxR8X-SF4Q",
+    );
+    assert!(text.contains("repeats its vote") && !text.contains("disabled"), "{text}");
+}
+
+#[test]
+fn a_candidate_that_starts_its_next_election_does_not_concede_it() {
+    assert_eq!(
+        Callout::last(&open(
+            "1.AU1QSyiEURQ-r3vvP7_neIaZaEzY2FOylChWHiVlwSg7G6VkITHlHSlJbJCNpDxqPGaUsJFiZ2HKBlmIIkq5s1BzOp1X3_f1dVDAUDc_GXWJhohdTGXSJi0HAcyaVyjeGV6WtSl9M8Y2GVwVBERkTeQwcQqxx0mxRCLDqBxiI66wCUIitme44jNwcYSn2Sc1kYaZF5Ez92FB7e_K1oYsVk2VPq7jaxPMniqbiXawnf49TaNhXj2W30OOTnhXHui8eW9ZggWz_IMKinos7H8O2dmvC74yEpvSguHyYoVcoo1BreJ3HN0y8c0sAJ9mYVHaZ6z7PIxc1ypCizYokgQrDJlFMkiUdMvHBNOAxuy3eU-evtqrRw2sANDbQ451DAIo4FcetZNfTKh9ZLX95EelRMLlGbaCNWSVrLQ1EerNJEGh-9c--6TgwFDAHe-ovLqF6pPc1a-y_uGPkbaB9sB741x1a13LQWwwFnWWEGKRLpyMPq_THw2Xjb0w"
+        )),
+        None
+    );
+}
+
+#[test]
+fn a_snapshot_for_another_follower_is_not_the_response_to_a_rejection() {
+    assert_says(
+        &quotation(
+            "1.AVVRTUhUURQ-37n3vvdsZniaRpo_EOJiJir6mwjauRNsE7QpdFHLVm4i2gRaCYNmRAlKaYXVVEg5ZVOhTVaWMWSKpknCYCroTDZNMmEMTfdNKzffvd8537nfuedAwBBQMIvypIs9zARA3hCC388h2aUiHe5P50V3i6H8LCw2DIayjTy2WCgplHIbFiQXStPj8SgpTcmClcm2ZUoh3ZIL_IsLh8ZfIJY0ZsrCyzw0wKFqykwg2FwTTKnPAWtymkMjxsiRC4_wrFNm7_LP4tYwh_q5-V5Ff7NaSRg01-YKdIrGVMWHy2K4xR2erQlGZOtQydRMZbp9T2wW8Ydbp6Pm02XV2WbXXRu1Brs9CfyJbPv6QNz_aLxZ3PHc2_h3y6vM9pdZOX9LhMdP-t1MDA0KNoNJSM1AtgObUOaMgQRBkFtSpRPcDS--7fzFRD6Q5tUwIRCbEJGgGbuzkZxYLbw6TxrrqD0VgpawXC85hnL2ylRTfusVfCnVDyPGsCFdJLGB_lv6JJWB4bh26GWAi5zKHjjt9gEucUrTaI6OaRS4aQgvfjd8PwftLePZgqslBN34vJOlxZxyKXePQwuyt309BQlQuV4QrekIem2KDoJc8qJT1s6wnPM6o8KR9LLD-nL4OIdvGfqf_oFL3fsO1-7tWq0pLfQdPXj8wNSZqrEfu1bqG05E6qpG1wKr-U8yC6c3R19PBurr08XDZ5vU0H4ryvSuK20gtDSQdP0D4aEZ9Q",
+        ),
+        &["I retry", "nextIndex"],
+    );
+}
+
+#[test]
+fn an_election_that_ends_in_its_first_event_is_not_announced() {
+    for link in [
+        "1.AQ3MMUtCYRQG4Pc953xi-t3lErY3pRJBW0NDIDREY0G0NPgP2poUojKQfoElLU2hg4u4OenioiiIbo4quKmL3v3hoUEPmGDghBDYIKGyvlt3DdVyDC6EqjjSSVJETSlBiGEt97Vjvc1lR4B-V5ep_p9bvXH7zakfl_X_EtWHzWcyzHBSFK9Qpu01BiBrMJya0OCJQ3pBikeMXkvrb7vIev4ZWcaZYaNyFtkInmih02sEXtlUjY5wfn01e88_3ZyXxqWXx4vj-9t4DoufD7LQGlW4BwSgju2A",
+        "1.ARWPzyuDcRzHP-_P5_k-z76ep_mRRD1ruz2ZSPwDcpQlScnBTUn5F6Q2WmSag8suak4OyMmWw0JmCUuyk7gpN22l_Gi-u716v9-H1xsCJbBYWy61Ewh23lF8luW1htD-tl3dEAEpX4vNYa3CYK080W6vZ9uswZYryk9-Tv7Ebkr86qQSjQofzjSLQnS9lIsnH1lKGb6_QrOg6seoResOfSVNWw5OSlIcrAa-p0gjAk-oC4a7ERPHYxqAZ9EwWk5GwIKVDkwwAZejEWVoARH2LSNseBOt8R4Qtz-2pF9RtuK850A9OKrNkhCE2HwkUUROiM32Aug76PyGYiLyx0fzY_N3b6eXi4nQSGF56q8j4Uyfr64_zA09hW5B6d0V7PxmXqRNUA5YJPXM_wi0YxLg",
+    ] {
+        let brief = narration(&open(link), false).brief.plain(&[]);
+        assert!(!brief.is_empty() && !brief.contains("starts an election"), "{brief}");
+    }
 }

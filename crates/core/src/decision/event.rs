@@ -175,8 +175,10 @@ impl<'a> Event<'a> {
     }
 
     fn other(&self) -> Option<Finding<'a>> {
+        // A preferred successor can end one election and start the next in the same event.
+        let is_candidate = self.sim.status(self.node).is_some_and(|status| status.role == RoleKind::Candidate);
         self.first(Outcome::Concede, &[RuleName::HigherTerm, RuleName::HigherEpoch, RuleName::FollowLeader])
-            .filter(|_| self.has_left(RoleKind::Candidate))
+            .filter(|_| self.has_left(RoleKind::Candidate) && !is_candidate)
             .or_else(|| self.first(Outcome::Backtrack, &[RuleName::NextIndex]))
             .or_else(|| self.follower_update())
     }

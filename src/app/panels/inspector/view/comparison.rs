@@ -136,9 +136,10 @@ impl Arrival<'_> {
     }
 
     fn entry(&self, term: u64, end: u64) -> String {
+        // A KRaft log has its leader's epoch before the first record of that epoch is written.
+        let position = self.position(end).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
         let term = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
-        self.position(end)
-            .map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
+        position.map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
     }
 
     /// The entry that the message identifies by a term and by `end`.

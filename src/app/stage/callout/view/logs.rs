@@ -69,7 +69,8 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
 
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     let Compared { theirs: new, own: old } = speaker.decision.check.compared(&["new"])?;
-    if speaker.decision.checks.last(&[RuleName::SendSnapshot]).is_some() {
+    let recipient = speaker.decision.checks.last(&[RuleName::SendSnapshot]).and_then(|check| check.node(&["follower"]));
+    if recipient == Some(speaker.decision.peer?) {
         let text = label!("callout-compacted", node = speaker.peer_name()?, index = speaker.index(new - 1));
         return Some((label!("callout-send-snapshot"), text.into()));
     }

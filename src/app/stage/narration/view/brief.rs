@@ -3,7 +3,7 @@
 use super::disks;
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write, is_forced_timeout};
-use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, TaskKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, StepTrace, TraceEvent, TraceEventKind, client_id};
 use crate::text::{ChangeContext, Sentence};
@@ -126,6 +126,11 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     id.0 >= session.base().replicas && starts.count() == 1
 }
 
+/// Whether a node receives a message, or handles one that has waited in its queue.
+const fn is_message(what: &TraceEventKind) -> bool {
+    matches!(what, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
+}
+
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout
 /// started.
 fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &ChangeContext) -> Option<Sentence> {
@@ -155,7 +160,9 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             let (node, term) = (language.who(id), phrases.term(role.epoch));
             match role.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
-                _ if has(|what| matches!(what, TraceEventKind::Delivered { .. })) => phrases.note(id, &note),
+                _ if has(is_message) => phrases.note(id, &note),
+                // A message that has waited for a busy node has ended the election in the same event.
+                RoleKind::Follower | RoleKind::Unattached => phrases.note(id, &note),
                 RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
                 // A follower that fetches has a fetch timeout instead of an election timeout.
                 _ if words.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),

@@ -9,8 +9,8 @@ use anyhow::{Context, Result, ensure};
 use raftwerk_site::Site;
 use std::path::{Path, PathBuf};
 
-/// The commit of release 1.5.0. Update it after each release, so that the additions are protected too.
-const BASELINE: &str = "003c0b05a99ee2edf64b7de9ad1f95bdda068749";
+/// The commit of release 1.6.0. Update it after each release, so that the additions are protected too.
+const BASELINE: &str = "03a21aa34de619048661b9e94c1a5835a82a3745";
 
 /// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
 const MERGED_CRATES: [&str; 2] = ["core", "trace"];

@@ -40,7 +40,7 @@ pub mod reports {
     pub use crate::app::places::what_if::view::needs::action_explanations;
     pub use crate::app::stage::callout::view::content::Callout;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
-    pub use crate::app::stage::timeline::view::events::nearby_events;
+    pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

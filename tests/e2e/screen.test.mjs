@@ -64,7 +64,7 @@ const overflows = (page) => page.evaluate(() => {
   const wide = document.documentElement.scrollWidth - innerWidth;
   const cut = [...document.querySelectorAll("main button")].filter((it) => {
     const { left, right, width } = it.getBoundingClientRect();
-    return width > 0 && getComputedStyle(it).visibility === "visible" && (left < -1 || right > innerWidth + 1) && it.closest(".node-table, .event-strip") === null;
+    return width > 0 && getComputedStyle(it).visibility === "visible" && (left < -1 || right > innerWidth + 1) && it.closest(".node-table") === null;
   });
   return [wide > 0 ? `${wide} px too wide` : "", ...cut.map((it) => `${it.textContent || it.ariaLabel} is cut`)].filter(Boolean);
 });

@@ -8,6 +8,7 @@ pub mod node_table;
 pub mod playback;
 pub mod run;
 pub mod saved_runs;
+pub mod steps;
 pub mod still;
 pub mod story;
 pub mod timeline;

@@ -134,6 +134,7 @@ pub fn sidebar(
     narration: &Rc<Narration>,
     inspection: Option<&Inspection>,
     has_bubble: bool,
+    steps: Html,
     on: &Callbacks,
 ) -> Html {
     let (key, notice, on_runs) =
@@ -147,6 +148,7 @@ pub fn sidebar(
         form => (Html::default(), form, notice),
     };
     let key = if form.is_some() { key } else { String::new() };
+    let steps = (form.is_none() && page.runs.progress().is_none()).then_some(steps);
     let content = match (page.runs.progress(), page.runs.run()) {
         (Some(progress), _) => opening(progress, &on_runs),
         (None, Run::Opening) => html! {},
@@ -178,6 +180,7 @@ pub fn sidebar(
                         { with_form(page, on, inspector::ui::card::inspector(card, &context)) }
                     }
                     { notice }
+                    { steps }
                 </section>
             </>
         </>

@@ -1,4 +1,4 @@
-//! The timeline of leaders and elections, and the events around the playhead.
+//! The timeline of leaders and elections.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod ui;

@@ -11,7 +11,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Tab, ViewMsg};
-use crate::app::stage::timeline::view::events::last_event;
+use crate::app::stage::steps::view::list::last_event;
 use crate::label;
 use crate::session::Session;
 use std::rc::Rc;

@@ -16,8 +16,8 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, Playback};
 use crate::app::stage::run::model::offer::Menu;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::app::stage::toolbar::model::Tools;
 use crate::session::Session;
 
@@ -112,8 +112,8 @@ pub trait Source {
 
     fn timeline(&self) -> Option<Timeline>;
 
-    /// The events above the timeline; `None` if it has no row for them.
-    fn events(&self) -> Option<Vec<TimelineEvent>> {
+    /// The steps below the narration, oldest first; `None` if the screen has no such list.
+    fn steps(&self) -> Option<Vec<ListedStep>> {
         None
     }
 

@@ -14,12 +14,12 @@ use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::controls::{Controls, Playback};
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::app::stage::viewpoint::model::NodeView;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::app::stage::viewpoint::view::text::own_narration;
-use crate::app::stage::viewpoint::view::timeline::{own_events, own_leadership};
+use crate::app::stage::viewpoint::view::timeline::{own_leadership, own_steps};
 use crate::session::Session;
 use std::rc::Rc;
 
@@ -85,9 +85,8 @@ impl Source for NodeSource<'_> {
         Some(Timeline { reigns: Rc::new(own_leadership(self.session, self.view.seen.node)), ..Timeline::default() })
     }
 
-    fn events(&self) -> Option<Vec<TimelineEvent>> {
-        let run = self.cluster.run;
-        run.is_sandbox().then(|| if run.is_moving { Vec::new() } else { own_events(self.session, &self.view.seen) })
+    fn steps(&self) -> Option<Vec<ListedStep>> {
+        self.cluster.run.is_sandbox().then(|| own_steps(self.session, &self.view.seen))
     }
 
     fn controls(&self) -> Controls {

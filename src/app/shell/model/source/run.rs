@@ -2,7 +2,6 @@
 
 use super::interface::{Side, Source};
 use crate::app::common::view::rpc::MessageId;
-use crate::app::common::view::table_parts::Withheld;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
@@ -25,8 +24,8 @@ use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, Playback};
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::events::{TimelineEvent, nearby_events};
 use crate::app::stage::timeline::view::reigns::{leadership_timeline, other_branches};
 use crate::app::stage::toolbar::model::{Tools, buttons};
 use crate::session::Session;
@@ -144,15 +143,11 @@ impl Source for RunSource<'_> {
         Some(Timeline { reigns: Rc::new(reigns), branches: other_branches(session), ..Timeline::default() })
     }
 
-    fn events(&self) -> Option<Vec<TimelineEvent>> {
+    /// The protocol view has its own list, with every event.
+    fn steps(&self) -> Option<Vec<ListedStep>> {
         let run = self.run;
-        let session = run.session.filter(|_| run.is_sandbox() || run.look.is_close)?;
-        let has_future = run.is_sandbox() && !run.is_asking();
-        Some(if run.is_moving || run.withheld() == Withheld::Commits {
-            Vec::new()
-        } else {
-            nearby_events(session, run.look.is_close, has_future)
-        })
+        let session = run.session.filter(|_| run.is_sandbox() && !run.look.is_close)?;
+        Some(listed_steps(session, StepFilter { has_last_event: !run.is_moving, has_future: !run.is_asking() }))
     }
 
     fn tools(&self) -> Tools {

@@ -45,7 +45,7 @@ fn a_read_without_a_majority_is_reported_to_block_its_client() {
         visit.use_card(Selected::Node(follower), "Crash");
     }
     visit.send(Effect::Act(ClusterAction::Read));
-    assert_eq!(visit.page.source().events().unwrap().pop().unwrap().name, "read");
+    assert_eq!(visit.page.source().steps().unwrap().pop().unwrap().name, "A read was submitted");
     visit.send(Effect::Act(ClusterAction::Write));
     let narration = visit.page.narration().unwrap();
     assert!(narration.headline.plain(&[]).ends_with("The read also needs a majority, and blocks its client."));

@@ -1,12 +1,14 @@
 //! Steps through elections with the inspector, the toolbar and the timeline.
 
 use super::Visit;
+use crate::app::common::view::flights::subject_of;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::When;
 use crate::app::panels::share::model::links::links;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::badges::badges;
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{QuestionDraft, ViewMsg};
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
@@ -51,7 +53,7 @@ impl Visit {
     }
 
     fn event_names(&self) -> Vec<String> {
-        self.page.source().events().unwrap().into_iter().map(|event| event.name).collect()
+        self.page.source().steps().unwrap().into_iter().map(|event| event.name).collect()
     }
 
     fn shown_votes(&self) -> Vec<Option<u8>> {
@@ -102,21 +104,38 @@ fn votes_are_shown_until_the_term_has_a_leader() {
 }
 
 #[test]
-fn the_deciding_vote_can_be_changed_from_the_timeline() {
+fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     let mut visit = two_candidates();
     visit.deliver(&[(1, 5), (5, 1)]);
-    let names =
-        ["1 times out", "2 times out", "3 voted for 1", "4 voted for 2", "1 gets 3’s vote", "5 voted for 1", "1 wins"];
+    let names = [
+        "Node 1 timed out",
+        "Node 2 timed out",
+        "Node 3 voted for node 1",
+        "Node 4 voted for node 2",
+        "Node 1 got node 3’s vote",
+        "Node 5 voted for node 1",
+        "Node 1 won the election",
+    ];
     assert_eq!(visit.event_names(), names);
-    let vote = visit.page.source().events().unwrap().remove(5);
-    visit.send(Effect::InspectAt(vote.step, vote.subject.unwrap()));
+    let vote = visit.page.source().steps().unwrap().remove(5);
+    visit.send(Effect::Time(TimeMsg::GoToStep(vote.position)));
+    assert_eq!(visit.event_names(), names, "the later steps stay");
+    visit.send(Effect::Inspect(subject_of(visit.page.session().unwrap().last_step()).unwrap()));
     for action in ["Rewind", "Drop"] {
         visit.send(visit.inspection().actions.into_iter().find(|it| it.text == action).unwrap().effect);
     }
     let narration = visit.page.narration().unwrap();
     assert!(narration.brief.is_empty() && narration.full.plain(&[]).contains("dropped"), "{narration:?}");
     visit.deliver(&[(2, 5), (5, 2), (4, 2)]);
-    assert_eq!(visit.event_names()[5..], ["1→5 dropped", "5 voted for 2", "2 gets 5’s vote", "2 wins"]);
+    assert_eq!(
+        visit.event_names()[5..],
+        [
+            "A message from node 1 to node 5 was dropped",
+            "Node 5 voted for node 2",
+            "Node 2 got node 5’s vote",
+            "Node 2 won the election"
+        ]
+    );
 }
 
 #[test]

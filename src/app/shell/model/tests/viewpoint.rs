@@ -24,7 +24,7 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
     let contents =
         page.source().contents(&|_| true, Widths { table: LogSpace { width_rem: 30.0, is_large: true }, diagram: 0.0 });
-    let events: Vec<_> = page.source().events().unwrap().into_iter().map(|it| (it.number, it.at_us, it.name)).collect();
+    let events: Vec<_> = page.source().steps().unwrap().into_iter().map(|step| step.name).collect();
     let card = contents
         .inspection
         .as_ref()
@@ -134,7 +134,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
 #[test]
 fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
     let mut tab = BrowserTab::open(&format!("?node=2#{}", run_link(1)));
-    let count = |tab: &BrowserTab| tab.page().source().events().unwrap().last().map_or(0, |it| it.number);
+    let count = |tab: &BrowserTab| tab.page().viewpoint.main.as_ref().unwrap().seen.events().len();
     let start = count(&tab);
     let moves = (1..=8)
         .map(|it| (TimeMsg::Step { is_event: false }, it))

@@ -27,6 +27,8 @@ use yew::prelude::*;
 const PANEL_MS_PER_NODE: f64 = 20.0;
 /// During playback, sizes are read only this often, because reading them makes the browser recompute its styles.
 const MEASURE_MS: f64 = 200.0;
+/// During playback, the list of steps changes at most this often, so that it can be read.
+const STEPS_MS: f64 = 500.0;
 
 impl Root {
     pub(super) fn redraw(&mut self) -> Redraw {
@@ -40,9 +42,7 @@ impl Root {
         let nodes = self.app.page().session().map_or(0, |session| session.sim().replicas());
         let is_busy = nodes > 9 || self.app.page().time.pace() == Pace::Fast;
         let is_recent = || is_busy && browser::now_ms() - self.panels_ms < PANEL_MS_PER_NODE * f64::from(nodes);
-        // A callout pauses playback, and the text beside it has to be about the same event.
-        let is_passing = self.is_tick && self.app.page().is_moving() && self.app.page().callout.is_none();
-        if !self.has_stale_panels || is_passing && is_recent() {
+        if !self.has_stale_panels || self.is_passing() && is_recent() {
             return false;
         }
         let source = self.app.page().source();
@@ -54,10 +54,24 @@ impl Root {
             self.pointed = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
-        self.events = source.events().map(Rc::from);
         self.timeline = source.timeline().unwrap_or_default();
         (self.panels_ms, self.has_stale_panels, self.is_cluster_only) = (browser::now_ms(), false, false);
         true
+    }
+
+    /// Lists the steps again, unless the run is playing and the list is recent. Returns true if it has changed.
+    fn refresh_steps(&mut self) -> bool {
+        if !self.has_stale_steps || self.is_passing() && browser::now_ms() - self.steps_ms < STEPS_MS {
+            return false;
+        }
+        let steps = self.app.page().source().steps().map(Rc::from);
+        (self.steps_ms, self.has_stale_steps) = (browser::now_ms(), false);
+        std::mem::replace(&mut self.steps, steps) != self.steps
+    }
+
+    /// Whether playback is about to leave this moment. It pauses at a callout, and the text must then match it.
+    fn is_passing(&self) -> bool {
+        self.is_tick && self.app.page().is_moving() && self.app.page().callout.is_none()
     }
 
     /// Recomputes the data that the components show.
@@ -70,7 +84,8 @@ impl Root {
         if self.app.places().practice_page.is_some() {
             return;
         }
-        self.has_stale_panels = true;
+        (self.has_stale_panels, self.has_stale_steps) = (true, true);
+        self.refresh_steps();
         self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
         let source = self.app.page().source();
@@ -131,6 +146,9 @@ impl Root {
         }
         if self.refresh_panels() {
             show_terms(self.terms_on_screen());
+            draws = Redraw::All;
+        }
+        if self.refresh_steps() {
             draws = Redraw::All;
         }
         if draws != Redraw::All {

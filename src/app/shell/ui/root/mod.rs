@@ -33,8 +33,8 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::playback::model::speed::word_count;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::look::{Overlay, ViewMsg};
+use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::events::TimelineEvent;
 use crate::lesson::unit::Unit;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
@@ -74,7 +74,10 @@ pub struct Root {
     beside: Viewport,
     narration: Rc<Narration>,
     timeline: Timeline,
-    events: Option<Rc<[TimelineEvent]>>,
+    steps: Option<Rc<[ListedStep]>>,
+    /// When the steps were listed, and whether the run has advanced since.
+    steps_ms: f64,
+    has_stale_steps: bool,
     /// The place of the callout in the main cluster view.
     bubble: Option<Bubble>,
     arrangement: Arrangement,
@@ -131,7 +134,9 @@ impl Component for Root {
             beside: Viewport::default(),
             narration: Rc::default(),
             timeline: Timeline::default(),
-            events: None,
+            steps: None,
+            steps_ms: 0.0,
+            has_stale_steps: false,
             bubble: None,
             arrangement: Arrangement::Simple(None),
             contents: Contents::default(),

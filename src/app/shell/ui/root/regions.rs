@@ -20,8 +20,8 @@ use crate::app::stage::node_table::view::run::{Request, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::look::QuestionDraft;
 use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::steps::ui::StepList;
 use crate::app::stage::timeline::ui::bar::TimeLine;
-use crate::app::stage::timeline::ui::events::EventStrip;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::app::stage::toolbar::ui::menu::action_menu;
 use crate::app::stage::viewpoint::ui::viewpoint_bar;
@@ -73,6 +73,12 @@ impl Root {
         }
     }
 
+    pub(super) fn step_list(&self) -> Html {
+        let Some(steps) = self.steps.clone() else { return Html::default() };
+        let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.position);
+        html! { <StepList {steps} {current} on_time={self.on.time.clone()} /> }
+    }
+
     pub(super) fn footer(&self) -> Html {
         let (motion, controls) = (&self.main.motion, self.app.page().source().controls());
         if controls.hides_footer {
@@ -87,9 +93,6 @@ impl Root {
         };
         let timeline = html! {
             <div class="timeline">
-                if let Some(events) = &self.events {
-                    <EventStrip events={events.clone()} position={self.position} on={self.on.effect.clone()} />
-                }
                 if controls.has_timeline_bar { { timeline } }
             </div>
         };

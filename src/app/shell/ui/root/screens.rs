@@ -80,7 +80,7 @@ impl Root {
             // Components cache their text, so a new language remounts them.
             <main key={language().code()} {class} data-rows={self.rows().to_string()} data-table-width={table_width}>
                 { self.region(|| self.header()) }
-                { self.region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), &self.on)) }
+                { self.region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), self.step_list(), &self.on)) }
                 { self.region(|| self.toolbar()) }
                 { self.stage() }
                 if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {

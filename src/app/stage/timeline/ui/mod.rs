@@ -1,4 +1,3 @@
 //! Components.
 
 pub mod bar;
-pub mod events;

@@ -1,6 +1,4 @@
 //! Projections of the run.
 
 pub mod content;
-pub mod events;
-pub mod names;
 pub mod reigns;

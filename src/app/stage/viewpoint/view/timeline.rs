@@ -1,27 +1,22 @@
-//! The timeline of one node: its own events under its own numbers, and its own elections, since it last stopped.
+//! The timeline of one node: its own events, and its own elections, since it last stopped.
 
 use crate::app::common::view::rpc::Namer;
-use crate::app::stage::timeline::view::events::TimelineEvent;
-use crate::app::stage::timeline::view::names::short_name;
+use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
+use crate::app::stage::steps::view::names::step_name;
 use crate::app::stage::timeline::view::reigns::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind, StepTrace};
 
-/// How many of the latest events are listed.
-const EVENTS_MAX: usize = 30;
-
-pub fn own_events(session: &Session, seen: &Observations) -> Vec<TimelineEvent> {
-    let latest = (1..).zip(seen.events()).skip(seen.events().len().saturating_sub(EVENTS_MAX).max(seen.forgotten()));
-    let event = |(number, it): (u64, &Observation)| TimelineEvent {
-        step: it.step,
-        number,
-        at_us: it.at_us,
-        name: short_name(session, &Namer::without_history(session), it.change, StepTrace::new(&it.lines, &[])),
-        subject: None,
+pub fn own_steps(session: &Session, seen: &Observations) -> Vec<ListedStep> {
+    let namer = Namer::without_history(session);
+    let latest = seen.events().iter().skip(seen.events().len().saturating_sub(STEPS_MAX).max(seen.forgotten()));
+    let step = |event: &Observation| ListedStep {
+        position: event.step,
+        name: step_name(session, &namer, event.change, StepTrace::new(&event.lines, &[])),
     };
-    latest.map(event).collect()
+    latest.map(step).collect()
 }
 
 pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {

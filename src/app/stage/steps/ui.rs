@@ -1,0 +1,66 @@
+//! Draws the steps, newest first. Selecting one goes back to it.
+//!
+//! The list is not a live region, because the narration already announces each step.
+
+use super::view::list::ListedStep;
+use crate::app::common::ui::browser;
+use crate::app::common::ui::controls::{reveal, send};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::label;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct StepListProps {
+    /// Oldest first.
+    pub steps: Rc<[ListedStep]>,
+    /// The position of the latest step that has happened.
+    pub current: Option<u64>,
+    pub on_time: Callback<TimeMsg>,
+}
+
+/// The list is one tab stop, and the up and down arrows move within it.
+fn neighbour(event: &KeyboardEvent) -> Option<Element> {
+    let row = event.target_dyn_into::<Element>()?.parent_element()?;
+    match event.key().as_str() {
+        "ArrowUp" => row.previous_element_sibling()?.first_element_child(),
+        "ArrowDown" => row.next_element_sibling()?.first_element_child(),
+        _ => None,
+    }
+}
+
+#[component]
+pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Html {
+    // Only a small screen folds the list.
+    let (list, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
+    use_effect_with((list.clone(), *current, *is_unfolded), |(list, ..)| reveal(list, "[tabindex='0']"));
+    let Some(oldest) = steps.first() else { return html! { <div class="past-steps" /> } };
+    let row = |&ListedStep { position, ref name }: &ListedStep| {
+        let tabindex = if position == current.unwrap_or(oldest.position) { "0" } else { "-1" };
+        html! {
+            <li key={position} class={(Some(position) > *current).then_some("future")}>
+                <button type="button" {tabindex} aria-current={(Some(position) == *current).then_some("step")}
+                    onclick={send(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</button>
+            </li>
+        }
+    };
+    let onkeydown = |event: KeyboardEvent| {
+        if let Some(button) = neighbour(&event) {
+            event.prevent_default();
+            browser::focus(&button);
+        }
+    };
+    let toggle = {
+        let is_unfolded = is_unfolded.clone();
+        move |_| is_unfolded.set(!*is_unfolded)
+    };
+    html! {
+        <div class={classes!("past-steps", is_unfolded.then_some("unfolded"))}>
+            <ol ref={list} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().rev().map(row) }</ol>
+            <button class="text-button" type="button" aria-expanded={is_unfolded.to_string()} onclick={toggle}>
+                { if *is_unfolded { label!("steps-hide") } else { label!("steps-show") } }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,86 @@
+//! Selects the steps to list: the user's actions, and the events that changed something.
+
+use super::names::{name_of_action, name_of_win, step_name};
+use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::app::common::view::rpc::Namer;
+use crate::raft::RoleKind;
+use crate::session::Session;
+use crate::sim::{Action, Command, MarkKind, StepTrace, TraceEventKind};
+use std::collections::BTreeMap;
+
+/// The most steps that are listed before the present, and after it.
+pub(crate) const STEPS_MAX: usize = 50;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedStep {
+    /// The position after it.
+    pub position: u64,
+    pub name: String,
+}
+
+fn namer(session: &Session) -> Namer {
+    let first = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
+    Namer::since(session, first.and_then(StepTrace::at_us).unwrap_or(0))
+}
+
+/// The time and the name of the last event.
+pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
+    let here = session.begun();
+    let trace = session.trace_at(here).filter(|_| here > 0)?;
+    Some((trace.at_us()?, step_name(session, &namer(session), change_at(session, here, trace.events), trace)))
+}
+
+/// The page adds a client by itself, before the user's first request.
+const fn is_by_user(action: Action) -> bool {
+    !matches!(action, Action::Command(Command::AddClient { .. }))
+}
+
+fn has_user_action(trace: StepTrace<'_>) -> bool {
+    let mut kinds = trace.events.iter().map(|event| event.what);
+    trace.action().is_some()
+        || kinds.any(|kind| matches!(kind, TraceEventKind::Command(command) if is_by_user(command.into())))
+}
+
+/// The last `count` actions and wins up to the position `end`, newest first. Unlike other steps, these are known
+/// without their traces, so they stay in the list however many heartbeats follow.
+fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item = ListedStep> {
+    let actions = session.actions().iter().rev().filter(|placed| placed.step < end && is_by_user(placed.command));
+    let actions = actions.filter_map(|placed| {
+        // An action that interrupts a step ends that step first.
+        let position = placed.step + u64::from(placed.tasks > 0) + 1;
+        Some((position, name_of_action(session, placed.command).filter(|_| position <= end)?))
+    });
+    let marks = session.marks().iter().rev().filter(|mark| (1..=end).contains(&mark.step));
+    let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
+    let wins = wins.map(|mark| (mark.step, name_of_win(session, mark.replica)));
+    let names: BTreeMap<u64, String> = wins.take(count).chain(actions.take(count)).collect();
+    names.into_iter().rev().take(count).map(|(position, name)| ListedStep { position, name })
+}
+
+/// What the list includes besides the notable steps of the past.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct StepFilter {
+    /// The last event, even if it is routine. During playback, such a row would flicker.
+    pub has_last_event: bool,
+    /// The steps from which the user has gone back.
+    pub has_future: bool,
+}
+
+/// The steps near the present, oldest first.
+pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
+    let (here, namer) = (session.begun(), namer(session));
+    let listed = |(position, trace): (u64, StepTrace<'_>)| {
+        let change = change_at(session, position, trace.events);
+        let is_listed = filter.has_last_event && position == here || change.is_some() || has_user_action(trace);
+        (is_listed && trace.at_us().is_some())
+            .then(|| ListedStep { position, name: step_name(session, &namer, change, trace) })
+    };
+    let early_end = here.saturating_sub(STEPS_BACK);
+    let past = session.traces().rev().filter(|&(position, _)| early_end < position && position <= here);
+    let mut steps: Vec<_> = past.filter_map(listed).take(STEPS_MAX).collect();
+    steps.extend(early_steps(session, early_end, STEPS_MAX - steps.len()));
+    steps.reverse();
+    let future = session.traces().filter(|&(position, _)| filter.has_future && position > here);
+    steps.extend(future.filter_map(listed).take(STEPS_MAX));
+    steps
+}

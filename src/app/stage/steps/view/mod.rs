@@ -1,0 +1,4 @@
+//! Projections of the run.
+
+pub mod list;
+pub mod names;

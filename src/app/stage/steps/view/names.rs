@@ -1,0 +1,185 @@
+//! Names a step in one short sentence: the user's action, or else its change, or else what triggered it.
+
+use crate::app::common::view::flights::subject_of;
+use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::wording::{self, language};
+use crate::explain::Change;
+use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Verdict};
+use crate::session::Session;
+use crate::sim::{
+    Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind,
+};
+use crate::text::Sentence;
+use crate::{label, tr};
+
+/// The Fluent id of a name, its node, and the other node that it concerns.
+type Name = (&'static str, ReplicaId, ReplicaId);
+
+fn command_name(command: Command) -> Option<Name> {
+    let id = match command {
+        Command::RunNow { .. } => return None,
+        Command::Crash { .. } => "step-crashes",
+        Command::Restart { is_wiped: true, .. } => "step-wiped",
+        Command::Restart { .. } => "step-starts",
+        Command::Pause { .. } => "step-pauses",
+        Command::Resume { .. } => "step-resumes",
+        Command::Shutdown { .. } => "step-shutdown",
+        Command::Resign { .. } => "step-resign",
+        Command::Transfer { .. } => "step-transfer",
+        Command::ChangeMembers { .. } => "step-membership",
+        Command::Upgrade { .. } => "step-upgrade",
+        Command::TakeSnapshot { .. } => "step-snapshot",
+        Command::Append { .. }
+        | Command::ClientRequest { .. }
+        | Command::Ask { ask: StateMachineRequest::Add { .. }, .. } => "step-write",
+        Command::ClientRead { .. } | Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => "step-read",
+        Command::Ask { ask: StateMachineRequest::Register, .. } => "step-session",
+        Command::AddClient { .. } => "step-client",
+        Command::SetRate { every_us: 0, .. } => "step-writes-stop",
+        Command::SetRate { .. } => "step-writes",
+        Command::Partition { groups } if groups.last() > 0 => "step-partition",
+        Command::Partition { .. } => "step-partition-ends",
+        Command::Heal => "step-heals",
+        Command::SetCut { from, to, is_cut: true } => return Some(("step-blocked", to, from)),
+        Command::SetCut { from, to, .. } => return Some(("step-restored", to, from)),
+        Command::SetLink { .. } => "step-link",
+        Command::Drop { from, to, .. } => return Some(("step-dropped", to, from)),
+        Command::SetHeld { from, to, is_held: true, .. } => return Some(("step-held", to, from)),
+        Command::SetHeld { from, to, .. } => return Some(("step-released", to, from)),
+        Command::Duplicate { from, to, .. } => return Some(("step-duplicated", to, from)),
+        Command::Delay { from, to, .. } | Command::PushBack { event: EventName::Delivery { from, to, .. }, .. } => {
+            return Some(("step-delayed", to, from));
+        }
+        Command::Swap { .. } => "step-swapped",
+        Command::PushBack { event: EventName::Task { .. }, .. } => "step-task-delayed",
+        Command::PushBack { .. } | Command::SetTimeout { .. } => "step-timer-set",
+        Command::SpaceTimers { apart_us: 0 } => "step-aligned",
+        Command::SpaceTimers { .. } => "step-staggered",
+        Command::SetClock { .. } => "step-clock",
+        Command::Cancel { .. } => "step-cancelled",
+        Command::Edit { .. } => "step-edited",
+        Command::NumberEntries => "step-logs",
+    };
+    Some((id, command.place(), command.place()))
+}
+
+#[deny(clippy::wildcard_enum_match_arm)]
+fn action_name(action: Action) -> Option<Name> {
+    let id = match action {
+        Action::Command(command) => return command_name(command),
+        Action::SetSyncInterval { .. } => "step-sync-interval",
+        Action::SetDurations { .. } => "step-durations",
+        Action::StallDisk { duration_us: 0, .. } => "step-stall-ends",
+        Action::StallDisk { .. } => "step-stall",
+        Action::TakeBackup { .. } => "step-backup",
+        Action::RestartFromBackup { .. } => "step-from-backup",
+        Action::RestartTruncated { .. } => "step-damaged",
+        Action::FailTask { .. } => "step-task-failed",
+        Action::Reseed { .. } => "step-seed",
+        _ => return None,
+    };
+    Some((id, action.place(), action.place()))
+}
+
+fn becomes_prospective(event: &TraceEvent) -> bool {
+    let TraceEventKind::Note(note) = event.what else { return false };
+    note.role_change().is_some_and(|change| change.to == RoleKind::Prospective)
+}
+
+fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
+    let is_pre_vote = trace.iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
+    let is_timeout = matches!(subject_of(trace), Some(EventName::Timer { .. }));
+    let alone = |id, node| (id, node, node);
+    Some(match change {
+        Change::Elected { leader, .. } => alone("step-wins", leader),
+        Change::Campaigns(node) if is_timeout => alone("step-times-out", node),
+        Change::Campaigns(node) if trace.iter().any(becomes_prospective) => alone("step-starts-pre-vote", node),
+        Change::Campaigns(node) => alone("step-campaigns", node),
+        Change::Vote { by, to, is_yes: false } => ("step-rejects", by, to),
+        Change::Vote { by, to, .. } if is_pre_vote => ("step-pre-votes", by, to),
+        Change::Vote { by, to, .. } => ("step-votes", by, to),
+        Change::Counted { candidate, from, is_yes: false } => ("step-counts-rejection", candidate, from),
+        Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
+        Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
+        Change::Deposed(node) => alone("step-steps-down", node),
+        Change::Stopped(node) => alone("step-stops", node),
+        Change::Started(node) => alone("step-starts", node),
+        Change::Committed { leader, .. } => alone("step-commits", leader),
+        Change::Log(node)
+            if trace.iter().any(
+                |it| matches!(it.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Log),
+            ) =>
+        {
+            alone("step-appends", node)
+        }
+        Change::Cut(node) => alone("step-truncates", node),
+        _ => return None,
+    })
+}
+
+const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<Name> {
+    let id = match note {
+        ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
+        ExtendedNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
+        ExtendedNote::WorkFinished { .. } => "step-synced",
+        ExtendedNote::AcknowledgedSynced { .. } => "step-acknowledges",
+        ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. } | ExtendedNote::QueueFull { .. } => "step-busy",
+        _ => return None,
+    };
+    Some((id, node, node))
+}
+
+fn sentence((id, node, other): Name) -> Sentence {
+    tr!(id, node = language().who(node), other = language().who(other))
+}
+
+/// The name of a delivery, a timer or a task.
+fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<Sentence> {
+    let node = language().who(event.replica);
+    let task = |kind| wording::plain(session, &language().task(kind));
+    let timer = match event.what {
+        TraceEventKind::Delivered { from, number, summary, .. } => {
+            let rpc = summary.kind.rpc().map(|_| namer.summary((from, event.replica, number), &summary).name);
+            let message = match (rpc, summary.verdict) {
+                (Some(rpc), Verdict::REQUEST) => rpc,
+                (Some(rpc), _) => label!("step-response", rpc = rpc),
+                (None, Verdict::REQUEST) => label!("inspector-request"),
+                (None, _) => label!("inspector-response"),
+            };
+            return Some(tr!("step-message", node = node, other = language().who(from), message = message));
+        }
+        TraceEventKind::Fired { event } | TraceEventKind::Command(Command::RunNow { event }) => match event {
+            EventName::Timer { timer, .. } => task(TaskKind::Timer(timer)),
+            EventName::Client { alarm: ClientTimer::Timeout, .. } => label!("timer-timeout"),
+            EventName::Client { alarm: ClientTimer::Retry, .. } => label!("timer-retry"),
+            EventName::Client { alarm: ClientTimer::Next, .. } => label!("timer-next-request"),
+            EventName::Delivery { .. } | EventName::Task { .. } => return None,
+        },
+        TraceEventKind::Task { kind, .. } => return Some(tr!("step-runs-task", node = node, name = task(kind))),
+        TraceEventKind::Sent { .. } => return Some(tr!("step-sends", node = node)),
+        _ => return None,
+    };
+    Some(tr!("step-timer", node = node, name = timer))
+}
+
+pub(crate) fn step_name(session: &Session, namer: &Namer, change: Option<Change>, trace: StepTrace<'_>) -> String {
+    let command = trace.events.iter().find_map(|event| match event.what {
+        TraceEventKind::Command(command) => Some(command.into()),
+        _ => None,
+    });
+    let notable = trace.action().or(command).and_then(action_name).or_else(|| change_name(change?, trace.events));
+    let trigger = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
+    let work = || trace.notes().find_map(work_name).map(sentence);
+    let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
+    let routine = || if ends_work { work() } else { trigger().or_else(work) };
+    wording::plain(session, &notable.map(sentence).or_else(routine).unwrap_or_else(|| tr!("step-task")).capital())
+}
+
+/// The name of an action, without its trace. `None` if it only ran an event early.
+pub(super) fn name_of_action(session: &Session, action: Action) -> Option<String> {
+    Some(wording::plain(session, &sentence(action_name(action)?).capital()))
+}
+
+pub(super) fn name_of_win(session: &Session, leader: ReplicaId) -> String {
+    wording::plain(session, &sentence(("step-wins", leader, leader)).capital())
+}

@@ -24,6 +24,8 @@ failure-answers-not-saved = Your answers could not be saved in this browser.
 failure-not-deleted = The browser could not delete this run.
 failure-log-not-kept = Imported logs are not stored. Import them again to continue.
 
+saved-earlier-state = You have a later state of this run.
+saved-open-latest = Open the latest
 saved-summary = { $branches ->
     [1] { $run }
    *[other] { $run }, { $branches } branches

@@ -24,6 +24,8 @@ failure-answers-not-saved = 无法在此浏览器中保存你的答案。
 failure-not-deleted = 浏览器拒绝删除这次模拟。
 failure-log-not-kept = 导入的日志不会保存。如需继续，请重新打开日志。
 
+saved-earlier-state = 你保存过这次模拟更新的状态。
+saved-open-latest = 打开最新状态
 saved-summary = { $branches ->
     [1] { $run }
    *[other] { $run }，{ $branches } 个分支

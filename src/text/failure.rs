@@ -62,6 +62,8 @@ pub enum Failure {
     SavedFileTooLarge,
     /// A saved HTML file was opened together with other files.
     SavedFileNotAlone,
+    /// The address has opened an earlier state of the saved run with this id.
+    EarlierState(String),
 }
 
 impl Failure {
@@ -102,6 +104,7 @@ impl Failure {
             Self::SavedFileEmpty => ("failure-saved-file-empty", ""),
             Self::SavedFileTooLarge => ("failure-saved-file-too-large", ""),
             Self::SavedFileNotAlone => ("failure-saved-file-not-alone", ""),
+            Self::EarlierState(_) => ("saved-earlier-state", ""),
             Self::NotDeleted => ("failure-not-deleted", ""),
             Self::LogNotKept => ("failure-log-not-kept", ""),
             Self::VideoUnsupported => ("failure-video-unsupported", ""),

@@ -4,6 +4,7 @@ use super::locale::{Locale, Localized};
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError};
 use crate::session::{ActError, BRANCHES_MAX, Difference};
+use crate::text::Failure;
 use crate::text::{Events, Labels, Notice};
 
 /// The detail is always English, so other languages add the category.
@@ -89,6 +90,7 @@ pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
     Some(match notice {
         Notice::Failed(failure) if failure.offers_download() => locale.label("notice-download"),
         Notice::NotKept => locale.label("notice-download"),
+        Notice::Failed(Failure::EarlierState(_)) => locale.label("saved-open-latest"),
         Notice::Replaced => locale.label("notice-go-back-to-it"),
         Notice::NoLesson => locale.label("notice-all-lessons"),
         Notice::LeftLesson => locale.label("lessons-back-to-the-lesson"),

@@ -80,6 +80,7 @@ pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
         on(&window(), "popstate", |_| Some(RootMsg::HistoryMoved)),
         on(&window(), "hashchange", |_| Some(RootMsg::HistoryMoved)),
         on(&window(), "storage", |_| send(AppMsg::Assignment(AssignmentMsg::StorageChanged))),
+        on(&window(), "blur", |_| send(AppMsg::Blurred)),
         on(&window(), "pagehide", |_| send(PageMsg::Leave)),
         on(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
         on(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),

@@ -30,7 +30,7 @@ pub enum RootMsg {
     Resized,
     /// The browser has moved to another history entry.
     HistoryMoved,
-    /// The browser accepts another change of the address.
+    /// The user has paused for long enough to update the address.
     AddressDue,
     /// Panics, to test the crash screen.
     Panic,

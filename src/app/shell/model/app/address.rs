@@ -1,11 +1,12 @@
 //! Keeps the address bar at what is on screen, so that copying it shares that.
 
-use super::App;
-use super::entry::Entry;
+use super::entry::{Entry, OwnRun};
 use super::history::HistoryChange;
+use super::{App, unwritten};
 use crate::app::common::model::route::{BEAT, Route, Screen, Subject};
 use crate::app::panels::protocol_view::model::url::selection_parameter;
 use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::lesson::Stage;
 use crate::session::Session;
 
 /// Address bars show about this many characters, and copy a longer URL unreliably.
@@ -28,43 +29,86 @@ fn is_unmoved(session: &Session) -> bool {
 impl App {
     /// `now_ms` is the real time.
     pub fn take_history_work(&mut self, now_ms: f64) -> HistoryWork {
-        let is_due = self.is_address_outdated && self.has_stable_address();
-        let retry_ms = self.history.address_delay_ms(now_ms).filter(|_| is_due);
-        if is_due && retry_ms.is_none() {
-            self.is_address_outdated = false;
-            self.history.set_entry(self.entry());
+        let mut retry_ms = None;
+        let is_paused = !self.page.is_moving();
+        let is_outdated = is_paused && std::mem::take(&mut self.is_address_outdated);
+        if is_paused && self.has_own_address() {
+            if is_outdated {
+                self.history.propose(self.entry());
+            }
+            if std::mem::take(&mut self.is_address_urgent) {
+                self.history.write_pending();
+            }
+            retry_ms = self.history.write_when_idle(now_ms);
         }
-        HistoryWork { changes: self.history.take_changes(now_ms), retry_ms }
+        let changes = self.history.take_changes();
+        if is_outdated || !changes.is_empty() {
+            self.record_unwritten();
+        }
+        HistoryWork { changes, retry_ms }
+    }
+
+    /// Lets the current entry name this very moment, also during playback, because the user may be leaving it.
+    pub(super) fn prepare_to_leave(&mut self) {
+        if self.has_own_address() {
+            self.page.save_run(&mut self.outside);
+            self.history.propose(self.entry());
+            self.record_unwritten();
+        }
+    }
+
+    /// The frames of a tab share its storage, so they record nothing.
+    fn record_unwritten(&mut self) {
+        if self.history.has_address_bar() {
+            unwritten::record(self.history.written(), self.history.latest(), &mut self.outside);
+        }
     }
 
     /// The first screen keeps the site's bare address.
-    fn has_stable_address(&self) -> bool {
+    fn has_own_address(&self) -> bool {
         self.history.has_address_bar()
             && self.outside.route.other.get("embed").is_none()
             && self.awaited.is_none()
             && !self.awaits_lesson()
-            && !self.page.is_moving()
+            && !self.page.runs.is_replaying()
             && self.page.screen() != Some(Screen::Welcome)
     }
 
     fn entry(&self) -> Entry {
         let route = self.route();
-        let Some(mut address) = self.address(&route) else { return route.into() };
+        let own_run = self.own_run().filter(|_| !route.subject.is_practice());
+        let Some(mut address) = self.address(&route) else { return Entry { own_run, ..route.into() } };
         let fits = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
         if !fits {
-            return Entry { address: route.to(Subject::Sandbox), route, needs_address: false };
+            return Entry { address: route.to(Subject::Sandbox), route, needs_address: false, own_run };
         }
         address.other = route.other.clone();
-        let shows_run = route.screen.is_none() && self.page.school.course().is_none();
-        let is_unstored = self.page.runs.is_unsaved() || self.shows_received_run();
-        Entry { address, route, needs_address: shows_run && is_unstored && self.page.documents.editor.is_none() }
+        let is_unstored = match self.page.school.course() {
+            // The storage has the student's answers and choices, but not the beat of an opening.
+            Some(course) => {
+                let is_opening = course.stage() == Stage::Told && !course.is_at_follow_up();
+                let is_choosing = course.majorities().is_some() && self.page.school.unfinished_passage().is_none();
+                is_opening && !is_choosing && address.fragment == route.fragment
+            }
+            None => self.page.runs.is_unsaved() || self.has_linked_guest(),
+        };
+        let needs_address = is_unstored && route.screen.is_none() && self.page.documents.editor.is_none();
+        Entry { address, route, needs_address, own_run }
+    }
+
+    fn own_run(&self) -> Option<OwnRun> {
+        let runs = &self.page.runs;
+        if runs.is_unsaved() { Some(OwnRun::Unsaved) } else { runs.id().map(|id| OwnRun::Saved(id.to_owned())) }
+    }
+
+    /// Whether the run on screen is a guest that came from the tab's fragment.
+    fn has_linked_guest(&self) -> bool {
+        self.page.runs.is_guest() && matches!(decode_fragment(&self.outside.route.fragment), Ok(Some(_)))
     }
 
     /// Whether the run on screen is the one in the tab's fragment, without an edit.
     fn shows_received_run(&self) -> bool {
-        self.page.runs.is_guest()
-            && self.page.school.latest().is_none()
-            && matches!(decode_fragment(&self.outside.route.fragment), Ok(Some(_)))
+        self.has_linked_guest() && self.page.school.latest().is_none()
     }
 
     /// The route that shows the same in another browser; `None` if the tab's `route` does.
@@ -105,12 +149,5 @@ impl App {
             None => (address.subject, address.fragment) = (Subject::Sandbox, session.run().to_link()),
         }
         Some(address)
-    }
-
-    /// The route to show for an entry to which the browser has moved. A received run that is still open stays as it is.
-    pub(super) fn route_of(&self, entry: &Entry) -> Route {
-        let open = [&self.outside.route.fragment, &self.page.navigation.sandbox.fragment];
-        let is_open = open.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment);
-        if is_open { &entry.route } else { entry.restored() }.clone()
     }
 }

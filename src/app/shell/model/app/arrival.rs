@@ -54,7 +54,7 @@ impl App {
         }
     }
 
-    fn restore_view(&mut self, route: &Route) {
+    pub(super) fn restore_view(&mut self, route: &Route) {
         // Until its lesson has loaded, the run on the page is not the one that these parameters are about.
         let applies =
             |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
@@ -182,6 +182,9 @@ impl App {
             Subject::Goal(name) => self.send(PageMsg::Goal(name.clone())),
             _ if cause == Cause::Load => resume_goal(&mut self.page, &mut self.outside),
             _ => {}
+        }
+        if cause != Cause::Link {
+            self.reconcile_with_storage(&route);
         }
         self.show_screen(route);
         Some(cause)

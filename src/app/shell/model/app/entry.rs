@@ -1,7 +1,7 @@
 //! An entry of the browser's history.
 //!
 //! Its URL must open what is on screen in any browser. This tab has more than a URL can hold, such as the branches of
-//! the user's run, so the entry's state keeps the route that leads back to them.
+//! the user's run, so the entry's state keeps the route and the id that lead back to them.
 
 use crate::app::common::model::route::{Route, Screen};
 use serde::{Deserialize, Serialize};
@@ -12,8 +12,19 @@ pub struct Entry {
     pub address: Route,
     /// The place in this tab.
     pub route: Route,
-    /// Whether nothing of the run is stored, so that only the address can restore its moment.
+    /// Whether only the address can restore the moment, because the storage does not have it.
     pub needs_address: bool,
+    /// The user's own run, if that is on the stage.
+    pub own_run: Option<OwnRun>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OwnRun {
+    /// It is stored under this id.
+    Saved(String),
+    /// The storage has rejected it.
+    Unsaved,
 }
 
 /// The stored form of an entry, without its URL.
@@ -21,11 +32,13 @@ pub struct Entry {
 struct State {
     route: String,
     needs_address: bool,
+    /// Version 1.6 did not store it.
+    own_run: Option<OwnRun>,
 }
 
 impl From<Route> for Entry {
     fn from(route: Route) -> Self {
-        Self { address: route.clone(), route, needs_address: false }
+        Self { address: route.clone(), route, needs_address: false, own_run: None }
     }
 }
 
@@ -33,8 +46,8 @@ impl Entry {
     /// Reads an entry. Version 1.3 kept the name of the screen in the state.
     pub fn parse(url: &str, state: Option<&str>) -> Self {
         let mut address = Route::parse(url);
-        if let Some(State { route, needs_address }) = state.and_then(|text| serde_json::from_str(text).ok()) {
-            return Self { address, route: Route::parse(&route), needs_address };
+        if let Some(State { route, needs_address, own_run }) = state.and_then(|text| serde_json::from_str(text).ok()) {
+            return Self { address, route: Route::parse(&route), needs_address, own_run };
         }
         address.screen = address.screen.or_else(|| Screen::named(state?));
         address.into()
@@ -42,8 +55,9 @@ impl Entry {
 
     /// The state to store beside the URL, unless the URL says everything.
     pub fn state(&self) -> Option<String> {
-        let state = State { route: self.route.to_url(""), needs_address: self.needs_address };
-        serde_json::to_string(&state).ok().filter(|_| self.route != self.address)
+        let state =
+            State { route: self.route.to_url(""), needs_address: self.needs_address, own_run: self.own_run.clone() };
+        serde_json::to_string(&state).ok().filter(|_| self.route != self.address || self.own_run.is_some())
     }
 
     /// The route with which a page loads from this entry.

@@ -3,10 +3,8 @@
 use super::entry::Entry;
 use crate::app::common::model::route::{Parameters, Route, Screen};
 
-/// Browsers reject frequent changes of the history. The strictest limit is 100 in 30 seconds, so the address follows
-/// the run at once for this many changes, and then only at this interval, in milliseconds.
-const BURST: f64 = 30.0;
-const INTERVAL_MS: f64 = 500.0;
+/// Browsers list every URL as a visit, so the address follows the run only after a pause of this many milliseconds.
+pub const IDLE_MS: f64 = 2_000.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HistoryChange {
@@ -41,8 +39,10 @@ pub struct BrowserHistory {
     covers_run: bool,
     /// Going back is asynchronous, and other changes wait for it.
     is_going_back: bool,
-    /// The real time at which the changes so far would have ended, had they kept to [`INTERVAL_MS`].
-    busy_until_ms: f64,
+    /// What the current entry becomes once the user pauses.
+    pending: Option<Entry>,
+    /// The real time at which that pause ends; `None` until it has begun.
+    due_ms: Option<f64>,
 }
 
 impl BrowserHistory {
@@ -56,24 +56,49 @@ impl BrowserHistory {
     }
 
     /// The changes that the browser has yet to perform.
-    pub fn take_changes(&mut self, now_ms: f64) -> Vec<HistoryChange> {
-        for _ in &self.changes {
-            self.busy_until_ms = self.busy_until_ms.max(now_ms) + INTERVAL_MS;
-        }
+    pub fn take_changes(&mut self) -> Vec<HistoryChange> {
         std::mem::take(&mut self.changes)
     }
 
-    /// How long a new address has to wait, in milliseconds. It need not wait if it can join a change of the route.
-    pub fn address_delay_ms(&self, now_ms: f64) -> Option<f64> {
-        let delay_ms = self.busy_until_ms - now_ms - BURST * INTERVAL_MS;
-        if self.is_going_back {
-            return Some(INTERVAL_MS);
+    /// The current entry as the browser has it.
+    pub const fn written(&self) -> &Entry {
+        &self.entry
+    }
+
+    /// The current entry as it is going to be.
+    pub fn latest(&self) -> &Entry {
+        self.pending.as_ref().unwrap_or(&self.entry)
+    }
+
+    /// Sets what the current entry should be. A change begins a new pause.
+    pub fn propose(&mut self, entry: Entry) {
+        if *self.latest() != entry && !self.is_going_back {
+            (self.pending, self.due_ms) = (Some(entry).filter(|entry| *entry != self.entry), None);
         }
-        (delay_ms > 0.0 && self.changes.is_empty()).then_some(delay_ms.max(1.0))
+    }
+
+    /// Writes the pending entry if it is due, or else returns the milliseconds until then. Only another moment of the
+    /// same run has to wait.
+    pub fn write_when_idle(&mut self, now_ms: f64) -> Option<f64> {
+        let pending = self.pending.as_ref()?;
+        let is_same_place = (&pending.route, &pending.own_run) == (&self.entry.route, &self.entry.own_run);
+        let delay_ms = *self.due_ms.get_or_insert(now_ms + IDLE_MS) - now_ms;
+        if is_same_place && self.changes.is_empty() && delay_ms > 0.0 {
+            return Some(delay_ms);
+        }
+        self.write_pending();
+        None
+    }
+
+    pub fn write_pending(&mut self) {
+        if let Some(entry) = self.pending.take() {
+            self.set_entry(entry);
+        }
     }
 
     /// Rewrites the current entry.
-    pub fn set_entry(&mut self, entry: Entry) {
+    fn set_entry(&mut self, entry: Entry) {
+        self.pending = None;
         if self.entry == entry {
             return;
         }
@@ -100,6 +125,7 @@ impl BrowserHistory {
         if !is_new || cause == Cause::History {
             return self.replace(to);
         }
+        self.write_pending();
         // These screens lead to a run, and have then served their purpose.
         let has_led_to_run =
             cause == Cause::Other && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
@@ -115,7 +141,10 @@ impl BrowserHistory {
 
     /// Notes that the browser is at `entry` while the page shows `shown`. Returns true if the page has to follow.
     pub fn moved(&mut self, entry: &Entry, shown: &Route) -> bool {
-        let is_same = std::mem::replace(&mut self.entry, entry.clone()).address == entry.address;
+        let previous = std::mem::replace(&mut self.entry, entry.clone());
+        // Entering the same URL again only clears the entry's state.
+        let is_same = previous == *entry || previous.address == entry.address && entry.state().is_none();
+        self.pending = None;
         if is_same && !self.is_going_back {
             return false;
         }

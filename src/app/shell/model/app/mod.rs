@@ -6,7 +6,8 @@
 //!
 //! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
 //! *Share* from the state, `arrival.rs` shows one, and `history.rs` decides between push, replace and back.
-//! `address.rs` adds what another browser needs to show the same, such as the run itself.
+//! `address.rs` adds what another browser needs to show the same, such as the run itself. `unwritten.rs`
+//! and `recognition.rs` lead from such an address back to the user's own run.
 //! `www/bridge/links.js` recognises a pasted link of any kind.
 
 pub mod address;
@@ -15,8 +16,10 @@ mod entrance;
 pub mod entry;
 pub mod history;
 mod location;
+mod recognition;
 pub mod routed;
 mod title;
+mod unwritten;
 mod update;
 
 use super::message::PageMsg;
@@ -33,7 +36,7 @@ use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::lesson::unit::Unit;
-use entry::Entry;
+use entry::{Entry, OwnRun};
 use history::{BrowserHistory, Cause};
 use routed::Routed;
 
@@ -49,6 +52,8 @@ pub enum AppMsg {
     Received(String),
     /// The browser has moved to this entry.
     Moved(Box<Entry>),
+    /// The focus has left the page, perhaps for the address bar.
+    Blurred,
     Lessons(ListMsg),
     /// The lessons in the current language; `None` if the download failed.
     LessonsLoaded(Option<Units>),
@@ -91,12 +96,23 @@ pub enum Download {
     Complete,
 }
 
+/// How the browser came to load the page.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LoadKind {
+    /// By a link, a bookmark or a typed URL.
+    #[default]
+    Navigation,
+    Reload,
+    BackOrForward,
+}
+
 /// The facts about the browser that the model needs before it opens a link.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Surroundings {
     /// Whether the page is in a frame of another page.
     pub is_framed: bool,
     pub prefers_reduced_motion: bool,
+    pub load_kind: LoadKind,
 }
 
 /// Components can read it, but can change it only with a message.
@@ -111,6 +127,10 @@ pub struct App {
     has_started: bool,
     /// Whether the screen may have changed since the address was derived from it.
     is_address_outdated: bool,
+    /// Whether the next address is written without waiting for a pause.
+    is_address_urgent: bool,
+    /// Whether the run in the first address is the user's own, which the storage has rejected.
+    is_restoring_unsaved_run: bool,
     /// The lesson that was downloaded beside the program, until the link to it has opened.
     linked_lesson: Option<Unit>,
     /// A key that leads to another lesson, while the lessons are loading.
@@ -134,9 +154,17 @@ impl App {
         entry: Entry,
         surroundings: Surroundings,
         linked_lesson: Option<Unit>,
-        browser: Box<dyn PageEnvironment>,
+        mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
-        let route = entry.restored().clone();
+        let latest = match surroundings.load_kind {
+            LoadKind::Reload if !surroundings.is_framed => unwritten::catch_up_after_reload(&entry, &*browser),
+            LoadKind::BackOrForward if !surroundings.is_framed => unwritten::catch_up(&entry, &*browser),
+            _ => entry.clone(),
+        };
+        if surroundings.load_kind != LoadKind::Reload {
+            unwritten::leave(&mut *browser);
+        }
+        let route = recognition::first_route(&latest, &mut *browser);
         let outside = Routed {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
             browser,
@@ -149,7 +177,8 @@ impl App {
             assignments: Assignments::default(),
             practice_page: None,
         };
-        let history = BrowserHistory::new(entry, surroundings.is_framed);
+        let mut history = BrowserHistory::new(entry, surroundings.is_framed);
+        history.propose(latest.clone());
         let mut app = Self {
             page: Page::empty(&outside),
             places,
@@ -158,6 +187,8 @@ impl App {
             awaited: None,
             has_started: false,
             is_address_outdated: true,
+            is_address_urgent: true,
+            is_restoring_unsaved_run: latest.own_run == Some(OwnRun::Unsaved),
             linked_lesson,
             awaited_key: None,
         };

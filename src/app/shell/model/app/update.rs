@@ -1,7 +1,8 @@
 //! Handles a message, and lets the history follow the route.
 
 use super::history::Cause;
-use super::{App, AppMsg, Download, Places, PracticePage};
+use super::recognition::StoredRun;
+use super::{App, AppMsg, Download, Places, PracticePage, unwritten};
 use crate::app::common::model::environment::Units;
 use crate::app::common::model::route::Route;
 use crate::app::places::assignments::model::solve::SolveMsg;
@@ -18,6 +19,12 @@ impl App {
     /// `words` is the length of the current narration.
     pub fn update(&mut self, msg: AppMsg, words: usize) -> Redraw {
         let has_moved = matches!(msg, AppMsg::Moved(_));
+        if has_moved
+            || matches!(msg, AppMsg::Go(_) | AppMsg::Follow(_) | AppMsg::Received(_) | AppMsg::Page(PageMsg::Leave))
+        {
+            self.prepare_to_leave();
+        }
+        self.is_address_urgent |= has_moved || matches!(msg, AppMsg::Blurred);
         let draws = self.update_route(msg, words);
         self.is_address_outdated |= draws != Redraw::Nothing || has_moved;
         match self.awaited_key.take_if(|_| self.places.download != Download::Wanted) {
@@ -87,6 +94,10 @@ impl App {
             }
             AppMsg::Go(Place::Practice) => self.go_to_practice(),
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
+            AppMsg::Blurred => return None,
+            AppMsg::Received(link) if let Some(stored) = StoredRun::at(&Route::parse(&link), &self.outside) => {
+                self.open_stored(stored);
+            }
             // A link without parameters opens in place, and a damaged one is rejected without a change.
             AppMsg::Received(link)
                 if !from.subject.is_practice()
@@ -99,7 +110,11 @@ impl App {
                 if !self.history.moved(&entry, from) {
                     return None;
                 }
-                self.arrive(self.route_of(&entry), cause);
+                let latest = unwritten::catch_up(&entry, &self.outside);
+                unwritten::leave(&mut self.outside);
+                // Until it is rewritten, the entry has to keep its update.
+                self.history.propose(latest.clone());
+                self.return_to(&latest);
             }
             AppMsg::Lessons(ListMsg::Search(text)) => self.places.search = text,
             AppMsg::Lessons(ListMsg::Show(target)) => self.send(PageMsg::ShowSearchTarget(target)),

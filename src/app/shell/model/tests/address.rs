@@ -7,6 +7,7 @@ use crate::app::common::model::route::Screen;
 use crate::app::panels::share::model::targets::{TARGET_FIELD, Target};
 use crate::app::shell::model::app::address::ADDRESS_MAX;
 use crate::app::shell::model::app::entry::Entry;
+use crate::app::shell::model::app::history::{HistoryChange, IDLE_MS};
 use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
@@ -20,6 +21,7 @@ use crate::lesson::walkthrough::Walkthrough;
 use crate::lesson::{Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use crate::seeds::seeds;
+use crate::text::Notice;
 
 const STEP: Effect = Effect::Time(TimeMsg::Step { is_event: false });
 const PAGE_DOWN: AppMsg = AppMsg::Key(Key::Shortcut(Shortcut::Page(true)));
@@ -159,12 +161,12 @@ fn a_received_run_keeps_its_link_until_it_moves_and_is_not_saved_by_a_reload() {
 }
 
 #[test]
-fn the_address_restores_a_run_that_could_not_be_saved() {
+fn the_address_restores_a_run_that_could_not_be_saved_and_its_warning() {
     let mut tab = BrowserTab::with(Storage { is_full: true, ..Storage::default() }, "?view=simple");
     tab.crash(1);
     let moment = tab.moment();
     tab.reload();
-    assert_eq!(tab.moment(), moment);
+    assert_eq!((tab.moment(), &tab.page().notice), (moment, &Some(Notice::NotKept)));
 }
 
 #[test]
@@ -194,17 +196,22 @@ fn app(url: &str, is_framed: bool) -> App {
 }
 
 #[test]
-fn a_held_key_stays_within_the_browsers_limit_and_the_address_catches_up() {
-    let mut app = app("?view=protocol", false);
-    let (mut changes, mut retry_ms) = (0, None);
-    for frame in 0..900 {
-        app.update(STEP.into(), 0);
-        let work = app.take_history_work(f64::from(frame) * 30_000.0 / 900.0);
-        (changes, retry_ms) = (changes + work.changes.len(), work.retry_ms);
+fn stepping_writes_one_address_after_a_pause_or_when_the_focus_leaves() {
+    for is_blurred in [false, true] {
+        let mut app = app(&format!("#{}", run_link(2)), false);
+        app.take_history_work(0.0);
+        for second in 1..=70 {
+            app.update(STEP.into(), 0);
+            let work = app.take_history_work(f64::from(second) * 1_000.0);
+            assert_eq!((work.changes, work.retry_ms), (Vec::new(), Some(IDLE_MS)));
+        }
+        if is_blurred {
+            app.update(AppMsg::Blurred, 0);
+        }
+        let work = app.take_history_work(if is_blurred { 70_000.0 } else { 70_000.0 + IDLE_MS });
+        let [HistoryChange::Replace(entry)] = &work.changes[..] else { panic!("{:?}", work.changes) };
+        assert_eq!(entry.address.fragment, app.page().session().unwrap().run().to_link());
     }
-    assert!((60..100).contains(&changes), "{changes}");
-    let last = app.take_history_work(30_000.0 + retry_ms.unwrap());
-    assert!(format!("{:?}", last.changes).contains(&app.page().session().unwrap().run().to_link()));
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod inspector;
 mod lecture_editor;
 mod lectures;
 pub mod lessons;
+mod own_addresses;
 mod path;
 mod questions;
 mod releases;

@@ -4,7 +4,7 @@ use super::lessons::UNITS;
 pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
-use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
+use crate::app::shell::model::app::{App, AppMsg, Download, LoadKind, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
@@ -30,7 +30,9 @@ pub struct BrowserTab {
     pub storage: Storage,
     entries: Vec<HistoryEntry>,
     pub index: usize,
-    /// The real time, which advances by a second with every message.
+    /// Whether the user never pauses, so that the address stays behind.
+    pub is_hurried: bool,
+    /// The real time, which advances only in pauses.
     now_ms: f64,
 }
 
@@ -68,6 +70,7 @@ impl BrowserTab {
             storage,
             entries: vec![HistoryEntry { address: url.into(), url: url.into(), state: None }],
             index: 0,
+            is_hurried: false,
             now_ms: 0.0,
         };
         tab.serve();
@@ -113,8 +116,8 @@ impl BrowserTab {
     }
 
     fn serve(&mut self) {
-        self.now_ms += 1_000.0;
-        for change in self.app.take_history_work(self.now_ms).changes {
+        let work = self.app.take_history_work(self.now_ms);
+        for change in work.changes {
             match change {
                 HistoryChange::Push(entry) => {
                     self.index += 1;
@@ -123,6 +126,10 @@ impl BrowserTab {
                 HistoryChange::Replace(entry) => self.entries[self.index] = entry.into(),
                 HistoryChange::Back => self.back(),
             }
+        }
+        if let Some(delay_ms) = work.retry_ms.filter(|_| !self.is_hurried) {
+            self.now_ms += delay_ms;
+            self.serve();
         }
         if self.app.places().download == Download::Wanted {
             self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect())));
@@ -146,9 +153,42 @@ impl BrowserTab {
         self.go_to_entry(self.index - 1);
     }
 
+    /// Enters a URL in the address bar. The browser loads the page again unless only the fragment differs.
+    pub fn enter(&mut self, url: &str) {
+        self.send(AppMsg::Blurred);
+        let is_same_page = url.split_once('#').map(|(query, _)| query) == self.address().split('#').next();
+        if !is_same_page {
+            self.send(PageMsg::Leave);
+        }
+        self.index += usize::from(url != self.address());
+        self.entries.splice(self.index.., [Entry::parse(url, None).into()]);
+        if is_same_page { self.go_to_entry(self.index) } else { self.load(LoadKind::Navigation) }
+    }
+
     pub fn reload(&mut self) {
+        self.reload_during(|_| {});
+    }
+
+    /// Reloads while the user is still acting. If that changes the entry, Chromium loads the earlier URL without a state.
+    pub fn reload_during(&mut self, act: impl FnOnce(&mut Self)) {
+        let requested = self.entry();
+        act(self);
         self.send(PageMsg::Leave);
-        self.app = App::new(self.entry(), Surroundings::default(), None, Box::new(self.storage.clone()));
+        if self.entry() != requested {
+            self.entries[self.index] = Entry::from(requested.address).into();
+        }
+        self.load(LoadKind::Reload);
+    }
+
+    /// Visits another site, and comes back.
+    pub fn leave_and_return(&mut self) {
+        self.send(PageMsg::Leave);
+        self.load(LoadKind::BackOrForward);
+    }
+
+    fn load(&mut self, load_kind: LoadKind) {
+        let surroundings = Surroundings { load_kind, ..Surroundings::default() };
+        self.app = App::new(self.entry(), surroundings, None, Box::new(self.storage.clone()));
         self.serve();
     }
 

@@ -93,6 +93,7 @@ impl Root {
     pub(super) fn follow_notice(&mut self) -> Redraw {
         let msg = match &self.app.page().notice {
             Some(Notice::OtherFuture(branch)) => Effect::Branches(BranchMsg::Switch(*branch)),
+            Some(Notice::Failed(Failure::EarlierState(id))) => Effect::Runs(RunsMsg::OpenSaved(id.clone())),
             Some(Notice::NotKept) => {
                 downloads::unsaved_runs(&self.app.page().runs);
                 return Redraw::Nothing;

@@ -61,6 +61,7 @@ thread_local! {
 pub fn begin(linked_lesson: Option<Unit>) {
     let surroundings = Surroundings {
         is_framed: history::is_framed(),
+        load_kind: history::load_kind(),
         prefers_reduced_motion: browser::matches("(prefers-reduced-motion: reduce)"),
     };
     STARTUP_APP.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
@@ -111,7 +112,7 @@ pub struct Root {
     popup: Option<Popup>,
     is_loading_lessons: bool,
     grading: Option<Timeout>,
-    /// Updates the address once the browser allows it.
+    /// Updates the address once the user has paused.
     address_retry: Option<Timeout>,
     /// Starts the next slice of the replays for *Why?*.
     testing_causes: Option<Timeout>,

@@ -171,6 +171,16 @@ impl Runs {
         self.identity.id()
     }
 
+    /// The user's own run, also while a guest is shown.
+    pub(crate) fn own_session(&self) -> Option<&Session> {
+        self.session().filter(|_| !self.is_guest).or_else(|| Some(&self.own.as_ref()?.session))
+    }
+
+    /// The id under which [that run](Self::own_session) is saved.
+    pub(crate) fn own_id(&self) -> Option<&str> {
+        self.id().or_else(|| self.own.as_ref()?.identity.id())
+    }
+
     /// The runs of this visit whose last save failed.
     pub fn unsaved(&self) -> impl Iterator<Item = &Session> {
         let others = self.own.iter().chain(&self.previous).filter(|run| run.identity.has_failed());

@@ -120,6 +120,33 @@ pub(crate) fn load_latest(outside: &dyn PageEnvironment) -> Option<(Snapshot, Id
     outside.tab_item(TAB_RUN).and_then(|id| entries.get(&id)).or(entries.all.first()).map(check_out)
 }
 
+/// Makes a saved run the one that this tab opens. Returns false if the tab cannot store that.
+pub(crate) fn select(id: &str, environment: &mut dyn PageEnvironment) -> bool {
+    environment.set_tab_item(TAB_RUN, id);
+    load_latest(environment).is_some_and(|(_, identity)| identity.id() == Some(id))
+}
+
+/// The id of a run that matches: this tab's, or else the most recent.
+fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&Snapshot) -> bool) -> Option<String> {
+    let entries = Entries::read(environment);
+    let own = environment.tab_item(TAB_RUN).and_then(|id| entries.get(&id));
+    own.into_iter()
+        .chain(&entries.all)
+        .find(|entry| entry.run.as_ref().is_ok_and(matches))
+        .map(|entry| entry.id.clone())
+}
+
+/// The id of the saved run that is at exactly this moment.
+pub(crate) fn find_equal(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
+    let link = run.to_link();
+    find(environment, &|saved| saved.link() == link)
+}
+
+/// The id of a saved run that has passed through this moment.
+pub(crate) fn find_later(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
+    find(environment, &|saved| saved.continues(run) && !saved.is_blank())
+}
+
 /// Deletes a saved run. Returns false if the storage refuses.
 pub(crate) fn delete(id: &str, outside: &mut dyn PageEnvironment) -> bool {
     Entries::read(outside).get(id).is_none_or(|entry| Entries::remove(entry, outside))

@@ -133,6 +133,21 @@ impl Snapshot {
         self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))
     }
 
+    /// Whether one of the branches has all the actions of `earlier`, and has passed through its moment.
+    pub(crate) fn continues(&self, earlier: &Run) -> bool {
+        let settings = |run: &Run| {
+            let mut start = run.at_start(run.seed);
+            start.title.clear();
+            start
+        };
+        let continues = |SavedBranch { run, length, .. }: &SavedBranch| {
+            let Some(added) = run.commands.strip_prefix(earlier.commands.as_slice()) else { return false };
+            let common_end = added.first().map_or(run.position.max(*length), |action| action.step);
+            earlier.position <= common_end && run.chapters == earlier.chapters && settings(run) == settings(earlier)
+        };
+        self.branches().is_ok_and(|branches| branches.iter().any(continues))
+    }
+
     /// Decodes and validates the branches. There is at least one.
     pub(crate) fn branches(&self) -> Result<Vec<SavedBranch>, LinkError> {
         if !(1..=BRANCHES_MAX).contains(&self.branch_count()) {

@@ -1,0 +1,109 @@
+//! Finds the run that a history entry or a bookmark names among the user's own, so that it opens with its branches
+//! and is not stored a second time.
+
+use super::App;
+use super::entry::{Entry, OwnRun};
+use super::history::Cause;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::common::model::route::{Route, Subject};
+use crate::app::shell::model::places::{NavigationMsg, Place};
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::app::stage::saved_runs::model::store::{self, Snapshot};
+use crate::scenario::Run;
+use crate::text::{Failure, Notice};
+
+/// The run that a route opens in the sandbox.
+fn linked_run(route: &Route) -> Option<Run> {
+    let is_plain_run = route.subject == Subject::Sandbox && route.screen.is_none();
+    is_plain_run.then(|| decode_fragment(&route.fragment).ok()?)?
+}
+
+/// A stored run, and the route that shows it once it is the tab's own.
+pub struct StoredRun {
+    id: String,
+    route: Route,
+}
+
+impl StoredRun {
+    /// The stored run that is at exactly the moment in a link.
+    pub fn at(address: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
+        let id = store::find_equal(&linked_run(address)?, environment)?;
+        let mut route = Route { fragment: String::new(), ..address.clone() };
+        // Like any link, it overrides the preferred view.
+        route.view.set("view", route.view.get("view").or_else(|| Some("simple".to_owned())));
+        Some(Self { id, route })
+    }
+
+    fn of(entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
+        match &entry.own_run {
+            Some(OwnRun::Saved(id)) if store::load(id, environment).is_some() => {
+                Some(Self { id: id.clone(), route: entry.route.clone() })
+            }
+            _ => Self::at(unstored_route(entry), environment),
+        }
+    }
+}
+
+/// The route of an entry whose run is not in the storage. A deleted run is still in the address.
+const fn unstored_route(entry: &Entry) -> &Route {
+    if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.restored() }
+}
+
+/// The route with which the page loads. A stored run becomes the one that this tab opens.
+pub fn first_route(entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
+    match StoredRun::of(entry, environment) {
+        Some(stored) if store::select(&stored.id, environment) => stored.route,
+        _ => unstored_route(entry).clone(),
+    }
+}
+
+impl App {
+    /// Shows the entry to which the browser has moved.
+    pub(super) fn return_to(&mut self, entry: &Entry) {
+        if self.has_run_of(entry) {
+            self.arrive(entry.route.clone(), Cause::History);
+        } else if let Some(stored) = StoredRun::of(entry, &self.outside) {
+            self.open_stored(stored);
+        } else {
+            self.arrive(unstored_route(entry).clone(), Cause::History);
+        }
+    }
+
+    /// Whether the run of an entry is still open, on the stage or set aside. It then stays as it is.
+    fn has_run_of(&self, entry: &Entry) -> bool {
+        let runs = &self.page.runs;
+        match &entry.own_run {
+            Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
+            Some(OwnRun::Unsaved) => linked_run(&entry.address)
+                .is_none_or(|run| runs.own_session().is_some_and(|own| Snapshot::of(own).continues(&run))),
+            None => {
+                let open = [&self.outside.route.fragment, &self.page.navigation.sandbox.fragment];
+                open.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)
+            }
+        }
+    }
+
+    pub(super) fn open_stored(&mut self, StoredRun { id, route }: StoredRun) {
+        self.navigate(NavigationMsg::Go(Place::Sandbox));
+        self.outside.clear_address();
+        self.send(Effect::Runs(RunsMsg::OpenSaved(id)));
+        self.page.look.is_close = self.page.choices.is_close;
+        self.restore_view(&route);
+        self.awaited = Some((Route { other: self.outside.route.other.clone(), ..route }, Cause::History));
+    }
+
+    /// Follows up on a run that has opened from the address. If it is the user's unsaved work, the save is tried again,
+    /// which renews the warning. If it is an earlier state of a stored run, a notice offers the latest.
+    pub(super) fn reconcile_with_storage(&mut self, route: &Route) {
+        let was_unsaved = std::mem::take(&mut self.is_restoring_unsaved_run);
+        let is_guest = self.page.runs.is_guest() && self.page.session().is_some();
+        let Some(run) = linked_run(route).filter(|_| is_guest) else { return };
+        if was_unsaved {
+            self.page.control().save_edit(&mut self.outside);
+        } else if let Some(id) = store::find_later(&run, &self.outside) {
+            self.page.notice.get_or_insert(Notice::Failed(Failure::EarlierState(id)));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! Remembers, in the tab's storage, what the browser's history has not been told yet.
+//!
+//! The address waits for a pause, so the user can reload or leave an entry whose URL is a few steps behind. Such an
+//! entry is brought up to date when the user returns to it.
+
+use super::entry::Entry;
+use crate::app::common::model::environment::PageEnvironment;
+use serde::{Deserialize, Serialize};
+
+const TAB_ITEM: &str = "address.1";
+/// The limit of each list in [`Unwritten`].
+const LIST_MAX: usize = 8;
+
+/// The latest form of an entry.
+#[derive(Serialize, Deserialize)]
+struct Update {
+    /// The [`fingerprint`] of the form that the browser has.
+    written: u32,
+    url: String,
+    state: Option<String>,
+}
+
+impl Update {
+    fn entry(&self) -> Entry {
+        Entry::parse(&self.url, self.state.as_deref())
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Unwritten {
+    current: Option<Update>,
+    /// The entries that were behind when the user left them, newest first.
+    left: Vec<Update>,
+    /// The fingerprints of the tab's last addresses without their states, newest first.
+    addresses: Vec<u32>,
+}
+
+fn fingerprint(entry: &Entry) -> u32 {
+    const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISCSI);
+    CRC.checksum((entry.address.to_url("") + &entry.state().unwrap_or_default()).as_bytes())
+}
+
+impl Unwritten {
+    fn load(environment: &dyn PageEnvironment) -> Self {
+        environment.tab_item(TAB_ITEM).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+    }
+
+    fn save(mut self, environment: &mut dyn PageEnvironment) {
+        self.left.truncate(LIST_MAX);
+        self.addresses.truncate(LIST_MAX);
+        environment.set_tab_item(TAB_ITEM, &serde_json::to_string(&self).unwrap_or_default());
+    }
+}
+
+/// Notes that the browser has the current entry as `written`, while the page shows `latest`.
+pub fn record(written: &Entry, latest: &Entry, environment: &mut dyn PageEnvironment) {
+    let mut unwritten = Unwritten::load(environment);
+    let update = Update { written: fingerprint(written), url: latest.address.to_url(""), state: latest.state() };
+    unwritten.left.retain(|left| left.written != update.written);
+    unwritten.current = Some(update);
+    unwritten.addresses.insert(0, fingerprint(&written.address.clone().into()));
+    unwritten.addresses.dedup();
+    unwritten.save(environment);
+}
+
+/// Notes that the browser has left the current entry.
+pub fn leave(environment: &mut dyn PageEnvironment) {
+    let mut unwritten = Unwritten::load(environment);
+    if let Some(update) = unwritten.current.take().filter(|update| update.written != fingerprint(&update.entry())) {
+        unwritten.left.insert(0, update);
+        unwritten.save(environment);
+    }
+}
+
+/// The latest form of an entry to which the browser has returned.
+pub fn catch_up(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
+    let (Unwritten { current, left, .. }, written) = (Unwritten::load(environment), fingerprint(entry));
+    current.iter().chain(&left).find(|update| update.written == written).map_or_else(|| entry.clone(), Update::entry)
+}
+
+/// Like [`catch_up`]. If the address changes while a reload is under way, Chromium loads the earlier URL without its
+/// state.
+pub fn catch_up_after_reload(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
+    let Unwritten { current, addresses, .. } = Unwritten::load(environment);
+    let current = current.filter(|_| addresses.contains(&fingerprint(entry)));
+    current.map_or_else(|| catch_up(entry, environment), |update| update.entry())
+}

@@ -345,6 +345,18 @@ fn check(kind: Kind, gestures: &[(bool, Gesture)]) -> Result<(), TestCaseError> 
     Ok(())
 }
 
+#[test]
+fn each_reload_adopts_the_change_of_another_tab_as_one_undo_step() {
+    use Gesture::{OpenDraft, Receive, Reload, Type, Undo};
+    for (kind, is_reader) in
+        [(Kind::Table, true), (Kind::Table, false), (Kind::Walkthrough, true), (Kind::Walkthrough, false)]
+    {
+        let change = [(!is_reader, Type(0, '1')), (is_reader, Reload)];
+        check(kind, &[[(true, Receive), (false, OpenDraft(0))], change, change, [(is_reader, Undo); 2]].concat())
+            .unwrap();
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: cases(128), rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
 

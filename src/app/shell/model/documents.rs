@@ -224,6 +224,25 @@ impl Page {
         self.documents.stored = screen;
     }
 
+    /// Adopts what other tabs have changed in the restored drafts. Returns the fragment to open, which is empty if it
+    /// was the link to an older version of the open table.
+    pub(super) fn adopt_newer_drafts<'a>(
+        &mut self,
+        fragment: &'a str,
+        environment: &mut dyn PageEnvironment,
+    ) -> &'a str {
+        self.author.stored.keep_history(environment);
+        if let Some(sheet) = &mut self.state_editor.sheet {
+            sheet.keep_history(environment);
+        }
+        let was_open = self.documents.awaited.as_ref().is_some_and(|screen| screen.editor == Some(Kind::Table));
+        if was_open && self.has_edited(Kind::Table, fragment) {
+            environment.clear_address();
+            return "";
+        }
+        fragment
+    }
+
     /// Returns to the recalled screen, once the link or the lesson in the URL is open.
     pub(crate) fn return_to_document(&mut self, outside: &mut dyn PageEnvironment) {
         let lesson = self.school.lesson().map(|course| course.name().to_owned());

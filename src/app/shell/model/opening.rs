@@ -150,6 +150,7 @@ impl Page {
     /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
     pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, outside: &mut dyn PageEnvironment) {
         migrate_tab(outside);
+        let fragment = self.adopt_newer_drafts(fragment, outside);
         match lesson {
             Some(unit) => super::lessons::start(self, unit, LessonStart::default(), outside),
             None => self.open(RunsMsg::Address(fragment.to_owned()), outside),

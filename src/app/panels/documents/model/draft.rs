@@ -229,6 +229,11 @@ impl<D: Document> Draft<D> {
         self.survives_reload = self.state.write(&Self::KEYS.open(), outside);
     }
 
+    /// Stores the history of a restored draft, which may have gained another tab's change as a step.
+    pub fn keep_history(&mut self, environment: &mut dyn PageEnvironment) {
+        self.survives_reload = self.survives_reload && self.state.write(&Self::KEYS.open(), environment);
+    }
+
     /// Saves content that may have been among the deleted drafts.
     fn save_restored(&mut self, outside: &mut dyn PageEnvironment) {
         self.save(outside);

@@ -6,7 +6,7 @@ globalThis.repairQuery = (query) =>
   query
     // A run's link has at least 14 characters after its version. Titles and designs are text, and may hold anything.
     .replace(/([?&](?!title=|experiment=)[^&]*?)%23(?=\d+(?:\.|%2E)(?:[\w-]|%2D|%5F){14})/i, "$1#")
-    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice|assignment|screen)=[\w-]+|embed|projector|key|collect))[%.,;:!?)\]*][^&#]*/g, "$1")
+    .replace(/([?&](?:(?:lesson|chapter|variant|answers|lang|view|tab|practice|assignment|screen)=[\w-]+|election|embed|projector|key|collect))[%.,;:!?)\]*][^&#]*/g, "$1")
     // "seed=1.5" and "seed=1,000" are errors, not problem 1.
     .replace(/([?&](?:seed|worksheet)=\d+)(?:[.,;:!?)\]*]|%[\dA-F]{2})(?!\d)[^&#]*/gi, "$1");
 
@@ -18,7 +18,7 @@ if (!location.hash) {
 // The page comes with a picture of its first screen, which only a first visit shows.
 {
   const asked = new URLSearchParams(location.search);
-  const isLink = ["lesson", "practice", "assignment", "embed", "screen", "experiment", "view"].some((name) => asked.has(name));
+  const isLink = ["lesson", "practice", "assignment", "election", "embed", "screen", "experiment", "view"].some((name) => asked.has(name));
   let isFirst = !location.hash && !isLink && history.state === null;
   try { isFirst &&= ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   try { isFirst &&= ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }

@@ -17,6 +17,7 @@ const TITLE_MAX = 80;
 const ENGLISH = {
   entrances: {
     run: ["Opening a shared run", "Raftwerk simulates a Raft cluster in your browser. You can step through this run and change it."],
+    election: ["Opening an election", "You time out the nodes of a Raft cluster, and deliver each vote yourself."],
     figure: ["Opening an interactive figure", "It simulates a Raft cluster, which you can step through and change."],
     lesson: ["Opening a lesson", "Raftwerk teaches Raft with a simulated cluster in your browser."],
     lecture: ["Opening a lecture", "It shows a simulated Raft cluster, one step at a time."],
@@ -39,6 +40,7 @@ const TEXT = {
   zh: {
     entrances: {
       run: ["正在打开分享的模拟", "Raftwerk 在浏览器中模拟一个 Raft 集群。你可以单步查看这次模拟，也可以修改它。"],
+      election: ["正在打开选举", "由你让 Raft 集群中的节点超时，并亲手送达每一张选票。"],
       figure: ["正在打开交互图", "它模拟一个 Raft 集群，你可以单步查看，也可以修改。"],
       lesson: ["正在打开课程", "Raftwerk 用浏览器中的模拟集群讲解 Raft。"],
       lecture: ["正在打开讲义", "它会一步一步地展示一个模拟的 Raft 集群。"],
@@ -80,6 +82,7 @@ function entranceOf(parameters) {
   if (parameters.has("lesson")) return "lesson";
   if (!first && parameters.get("assignment")) return "homework";
   if (!first && parameters.has("practice")) return "problem";
+  if (parameters.get("election") === "") return "election";
   if (parameters.has("embed")) return "figure";
   // An entry has a state if the page has put the user's own run into the address.
   return first && history.state === null && !parameters.has("screen") ? "run" : "page";
@@ -151,7 +154,7 @@ export class Opening {
     const places = [...document.querySelectorAll(".first .places button")];
     const [lessons, sandbox, practice] = places;
     /** @type {Partial<Record<Entrance, Element>>} */
-    const placeOf = { lesson: lessons, lecture: lessons, walkthrough: lessons, run: sandbox, table: sandbox, homework: practice, problem: practice };
+    const placeOf = { election: lessons, lesson: lessons, lecture: lessons, walkthrough: lessons, run: sandbox, table: sandbox, homework: practice, problem: practice };
     for (const place of places) place.ariaCurrent = place === placeOf[entrance] ? "page" : null;
   }
 

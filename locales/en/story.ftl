@@ -19,15 +19,27 @@ welcome-waiting = Raft waits, because it needs a majority of { $need } servers, 
 welcome-restart = Select a crashed server to restart it.
 welcome-pause = Pause
 welcome-play = Play
-election-start = Five servers, or nodes, need a leader. A node that waits too long for one times out.
+election-no-leader = Five servers, or nodes, need a leader.
+election-start = A node that waits too long for one times out.
 election-select-node = Select a node to time it out.
-election-candidate = Node { $node } is now a candidate in term { $term }. A term is a numbered election, in which the candidate votes for itself and asks the others.
-election-select-arrow = Select an arrow to deliver it, or a node to start a rival.
+election-one-contender = { $nodes } can win term { $term }. It needs { $need } votes.
+election-contenders = { $nodes } can still win. Each needs { $need } votes.
+election-contenders-and-losers = { $nodes } can still win, but { $losers } cannot.
+election-first-term = Its election begins a numbered period, or term.
+election-select-rival = Select an arrow to deliver it, or another node to start a rival.
+election-select-arrow = Select an arrow to deliver it.
+election-candidate = A candidate votes for itself, and asks the others for their votes.
+election-one-vote = A node has one vote per term.
+election-majority = A candidate needs a majority, and a vote counts only once it arrives.
+election-old-term = A message from an earlier term no longer counts.
+election-leader = { $node } is the leader of term { $term }.
+election-won = It has a majority, so no other node can win this term.
+election-tour = See what a leader does.
+election-split = Split vote: no candidate can win term { $term }.
+election-new-term = The next timeout starts a new term, with new votes.
 election-deliver = Deliver the next message
-election-one-vote = A node has one vote in each term, and gives it to the first candidate that asks.
-election-majority = A candidate needs a majority, which is three of the five votes. It counts only those of its own term.
-election-won = Node { $node } has a majority, so it is the leader of term { $term }. Too few votes are left for any other node to win that term.
-election-split = No candidate has a majority, which is called a split vote. Another timeout starts a new term, with new votes.
+election-restart = Start again
+election-sandbox = Open in sandbox
 
 ## The card and the rules
 

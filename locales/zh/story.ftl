@@ -19,15 +19,27 @@ welcome-waiting = Raft 只能等待：它需要 { $need } 台服务器构成多�
 welcome-restart = 点击已崩溃的服务器，让它重启。
 welcome-pause = 暂停
 welcome-play = 播放
-election-start = 五台服务器（称为节点）需要一个领导者。节点等待太久就会超时。
+election-no-leader = 五台服务器（称为节点）需要一个领导者。
+election-start = 节点等待太久就会超时。
 election-select-node = 点击一个节点，让它超时。
-election-candidate = 节点 { $node } 现在是任期 { $term } 的候选人。任期是带编号的选举，候选人先投给自己，再请求其他节点投票。
-election-select-arrow = 点击箭头送达消息，或点击节点让它参与竞争。
+election-one-contender = { $nodes } 可能赢得任期 { $term }，它需要 { $need } 票。
+election-contenders = { $nodes } 仍可能当选，各需要 { $need } 票。
+election-contenders-and-losers = { $nodes } 仍可能当选，{ $losers } 已无法当选。
+election-first-term = 选举开启一个带编号的时期，称为任期。
+election-select-rival = 点击箭头送达消息，或点击另一个节点让它参与竞争。
+election-select-arrow = 点击箭头送达消息。
+election-candidate = 候选人先投给自己，再请求其他节点投票。
+election-one-vote = 每个节点在一个任期只有一票。
+election-majority = 候选人需要多数派，选票送达后才算数。
+election-old-term = 来自更早任期的消息不再算数。
+election-leader = { $node } 是任期 { $term } 的领导者。
+election-won = 它得到了多数派，其他节点不可能再赢得该任期。
+election-tour = 看看领导者会做什么。
+election-split = 选票瓜分：没有候选人能赢得任期 { $term }。
+election-new-term = 下一次超时会开始新的任期，重新投票。
 election-deliver = 送达下一条消息
-election-one-vote = 每个节点在一个任期只有一票，投给最先请求的候选人。
-election-majority = 候选人需要多数派，也就是五票中的三票，而且只算本任期的选票。
-election-won = 节点 { $node } 得到了多数派，成为任期 { $term } 的领导者。剩下的选票不够其他节点赢得该任期。
-election-split = 没有候选人得到多数派，这称为选票瓜分。再次超时会开始新的任期，重新投票。
+election-restart = 重新开始
+election-sandbox = 在沙盒中打开
 
 ## The card and the rules
 

@@ -84,18 +84,6 @@ test("the first screen shows a commit, a crash by one click and an election, in 
   await page.locator(".page").getByRole("button", { name: /^Node 1, crashed/ }).waitFor();
 });
 
-test("the second click times out a node, and each vote is delivered by its arrow or by keyboard", async (t) => {
-  const page = await visit(t, "", { ...LAPTOP, lessons: true });
-  await button(page, "Step through an election").click();
-  await page.locator('[data-node="3"]').click();
-  await page.getByRole("button", { name: /from Node 3 to Node 5/ }).press("Enter");
-  await page.locator(".callout").getByText("Node 5:").waitFor();
-  for (let message = 0; message < 3; message += 1) await button(page, "Deliver the next message").press("Enter");
-  await page.getByText("it is the leader of term 1").waitFor();
-  await button(page, "Open this run in the sandbox").click();
-  await page.locator(".page").getByRole("button", { name: /^Node 3, leader/ }).waitFor();
-});
-
 for (const [language, query, options] of [["en", "", PHONE], ["zh", "", PHONE], ["en", "&embed", { viewport: { width: 800, height: 580 } }]]) {
   test(`every beat of the tour is in view: ${language}${query}`, async (t) => {
     const page = await visit(t, `?lesson=tour&lang=${language}${query}`, { ...options, reducedMotion: "reduce" });

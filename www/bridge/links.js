@@ -4,7 +4,7 @@
 import { send } from "./events.js";
 
 /** A link has one of these parameters, or a run or a document in its fragment. */
-const ROUTE = /[?&]((lesson|practice|experiment|screen)=|assignment(=|&|$))/;
+const ROUTE = /[?&]((lesson|practice|experiment|screen)=|assignment(=|&|$)|election=?(&|$))/;
 const FRAGMENT = /^#\d+(\.|%2E)[\w%-]{14}/i;
 /** These parameters describe the sender's page, not the content. */
 const PERSONAL = ["lang", "projector", "embed"];

@@ -3,6 +3,7 @@
 pub mod callout;
 pub mod chapter;
 pub mod cluster;
+pub mod election;
 pub mod narration;
 pub mod node_table;
 pub mod playback;

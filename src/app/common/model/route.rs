@@ -90,6 +90,8 @@ pub enum Subject {
     Sandbox,
     /// The run in the fragment, with a goal to reach.
     Goal(String),
+    /// An election by hand: the one in the fragment, or else a new one.
+    Election,
     Lesson(LessonLink),
     /// A problem or a worksheet, with the parameters in [`PRACTICE_PARAMETERS`].
     Practice(Parameters),
@@ -161,13 +163,18 @@ impl Subject {
             })
         });
         let practice = assignment.or(problem).filter(|_| !is_link(fragment));
-        practice.or(lesson).or(goal.filter(|_| !fragment.is_empty()).map(Self::Goal)).unwrap_or_default()
+        // With a value, the parameter belongs to the host.
+        let is_election =
+            query.get("election").is_some_and(|value| value.is_empty()) && query.take("election").is_some();
+        let goal = goal.filter(|_| !fragment.is_empty()).map(Self::Goal);
+        practice.or(lesson).or(goal).or(is_election.then_some(Self::Election)).unwrap_or_default()
     }
 
     /// Adds its parameters to a query, in place of any that would be mistaken for them.
     fn put(&self, query: &mut Parameters) {
         match self {
             Self::Sandbox => {}
+            Self::Election => query.set("election", Some("")),
             Self::Goal(name) => query.set("goal", Some(name)),
             Self::Lesson(LessonLink { name, chapter, variant, hides_answers }) => {
                 query.set("lesson", Some(name));
@@ -227,7 +234,8 @@ impl Route {
         let screen = if experiment.is_some() { Some(Screen::WhatIf) } else { screen };
         let subject = Subject::take(&mut query, fragment);
         // Viewers and course platforms append fragments of their own.
-        let is_foreign = !is_link(fragment) && (subject.is_practice() || matches!(subject, Subject::Lesson(_)));
+        let is_foreign =
+            !is_link(fragment) && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
         Self {
             subject,
             fragment: if is_foreign { String::new() } else { fragment.to_owned() },

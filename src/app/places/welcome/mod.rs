@@ -1,6 +1,6 @@
-//! The first screen: a cluster at work, the ways to begin, and an election by hand.
+//! The first screen: a cluster at work, and the ways to begin.
 //!
-//! The components play sessions of their own, outside `App::update`, so they never change the user's runs.
+//! It plays a session of its own, outside `App::update`, so it never changes the user's runs.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -150,6 +150,7 @@ impl Page {
         if !self.context().offers_actions() {
             self.toolbar.cancel();
         }
+        self.follow_election(outside);
         lessons::follow_student(self, outside);
         self.follow_panel(outside);
         self.sync_editor(outside);

@@ -7,6 +7,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::stage::cluster::model::actions::commands;
+use crate::app::stage::election::model::{Move, restart};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::course::LessonMsg;
@@ -30,6 +31,9 @@ impl Page {
     }
 
     pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn PageEnvironment) {
+        if let Some(chosen) = self.session().and(self.runs.election()).and_then(|session| Move::of(&effect, session)) {
+            return self.apply_move(chosen, outside);
+        }
         self.documents.run_has_keys |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
         match effect {
             Effect::Time(msg) => match (step_size(msg, self.look.is_close), &mut self.traced) {
@@ -54,6 +58,7 @@ impl Page {
             Effect::GoToChapter(index) => self.control().go_to_chapter(index),
             Effect::StartFollowUp => self.control().start_follow_up(),
             Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, outside),
+            Effect::RestartElection => self.edit_election(restart, outside),
             Effect::SkipBeats => self.control().show_chapter(false),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,

@@ -78,7 +78,8 @@ impl Page {
             walkthrough: self.offered_walkthrough(),
             is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
         };
-        Some(shareable.sharing(&self.panels.fields))
+        let sharing = shareable.sharing(&self.panels.fields);
+        Some(if self.runs.election().is_some() { sharing.of_election(session) } else { sharing })
     }
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.

@@ -4,6 +4,7 @@ pub mod app;
 pub mod dispatch;
 pub mod documents;
 pub mod effects;
+mod election;
 pub mod embed;
 pub mod front;
 pub mod lessons;

@@ -1,7 +1,7 @@
 //! Moves between the places of the header. Whatever a place showed is set aside, and returns with it.
 //!
-//! The sandbox and a lesson take turns on the stage, and each sets its run and its open panel aside. The other places
-//! only cover the stage.
+//! The sandbox and a lesson take turns on the stage, and each sets its run and its open panel aside. An election by
+//! hand displaces both. The other places only cover the stage.
 
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};
@@ -38,7 +38,7 @@ impl Page {
             Some(Screen::WhatIf) => Place::WhatIf,
             Some(Screen::CheckLogs | Screen::LogReport | Screen::LogReplay) => Place::Logs,
             Some(Screen::Help) => Place::Help,
-            None if self.school.course().is_some() => Place::Lessons,
+            None if self.school.course().is_some() || self.runs.election().is_some() => Place::Lessons,
             None | Some(Screen::StateEditor) => Place::Sandbox,
         }
     }
@@ -71,6 +71,9 @@ impl Page {
                     self.look.close();
                 }
                 self.pause_lesson(outside);
+                if self.runs.election().is_some() {
+                    self.restore_sandbox(outside);
+                }
                 self.leave_bad_link(outside);
                 self.look.uncover();
             }
@@ -183,7 +186,12 @@ impl Page {
     pub(super) fn set_sandbox_aside(&mut self) {
         (self.navigation.shows_list, *self.navigation.lesson) = (false, SetAside::default());
         self.protocol.reset();
-        if self.school.course().is_some() {
+        self.keep_sandbox();
+    }
+
+    /// Keeps what the sandbox shows for [`restore_sandbox`](Self::restore_sandbox), if it is on the stage.
+    pub(super) fn keep_sandbox(&mut self) {
+        if self.school.course().is_some() || self.runs.election().is_some() {
             return;
         }
         let shared = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
@@ -197,12 +205,16 @@ impl Page {
     }
 
     /// Pauses the current lesson, if there is one, and returns to the sandbox.
-    fn pause_lesson(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn pause_lesson(&mut self, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_none() {
             return;
         }
         self.save_run(outside);
         *self.navigation.lesson = self.set_aside(self.runs.attempt().cloned());
+        self.restore_sandbox(outside);
+    }
+
+    fn restore_sandbox(&mut self, outside: &mut dyn PageEnvironment) {
         self.control().reset_view();
         self.look.is_close = self.choices.is_close;
         outside.clear_address();

@@ -48,6 +48,10 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     Some(match key {
         _ if page.place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
+        // Time stands still in an election by hand.
+        Key::Time(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
+            Effect::Time(TimeMsg::Step { is_event: true }).into()
+        }
         Key::Time(msg) if !is_covered(page) => Effect::Time(msg).into(),
         Key::History(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::HistoryKey(direction, is_in_editor)

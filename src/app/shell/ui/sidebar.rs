@@ -21,6 +21,7 @@ use crate::app::stage::callout;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::title;
 use crate::app::stage::chapter::ui::show_card;
+use crate::app::stage::election;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::effect::Effect;
@@ -52,6 +53,9 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
     let context @ PanelContext { run, session, .. } = on.context(page)?;
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
     let source = page.source();
+    if source.controls().is_by_hand {
+        return Some(election::ui::panel(&context));
+    }
     if let Some(card) = source.card(narration) {
         let assignment = card.lesson.as_ref().and_then(|lesson| assigned(lesson, &Browser));
         let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };

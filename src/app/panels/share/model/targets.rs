@@ -4,11 +4,13 @@ use super::endings::{EndingOption, ending_options};
 use super::links::with_question;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::question::default_ending;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
+use crate::scenario::Run;
 use crate::session::Session;
 
 /// The names of the panel's fields.
@@ -85,6 +87,18 @@ pub struct Sharing {
 impl Sharing {
     pub fn target(&self) -> Target {
         self.targets[self.selected]
+    }
+
+    /// Lets the link open an election by hand. Its start needs no fragment. A question plays in the sandbox instead.
+    #[must_use]
+    pub fn of_election(mut self, session: &Session) -> Self {
+        if self.target().is_run()
+            && Run::from_link(&self.route.fragment).is_ok_and(|run| run.as_ref().is_some_and(is_by_hand))
+        {
+            let fragment = if self.target() == Target::Start { String::new() } else { election_fragment(session) };
+            self.route = Route { fragment, ..Subject::Election.into() };
+        }
+        self
     }
 }
 

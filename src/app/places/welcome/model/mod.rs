@@ -1,4 +1,3 @@
 //! The two runs of the first screen.
 
 pub mod demo;
-pub mod election;

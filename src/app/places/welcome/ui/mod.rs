@@ -1,4 +1,3 @@
 //! Draws the first screen.
 
-mod election;
 pub mod screen;

@@ -1,6 +1,5 @@
 //! Draws the first screen, and plays its run.
 
-use super::election::ElectionByHand;
 use crate::app::common::ui::address;
 use crate::app::places::welcome::model::demo::Demo;
 use crate::app::stage::cluster::ui::ring::Ring;
@@ -16,18 +15,14 @@ pub struct WelcomeProps {
     pub is_still: bool,
     /// It receives the URL of the run that the sandbox is to continue, if there is one.
     pub on_sandbox: Callback<Option<String>>,
+    pub on_election: Callback<()>,
 }
 
 #[component]
-pub fn Welcome(WelcomeProps { is_still, on_sandbox }: &WelcomeProps) -> Html {
+pub fn Welcome(WelcomeProps { is_still, on_sandbox, on_election }: &WelcomeProps) -> Html {
     let demo = use_mut_ref(Demo::default);
     let render = use_force_update();
     let is_paused = use_state(|| false);
-    let is_electing = use_state(|| false);
-    if *is_electing {
-        let on_back = Callback::from(move |()| is_electing.set(false));
-        return html! { <ElectionByHand is_still={*is_still} {on_back} on_sandbox={on_sandbox.clone()} /> };
-    }
     let is_playing = !*is_paused && !is_still;
     let toggle_pause = {
         let is_paused = is_paused.clone();
@@ -76,7 +71,7 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox }: &WelcomeProps) -> Html {
                 <a class="button primary" href={address::of_lesson(story::TOUR)}>{ label!("tour-title") }</a>
                 <a class="button primary" href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</a>
                 <small>{ label!("welcome-choice") }</small>
-                <button class="button" type="button" onclick={move |_| is_electing.set(true)}>{ label!("welcome-election") }</button>
+                <button class="button" type="button" onclick={on_election.reform(|_| ())}>{ label!("welcome-election") }</button>
                 <button class="button" type="button" onclick={open_sandbox}>{ label!("welcome-sandbox") }</button>
                 <a class="text-button" href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</a>
             </section>

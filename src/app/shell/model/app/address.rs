@@ -5,6 +5,7 @@ use super::history::HistoryChange;
 use super::{App, unwritten};
 use crate::app::common::model::route::{BEAT, Route, Screen, Subject};
 use crate::app::panels::protocol_view::model::url::selection_parameter;
+use crate::app::stage::election::model::election_fragment;
 use crate::app::stage::saved_runs::model::input::decode_fragment;
 use crate::lesson::Stage;
 use crate::session::Session;
@@ -20,7 +21,7 @@ pub struct HistoryWork {
 }
 
 /// Whether a session is still at the moment at which it was opened.
-fn is_unmoved(session: &Session) -> bool {
+pub(super) fn is_unmoved(session: &Session) -> bool {
     let opened = session.base();
     (session.position(), session.sim().tasks_into()) == (opened.position, opened.tasks)
         && session.playhead_us() <= opened.playhead_us.max(session.sim().now_us())
@@ -34,7 +35,7 @@ impl App {
         let is_outdated = is_paused && std::mem::take(&mut self.is_address_outdated);
         if is_paused && self.has_own_address() {
             if is_outdated {
-                self.history.propose(self.entry());
+                self.propose_entry();
             }
             if std::mem::take(&mut self.is_address_urgent) {
                 self.history.write_pending();
@@ -52,9 +53,22 @@ impl App {
     pub(super) fn prepare_to_leave(&mut self) {
         if self.has_own_address() {
             self.page.save_run(&mut self.outside);
-            self.history.propose(self.entry());
+            self.propose_entry();
             self.record_unwritten();
         }
+    }
+
+    fn propose_entry(&mut self) {
+        let mut entry = Entry { serial: self.history.latest().serial, ..self.entry() };
+        if entry.serial.is_none() {
+            // An address that says everything stays exactly as it was entered.
+            let is_plain = entry.route == entry.address && entry.own_run.is_none();
+            if is_plain && entry.address == self.history.written().address {
+                return self.history.propose(entry.route.into());
+            }
+            entry.serial = Some(unwritten::next_serial(&mut self.outside));
+        }
+        self.history.propose(entry);
     }
 
     /// The frames of a tab share its storage, so they record nothing.
@@ -76,11 +90,16 @@ impl App {
 
     fn entry(&self) -> Entry {
         let route = self.route();
+        let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
+        if let Some(session) = election {
+            let address = Route { fragment: election_fragment(session), ..route.clone() };
+            return Entry { address, route, needs_address: true, ..Entry::default() };
+        }
         let own_run = self.own_run().filter(|_| !route.subject.is_practice());
         let Some(mut address) = self.address(&route) else { return Entry { own_run, ..route.into() } };
         let fits = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
         if !fits {
-            return Entry { address: route.to(Subject::Sandbox), route, needs_address: false, own_run };
+            return Entry { address: route.to(Subject::Sandbox), route, own_run, ..Entry::default() };
         }
         address.other = route.other.clone();
         let is_unstored = match self.page.school.course() {
@@ -93,7 +112,7 @@ impl App {
             None => self.page.runs.is_unsaved() || self.has_linked_guest(),
         };
         let needs_address = is_unstored && route.screen.is_none() && self.page.documents.editor.is_none();
-        Entry { address, route, needs_address, own_run }
+        Entry { address, route, needs_address, own_run, serial: None }
     }
 
     fn own_run(&self) -> Option<OwnRun> {

@@ -13,6 +13,7 @@ use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
+use crate::app::stage::election::model as election;
 use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
@@ -20,13 +21,26 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::StudentResponse;
 use crate::lesson::walkthrough::Step;
 use crate::practice::Kind;
+use crate::session::Session;
 use crate::text::{Failure, Notice};
 
 /// The per-tab item that holds the query of the last page of *Practice*.
 const TAB_PRACTICE: &str = "practice.1";
 
+/// The election by hand that a route names. Any other content of its fragment is left to the sandbox.
+fn take_election(route: &mut Route) -> Option<Session> {
+    if route.subject != Subject::Election {
+        return None;
+    }
+    let session = election::open(&route.fragment);
+    if session.is_none() {
+        route.subject = Subject::Sandbox;
+    }
+    session
+}
+
 impl App {
-    pub(super) fn load(&mut self, route: Route) {
+    pub(super) fn load(&mut self, mut route: Route) {
         self.linked_lesson
             .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
         self.page.choices.is_projector = route.other.get("projector").is_some();
@@ -34,6 +48,10 @@ impl App {
             self.open_practice(route.subject);
             // A reload must show the same problem, so the URL gets the seed.
             self.history.replace(&self.route());
+        } else if let Some(session) = take_election(&mut route) {
+            self.outside.clear_address();
+            self.start();
+            self.open_election(session, route);
         } else {
             self.start();
             self.restore_view(&route);
@@ -117,6 +135,9 @@ impl App {
         }
         self.page.save_run(&mut self.outside);
         self.navigate(NavigationMsg::Show(None));
+        if let Some(session) = take_election(&mut route) {
+            return self.open_election(session, route);
+        }
         let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
         match &route.subject {
             _ if is_shown && cause == Cause::History => {}
@@ -148,8 +169,15 @@ impl App {
             .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
     }
 
+    fn open_election(&mut self, session: Session, route: Route) {
+        self.page.begin_election(session, &mut self.outside);
+        self.outside.route = route.clone();
+        self.page.settle(&mut self.outside);
+        self.show_screen(route);
+    }
+
     fn open_run(&mut self, route: &Route, cause: Cause) {
-        if self.page.school.course().is_some() {
+        if self.page.school.course().is_some() || self.page.runs.election().is_some() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
         }
         let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;

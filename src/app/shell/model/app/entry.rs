@@ -16,6 +16,8 @@ pub struct Entry {
     pub needs_address: bool,
     /// The user's own run, if that is on the stage.
     pub own_run: Option<OwnRun>,
+    /// Distinguishes entries with the same content. An entry gets it when it first changes.
+    pub serial: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,13 +34,13 @@ pub enum OwnRun {
 struct State {
     route: String,
     needs_address: bool,
-    /// Version 1.6 did not store it.
     own_run: Option<OwnRun>,
+    serial: Option<u32>,
 }
 
 impl From<Route> for Entry {
     fn from(route: Route) -> Self {
-        Self { address: route.clone(), route, needs_address: false, own_run: None }
+        Self { address: route.clone(), route, ..Self::default() }
     }
 }
 
@@ -46,8 +48,10 @@ impl Entry {
     /// Reads an entry. Version 1.3 kept the name of the screen in the state.
     pub fn parse(url: &str, state: Option<&str>) -> Self {
         let mut address = Route::parse(url);
-        if let Some(State { route, needs_address, own_run }) = state.and_then(|text| serde_json::from_str(text).ok()) {
-            return Self { address, route: Route::parse(&route), needs_address, own_run };
+        if let Some(State { route, needs_address, own_run, serial }) =
+            state.and_then(|text| serde_json::from_str(text).ok())
+        {
+            return Self { address, route: Route::parse(&route), needs_address, own_run, serial };
         }
         address.screen = address.screen.or_else(|| Screen::named(state?));
         address.into()
@@ -55,9 +59,20 @@ impl Entry {
 
     /// The state to store beside the URL, unless the URL says everything.
     pub fn state(&self) -> Option<String> {
-        let state =
-            State { route: self.route.to_url(""), needs_address: self.needs_address, own_run: self.own_run.clone() };
-        serde_json::to_string(&state).ok().filter(|_| self.route != self.address || self.own_run.is_some())
+        let state = State {
+            route: self.route.to_url(""),
+            needs_address: self.needs_address,
+            own_run: self.own_run.clone(),
+            serial: self.serial,
+        };
+        serde_json::to_string(&state).ok().filter(|_| self.route != self.address || self.serial.is_some())
+    }
+
+    /// The route that leads back to the run while the tab has it. The user's own run is not opened by the link with which
+    /// it arrived.
+    pub fn place(&self) -> Route {
+        let fragment = if self.own_run.is_some() { String::new() } else { self.route.fragment.clone() };
+        Route { fragment, ..self.route.clone() }
     }
 
     /// The route with which a page loads from this entry.

@@ -81,7 +81,8 @@ impl BrowserHistory {
     /// same run has to wait.
     pub fn write_when_idle(&mut self, now_ms: f64) -> Option<f64> {
         let pending = self.pending.as_ref()?;
-        let is_same_place = (&pending.route, &pending.own_run) == (&self.entry.route, &self.entry.own_run);
+        let is_same_place = (&pending.route, &pending.own_run, pending.serial)
+            == (&self.entry.route, &self.entry.own_run, self.entry.serial);
         let delay_ms = *self.due_ms.get_or_insert(now_ms + IDLE_MS) - now_ms;
         if is_same_place && self.changes.is_empty() && delay_ms > 0.0 {
             return Some(delay_ms);

@@ -3,6 +3,7 @@
 use super::{App, PracticePage};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
+use crate::app::stage::election::model::election_fragment;
 use crate::app::stage::run::model::ending::Ending;
 
 impl App {
@@ -36,6 +37,7 @@ impl App {
             (Some(course), _) if course.is_goal() && !address.fragment.is_empty() => {
                 Subject::Goal(self.page.lessons.goal.clone())
             }
+            (None, _) if self.page.runs.election().is_some() => Subject::Election,
             // A lesson that is missing, or whose run the user is exploring.
             (None, lesson @ Subject::Lesson(_)) => lesson.clone(),
             _ => Subject::Sandbox,
@@ -51,7 +53,7 @@ impl App {
     fn view(&self) -> Parameters {
         let page = &self.page;
         let mut view: Parameters = page.view_parameters().into_iter().collect();
-        if page.choices.is_close && !page.look.is_close {
+        if page.choices.is_close && !page.look.is_close && page.runs.election().is_none() {
             view.set("view", Some("simple"));
         }
         let step = page
@@ -100,6 +102,9 @@ impl App {
     pub fn full_page_route(&self) -> Route {
         let mut route = Route { screen: None, change: Parameters::default(), ..self.route() };
         route.other.take("embed");
+        if let Some(session) = self.page.runs.election() {
+            return Route { fragment: election_fragment(session), ..route };
+        }
         let fragment = match self.page.walkthrough() {
             Some(walkthrough) if route.fragment.is_empty() => walkthrough.link().ok(),
             _ if self.page.school.course().is_some() => return route,

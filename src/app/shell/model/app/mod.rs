@@ -164,7 +164,7 @@ impl App {
         if surroundings.load_kind != LoadKind::Reload {
             unwritten::leave(&mut *browser);
         }
-        let route = recognition::first_route(&latest, &mut *browser);
+        let route = Self::first_route(&latest, &mut *browser);
         let outside = Routed {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
             browser,

@@ -2,6 +2,7 @@
 //! and is not stored a second time.
 
 use super::App;
+use super::address::is_unmoved;
 use super::entry::{Entry, OwnRun};
 use super::history::Cause;
 use crate::app::common::model::environment::PageEnvironment;
@@ -39,7 +40,7 @@ impl StoredRun {
     fn of(entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
         match &entry.own_run {
             Some(OwnRun::Saved(id)) if store::load(id, environment).is_some() => {
-                Some(Self { id: id.clone(), route: entry.route.clone() })
+                Some(Self { id: id.clone(), route: entry.place() })
             }
             _ => Self::at(unstored_route(entry), environment),
         }
@@ -51,19 +52,25 @@ const fn unstored_route(entry: &Entry) -> &Route {
     if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.restored() }
 }
 
-/// The route with which the page loads. A stored run becomes the one that this tab opens.
-pub fn first_route(entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
-    match StoredRun::of(entry, environment) {
-        Some(stored) if store::select(&stored.id, environment) => stored.route,
-        _ => unstored_route(entry).clone(),
-    }
-}
-
 impl App {
+    /// The route with which the page loads. A stored run becomes the one that this tab opens.
+    pub(super) fn first_route(entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
+        match StoredRun::of(entry, environment) {
+            Some(stored) if store::select(&stored.id, environment) => stored.route,
+            _ => unstored_route(entry).clone(),
+        }
+    }
+
     /// Shows the entry to which the browser has moved.
     pub(super) fn return_to(&mut self, entry: &Entry) {
         if self.has_run_of(entry) {
-            self.arrive(entry.route.clone(), Cause::History);
+            self.arrive(entry.place(), Cause::History);
+            // A link that is entered again opens at its own moment.
+            let is_link =
+                self.history.has_address_bar() && entry.state().is_none() && linked_run(&entry.address).is_some();
+            if is_link && self.page.session().is_some_and(|session| !is_unmoved(session)) {
+                self.arrive(entry.address.clone(), Cause::Link);
+            }
         } else if let Some(stored) = StoredRun::of(entry, &self.outside) {
             self.open_stored(stored);
         } else {
@@ -78,6 +85,7 @@ impl App {
             Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
             Some(OwnRun::Unsaved) => linked_run(&entry.address)
                 .is_none_or(|run| runs.own_session().is_some_and(|own| Snapshot::of(own).continues(&run))),
+            None if entry.route.subject == Subject::Election => false,
             None => {
                 let open = [&self.outside.route.fragment, &self.page.navigation.sandbox.fragment];
                 open.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)

@@ -53,6 +53,7 @@ impl App {
             (Some(practice), _) => Some(practice_title(practice)),
             (None, Some(screen)) => screen_title(screen),
             _ if self.awaits_lesson() => Some(label!("lessons-title")),
+            _ if page.runs.election().is_some() => Some(label!("welcome-election")),
             (None, None) => {
                 let course = page.school.course().map(|course| plain(course.title(), CHARACTERS_MAX));
                 course.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))

@@ -33,6 +33,7 @@ struct Unwritten {
     left: Vec<Update>,
     /// The fingerprints of the tab's last addresses without their states, newest first.
     addresses: Vec<u32>,
+    last_serial: u32,
 }
 
 fn fingerprint(entry: &Entry) -> u32 {
@@ -50,6 +51,14 @@ impl Unwritten {
         self.addresses.truncate(LIST_MAX);
         environment.set_tab_item(TAB_ITEM, &serde_json::to_string(&self).unwrap_or_default());
     }
+}
+
+/// A number that no other entry of this tab has.
+pub fn next_serial(environment: &mut dyn PageEnvironment) -> u32 {
+    let unwritten = Unwritten::load(environment);
+    let last_serial = unwritten.last_serial.wrapping_add(1);
+    Unwritten { last_serial, ..unwritten }.save(environment);
+    last_serial
 }
 
 /// Notes that the browser has the current entry as `written`, while the page shows `latest`.

@@ -1,5 +1,6 @@
 //! Selects the source of the stage.
 
+use super::election::ElectionSource;
 use super::interface::Source;
 use super::log::LogSource;
 use super::node::NodeSource;
@@ -16,6 +17,9 @@ pub fn choose(page: &Page) -> Box<dyn Source + '_> {
     let preview = page.panels.new_cluster.preview.as_deref().filter(|_| run.look.is_setting_up());
     let cluster = RunSource { run, preview, modes: &page.executor, sampling: &page.outcomes };
     let Some(session) = run.session else { return Box::new(cluster) };
+    if page.runs.election().is_some() {
+        return Box::new(ElectionSource { cluster, session });
+    }
     let base: Box<dyn Source> = match &page.viewpoint.main {
         Some(view) => Box::new(NodeSource { cluster, session, view, compared: page.viewpoint.beside.as_ref() }),
         None => Box::new(cluster),

@@ -1,4 +1,4 @@
-//! The sources of the stage: a run, one node's view of it, the story, and an imported log.
+//! The sources of the stage: a run, one node's view of it, the story, an election by hand, and an imported log.
 //!
 //! Each implements [`Source`](interface::Source), and `choice.rs` selects one. The shared regions draw what the source
 //! provides without asking which one it is; `tests/app/stage_sources.rs` enforces that.
@@ -7,6 +7,7 @@
 //! appears only in the sources that provide it, so a node's view and the story reveal nothing by accident.
 
 pub mod choice;
+mod election;
 pub mod interface;
 mod log;
 mod node;

@@ -167,6 +167,7 @@ impl Source for RunSource<'_> {
             groups_repeats: self.run.is_sandbox() && self.run.is_free_run() && !self.run.look.is_close,
             has_fitted_table: !self.run.look.is_close,
             hides_footer: false,
+            is_by_hand: false,
         }
     }
 

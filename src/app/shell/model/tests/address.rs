@@ -89,10 +89,12 @@ fn the_address_and_the_copied_link_open_what_is_on_screen() {
         format!("?goal=no-majority#{}", run_link(2)),
         lecture_link(),
     ];
-    for seed in seeds(60).chain([GOAL_WITHOUT_FRAGMENT_SEED]) {
+    let with_election = [&links[..], &["?election".into(), "?election".into()]].concat();
+    let visits = seeds(60).map(|seed| (seed, &with_election[..])).chain([(GOAL_WITHOUT_FRAGMENT_SEED, &links[..])]);
+    for (seed, links) in visits {
         let (mut tab, random, mut path) = (BrowserTab::sandbox(), &mut Random::new(seed), Vec::new());
         for _ in 0..25 {
-            act_at_random(&mut tab, random, &links);
+            act_at_random(&mut tab, random, links);
             path.push(tab.address().to_owned());
             // The panel of a table has no choices, and its link is the table's own.
             let copied =
@@ -199,7 +201,8 @@ fn app(url: &str, is_framed: bool) -> App {
 fn stepping_writes_one_address_after_a_pause_or_when_the_focus_leaves() {
     for is_blurred in [false, true] {
         let mut app = app(&format!("#{}", run_link(2)), false);
-        app.take_history_work(0.0);
+        app.update(STEP.into(), 0);
+        assert_eq!(app.take_history_work(0.0).changes.len(), 1);
         for second in 1..=70 {
             app.update(STEP.into(), 0);
             let work = app.take_history_work(f64::from(second) * 1_000.0);

@@ -1,6 +1,7 @@
 mod address;
 mod attempts;
 mod beats;
+mod by_hand;
 mod callouts;
 mod clients;
 mod course;
@@ -25,6 +26,7 @@ mod tab;
 mod toolbar;
 mod tour;
 mod viewpoint;
+mod visits;
 mod why;
 use super::message::PageMsg;
 use super::page::Page;

@@ -38,6 +38,8 @@ fn every_route_survives_printing_and_parsing() {
         let (subject, fragment) = random.pick(&[
             (Subject::Sandbox, ""),
             (Subject::Sandbox, &link),
+            (Subject::Election, ""),
+            (Subject::Election, &link),
             (Subject::Goal(name.clone()), &link),
             (Subject::Lesson(LessonLink { name: name.clone(), chapter, variant, hides_answers: flag }), ""),
             (Subject::Practice([("practice", &*name), ("seed", &title), ("key", "")].into_iter().collect()), ""),
@@ -94,6 +96,7 @@ fn back_forward_and_a_reload_return_to_what_each_entry_showed() {
         "?lesson=timing&chapter=2".into(),
         "?practice=vote&seed=4".into(),
         "?assignment".into(),
+        "?election".into(),
         format!("#{}", run_link(2)),
         format!("?view=protocol#{}", run_link(3)),
         format!("?goal=no-majority#{}", run_link(2)),

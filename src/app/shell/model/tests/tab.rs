@@ -87,6 +87,10 @@ impl BrowserTab {
         &self.entries[self.index].address
     }
 
+    pub fn entry_count(&self) -> usize {
+        self.entries.len()
+    }
+
     fn entry(&self) -> Entry {
         Entry::parse(self.address(), self.entries[self.index].state.as_deref())
     }

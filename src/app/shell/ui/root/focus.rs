@@ -34,11 +34,12 @@ impl Root {
         let was_in_tabs =
             matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_)))) && browser::has(".panel-tabs :focus");
         let is_action = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Perform(_))));
+        self.was_on_arrow |= browser::has(".by-hand .message:focus");
         let draws = self.dispatch(msg);
 
         let page = self.app.page();
         if page.screen() != screen || self.app.places().practice_page != practice || is_link || target == Some("h1") {
-            (self.popup, self.wants_focus) = (None, Some(".screen h1, .log-replay .headline[tabindex]"));
+            (self.popup, self.wants_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         if page.look.has_selection() {
@@ -109,6 +110,15 @@ impl Root {
             && let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>()
         {
             browser::focus(&node);
+        }
+    }
+
+    /// Passes the focus from a delivered arrow to a response, or else to a request, or else to a node.
+    pub(super) fn focus_next_arrow() {
+        for selector in [".stage .message.answer", ".stage .message", ".stage .node"] {
+            if !browser::has_focus() {
+                browser::focus_first(selector);
+            }
         }
     }
 

@@ -109,6 +109,8 @@ pub struct Root {
     left: Option<Selected>,
     /// The panel that the user has just closed.
     closed: Option<Overlay>,
+    /// Whether an arrow had the focus, and may be gone after the next render.
+    was_on_arrow: bool,
     popup: Option<Popup>,
     is_loading_lessons: bool,
     grading: Option<Timeout>,
@@ -156,6 +158,7 @@ impl Component for Root {
             wants_focus: None,
             left: None,
             closed: None,
+            was_on_arrow: false,
             popup: None,
             is_loading_lessons: false,
             grading: None,
@@ -222,6 +225,9 @@ impl Component for Root {
         }
         if let Some(left) = self.left.take() {
             self.focus_back(left);
+        }
+        if std::mem::take(&mut self.was_on_arrow) {
+            Self::focus_next_arrow();
         }
         if let Some(panel) = self.closed.take() {
             Self::focus_opener(panel);

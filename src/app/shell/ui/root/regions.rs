@@ -39,6 +39,9 @@ impl Root {
     pub(super) fn toolbar(&self) -> Html {
         let (run, source) = (self.app.page().context(), self.app.page().source());
         let controls = source.controls();
+        if controls.is_by_hand {
+            return Html::default();
+        }
         if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.on.effect)) {
             return bar;
         }
@@ -65,6 +68,7 @@ impl Root {
             <>
                 <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
                     annotation={menu.or(callout).unwrap_or_default()} clients={self.main.clients.clone()} groups={source.groups()}
+                    is_by_hand={source.controls().is_by_hand}
                     badges={self.main.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
                 if !self.main.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for receipts }</div> }
                 { comparison::current_heading(run) }

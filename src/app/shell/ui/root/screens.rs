@@ -1,7 +1,7 @@
 //! Renders the screen that the route names, with its header.
 
 use super::Root;
-use crate::app::common::model::route::Screen;
+use crate::app::common::model::route::{Screen, Subject};
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::{address, manual};
 use crate::app::common::view::wording::language;
@@ -60,6 +60,7 @@ impl Root {
             inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
             self.layout_classes(),
             story_classes(self.app.page().context()),
+            self.app.page().source().controls().is_by_hand.then_some("by-hand"),
             has_drawer(self.app.page()).then_some("reading"),
             (self.app.page().look.overlay() == Overlay::Walkthrough && self.app.page().beside.is_none())
                 .then_some("authoring"),
@@ -127,7 +128,8 @@ impl Root {
             Screen::Welcome => {
                 let on_sandbox =
                     on.app.reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::Follow));
-                ("welcome", html! { <Welcome is_still={self.prefers_reduced_motion()} {on_sandbox} /> })
+                let on_election = on.app.reform(|()| AppMsg::Follow(address::of(Subject::Election)));
+                ("welcome", html! { <Welcome is_still={self.prefers_reduced_motion()} {on_sandbox} {on_election} /> })
             }
             Screen::Help => ("reading marks", help_page(page.look.found_term)),
             Screen::CheckLogs => ("reading log-start", check_logs::ui::start::screen(&on.effect)),

@@ -143,8 +143,8 @@ impl Motion {
         self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
     }
 
-    /// The messages within `reach` of a point, nearest first.
-    pub fn messages_at(&self, at: Point, reach: f64) -> Vec<FlightName> {
+    /// The messages within `reach` of a point, nearest first, each with its [remoteness](Arrow::remoteness).
+    pub fn messages_at(&self, at: Point, reach: f64) -> Vec<(f64, FlightName)> {
         let parts = self.parts.borrow();
         let mut near: Vec<_> = parts
             .arrows
@@ -155,7 +155,7 @@ impl Motion {
             })
             .collect();
         near.sort_by(|a, b| a.0.total_cmp(&b.0));
-        near.into_iter().map(|(_, name)| name).collect()
+        near
     }
 
     /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.

@@ -11,7 +11,7 @@ use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, distance};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::sim::FlightName;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -19,7 +19,7 @@ use yew::prelude::*;
 
 /// How near to an arrow a mouse and a finger select it, and how far they move before a press is a drag, in pixels.
 const MOUSE_REACH: f64 = 7.0;
-const FINGER_REACH: f64 = 18.0;
+const FINGER_REACH: f64 = 22.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DragProps {
@@ -27,6 +27,8 @@ pub struct DragProps {
     pub scene: Rc<Scene>,
     pub motion: Motion,
     pub selected: Option<Selected>,
+    /// Whether the arrows are the main targets, so that a near miss counts.
+    pub is_by_hand: bool,
     pub on_press: Callback<Press>,
 }
 
@@ -42,13 +44,22 @@ struct Gesture {
     /// Where the pointer is, once it has left the start.
     dragged_to: Option<Point>,
     is_down: bool,
+    /// Keeps the click from a node to which the browser has attributed the press.
+    _click_guard: Option<EventListener>,
 }
 
 pub struct MessageDrag {
     gesture: Option<Gesture>,
     /// The place of the last selection.
     tapped: Option<Point>,
+    /// The message that a click would select.
+    pointed: Option<FlightName>,
     _listeners: [EventListener; 6],
+}
+
+/// The event's target or its nearest ancestor that matches a selector.
+fn ancestor(event: &Event, selector: &str) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest(selector).ok()?
 }
 
 impl DragProps {
@@ -58,19 +69,46 @@ impl DragProps {
         Some((f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top()))
     }
 
-    fn begin(&self, event: &Event) -> Option<Gesture> {
+    fn reach(&self, pointer: &PointerEvent) -> f64 {
+        if pointer.pointer_type() == "mouse" && !self.is_by_hand { MOUSE_REACH } else { FINGER_REACH }
+    }
+
+    /// The messages at the pointer, nearest first. `None` on a node, and outside this cluster view.
+    fn messages_at(&self, pointer: &PointerEvent) -> Option<Vec<FlightName>> {
+        ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.stage().cast().as_ref())?;
+        let at = self.position(pointer)?;
+        let near = self.motion.messages_at(at, self.reach(pointer));
+        // A node's target is larger than its body, and browsers also give it the taps that are merely close.
+        let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
+            self.floor.spots.iter().all(|spot| gap.max(0.0) < distance(at, spot.at) - spot.radius)
+        };
+        let is_for_arrow =
+            ancestor(pointer, ".node").is_none() || self.is_by_hand && near.first().is_some_and(is_nearer_than_nodes);
+        is_for_arrow.then(|| near.into_iter().map(|(_, message)| message).collect())
+    }
+
+    fn begin(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
-        let target = event.target_dyn_into::<Element>()?;
-        let within = |selector| target.closest(selector).ok().flatten();
-        if within(".stage") != self.motion.stage().cast() || within(".node").is_some() {
-            return None;
-        }
-        let (start, reach) =
-            (self.position(event)?, if pointer.pointer_type() == "mouse" { MOUSE_REACH } else { FINGER_REACH });
-        let (messages, can_drag) =
-            (self.motion.messages_at(start, reach), within(".message, .message-label, .client").is_some());
-        let can_select = within(".client, .partition").is_none();
-        Some(Gesture { start, reach, messages, can_drag, can_select, dragged_to: None, is_down: true })
+        let messages = self.messages_at(pointer)?;
+        let click_guard = (self.is_by_hand && !messages.is_empty()).then(|| {
+            let options = EventListenerOptions::run_in_capture_phase();
+            EventListener::new_with_options(&gloo_utils::document(), "click", options, move |click| {
+                if ancestor(click, ".node").is_some() {
+                    click.stop_propagation();
+                    on_click.emit(click.clone());
+                }
+            })
+        });
+        Some(Gesture {
+            start: self.position(event)?,
+            reach: self.reach(pointer),
+            messages,
+            can_drag: self.is_by_hand || ancestor(event, ".message, .message-label, .client").is_some(),
+            can_select: ancestor(event, ".client, .partition").is_none(),
+            dragged_to: None,
+            is_down: true,
+            _click_guard: click_guard,
+        })
     }
 
     /// The centre and the radius of the area in which a message can be dropped.
@@ -90,6 +128,15 @@ impl DragProps {
 }
 
 impl MessageDrag {
+    /// Highlights the arrow that a click would select.
+    fn hover(&mut self, event: &Event, props: &DragProps) {
+        let pointer = event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.pointer_type() != "touch");
+        let pointed = pointer.and_then(|pointer| props.messages_at(pointer)?.first().copied());
+        if std::mem::replace(&mut self.pointed, pointed) != pointed {
+            props.on_press.emit(Press::Point(pointed));
+        }
+    }
+
     fn tap(&mut self, Gesture { start, reach, messages, .. }: &Gesture, props: &DragProps) {
         let is_repeated = self.tapped.replace(*start).is_some_and(|last| distance(last, *start) <= *reach);
         let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Selected::Message(it)));
@@ -108,14 +155,18 @@ impl Component for MessageDrag {
             EventListener::new(&gloo_utils::document(), name, move |event| link.send_message(event.clone()))
         };
         let names = ["pointerdown", "pointermove", "pointerup", "click", "pointercancel", "keydown"];
-        Self { gesture: None, tapped: None, _listeners: names.map(listen) }
+        Self { gesture: None, tapped: None, pointed: None, _listeners: names.map(listen) }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         let props = ctx.props();
         match (event.type_().as_str(), &mut self.gesture) {
-            ("pointerdown", _) => self.gesture = props.begin(&event),
-            (_, None) | ("pointermove", Some(Gesture { is_down: false, .. })) => return false,
+            ("pointerdown", _) => self.gesture = props.begin(&event, ctx.link().callback(|click| click)),
+            ("pointermove", None | Some(Gesture { is_down: false, .. })) => {
+                self.hover(&event, props);
+                return false;
+            }
+            (_, None) => return false,
             ("pointermove", Some(gesture)) => {
                 let was_dragging = gesture.dragged_to.is_some();
                 gesture.dragged_to =

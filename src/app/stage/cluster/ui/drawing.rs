@@ -55,6 +55,9 @@ pub struct StageProps {
     /// Whether selecting a node answers a question.
     #[prop_or_default]
     pub is_asking: bool,
+    /// Whether selecting an arrow delivers it. No partition can be drawn then.
+    #[prop_or_default]
+    pub is_by_hand: bool,
     /// How many messages the user has filtered out of the scene.
     #[prop_or_default]
     pub filtered: usize,
@@ -87,6 +90,7 @@ pub fn Stage(props: &StageProps) -> Html {
         size,
         flag,
         is_asking,
+        is_by_hand,
         filtered,
         badges,
         clients,
@@ -165,7 +169,10 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             { annotation.foreground.clone() }
             if size.is_none() {
-                <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen} on_press={on_press.clone()} />
+                <MessageDrag floor={floor.clone()} scene={scene.clone()} motion={motion.clone()} selected={*chosen}
+                    is_by_hand={*is_by_hand} on_press={on_press.clone()} />
+            }
+            if size.is_none() && !is_by_hand {
                 <Lasso floor={floor.clone()} scene={scene.clone()} on_cut={on_press.reform(|(nodes, with_client)| Press::Act(ClusterAction::CutOff { nodes, with_client }))} />
             }
         </svg>

@@ -54,11 +54,6 @@ impl MessageProps {
             }
         }))
     }
-
-    fn point(&self, is_over: bool) -> Callback<PointerEvent> {
-        let name = self.arrow.flight.name.filter(|_| is_over);
-        self.on_press.reform(move |_| Press::Point(name))
-    }
 }
 
 #[component]
@@ -73,8 +68,7 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
     html! {
         <g class={props.classes(if props.is_arriving { "arriving" } else { "message" })} {role} {tabindex}
-            aria-label={role.map(|_| flight.label.clone())} {onclick}
-            onpointerover={props.point(true)} onpointerout={props.point(false)}>
+            aria-label={role.map(|_| flight.label.clone())} {onclick}>
             <path class="reach" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
@@ -100,7 +94,7 @@ pub fn MessageLabel(props: &MessageProps) -> Html {
     let (flight, (x, y)) = (&props.arrow.flight, label.rect.half);
     html! {
         <g class={props.classes("message-label")} transform={translation(label.rect.centre)} font-size={px(label.font_size)}
-            data-link={format!("{}→{}", flight.from, flight.to)} onpointerover={props.point(true)} onpointerout={props.point(false)}>
+            data-link={format!("{}→{}", flight.from, flight.to)}>
             <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(y)} />
             <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.detail, label.title).trim().to_owned() }</text>
         </g>

@@ -10,7 +10,6 @@ use crate::app::stage::cluster::view::cargo::Cargoes;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::sim::FlightName;
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::window;
@@ -42,8 +41,6 @@ pub struct RingProps {
     /// Present if nodes can be selected.
     #[prop_or_default]
     pub on_select: Option<Callback<ReplicaId>>,
-    #[prop_or_default]
-    pub on_message: Callback<FlightName>,
 }
 
 pub enum RingMsg {
@@ -126,13 +123,13 @@ impl Component for Ring {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let RingProps { picture, selected, referenced, clients, is_asking, on_select, on_message, .. } = ctx.props();
+        let RingProps { picture, selected, referenced, clients, is_asking, on_select, .. } = ctx.props();
         let motion = self.viewport.motion.clone();
-        let (on_node, on_message) = (on_select.clone().unwrap_or_default(), on_message.clone());
-        let on_press = Callback::from(move |press| match press {
-            Press::Choose(Selected::Node(id)) => on_node.emit(id),
-            Press::Choose(Selected::Message(name)) => on_message.emit(name),
-            _ => {}
+        let on_node = on_select.clone().unwrap_or_default();
+        let on_press = Callback::from(move |press| {
+            if let Press::Choose(Selected::Node(id)) = press {
+                on_node.emit(id);
+            }
         });
         html! {
             <div inert={on_select.is_none()}>

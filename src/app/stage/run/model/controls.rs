@@ -21,6 +21,8 @@ pub struct Controls {
     pub has_fitted_table: bool,
     /// Whether the card has the playback controls, instead of the footer.
     pub hides_footer: bool,
+    /// Whether selecting a node or an arrow acts on it at once. The election's own buttons then replace the toolbar.
+    pub is_by_hand: bool,
 }
 
 /// The state of the playback controls.

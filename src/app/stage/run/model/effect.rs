@@ -49,6 +49,8 @@ pub enum Effect {
     StartFollowUp,
     /// In the story, sends a bid to a node.
     Bid(Bidder, ReplicaId),
+    /// Starts the election by hand again.
+    RestartElection,
     /// Goes past the remaining beats, to the question or the result.
     SkipBeats,
     /// Returns to the moment of the question in a link, and opens it again.

@@ -74,6 +74,8 @@ pub struct Runs {
     is_attempt: bool,
     /// Whether that attempt was restored from storage, so that *Undo* does not reach its start.
     is_resumed: bool,
+    /// Whether the guest is an election by hand, which stays a guest when it is edited.
+    is_election: bool,
     /// The replay of the run that is being opened, with its origin and its storage entry.
     pending: Option<(Replay, Source, Identity)>,
     /// The user's own run, while a guest run is shown.
@@ -93,6 +95,7 @@ impl Default for Runs {
             is_guest: false,
             is_attempt: false,
             is_resumed: false,
+            is_election: false,
             pending: None,
             own: None,
             previous: Vec::new(),
@@ -265,6 +268,16 @@ impl Runs {
         self.is_resumed
     }
 
+    /// The current run, if it is an election by hand.
+    pub(crate) fn election(&self) -> Option<&Session> {
+        self.session().filter(|_| self.is_election)
+    }
+
+    pub(crate) fn visit_election(&mut self, session: Session) {
+        self.visit(session);
+        self.is_election = true;
+    }
+
     /// Returns from a lesson to a shared run, whose link is in the URL, or else to the user's own run.
     pub(crate) fn return_to_sandbox(
         &mut self,
@@ -351,7 +364,7 @@ impl Runs {
 
     fn put(&mut self, Previous { session, is_guest, identity }: Previous) {
         self.generation += 1;
-        (self.is_attempt, self.is_resumed) = (false, false);
+        (self.is_attempt, self.is_resumed, self.is_election) = (false, false, false);
         (self.run, self.is_guest, self.identity) = (Run::Shown(session), is_guest, identity);
     }
 
@@ -500,6 +513,9 @@ impl Runs {
 
     /// Saves the run after an edit; a guest becomes the user's own. Returns false if the edit could not be saved.
     pub fn acted(&mut self, outside: &mut dyn PageEnvironment) -> bool {
+        if self.is_election {
+            return self.keep(outside);
+        }
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
             && let Some(own) = self.own.take()

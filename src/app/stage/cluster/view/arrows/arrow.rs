@@ -12,6 +12,9 @@ pub(super) const START: f64 = 0.48;
 /// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
 pub const ENTRY_WIDTH: f64 = 1.1;
 
+/// The length of an arrowhead as a target, in pixels.
+const HEAD_LENGTH: f64 = 14.0;
+
 /// Identifies an arrow across scenes: sender, receiver, number, whether it is a duplicate, and whether it is lost.
 pub type Key = (ReplicaId, ReplicaId, u32, bool, bool);
 
@@ -46,14 +49,21 @@ impl Arrow {
         0.0
     }
 
-    /// Ranks the arrows at a point: labels first, then the drawn part, then the rest of the route. `None` beyond
-    /// `reach`.
+    /// Ranks the arrows at a point in the order in which they cover each other: arrowheads, labels, the drawn part, and
+    /// the rest of the route. For the drawn part, the rank is its distance. `None` beyond `reach`.
     pub(crate) fn remoteness(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
-        if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
-            return Some(-1.0);
+        let (tip, to_route) = (self.route.at(progress), self.route.distance(at));
+        let is_ahead = distance(self.route.from, at) > distance(self.route.from, tip);
+        let to_drawn = if is_ahead { distance(at, tip) } else { to_route };
+        if distance(at, tip) <= HEAD_LENGTH && to_drawn <= HEAD_LENGTH / 2.0 {
+            Some(to_drawn - HEAD_LENGTH)
+        } else if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
+            Some(-1.0)
+        } else if to_drawn <= reach {
+            Some(to_drawn)
+        } else {
+            (to_route <= reach).then_some(to_route + reach)
         }
-        let is_ahead = distance(self.route.from, at) > distance(self.route.from, self.route.at(progress)) + 3.0;
-        Some(self.route.distance(at)).filter(|&far| far <= reach).map(|far| if is_ahead { far + reach } else { far })
     }
 
     /// The part of the route that the arrow covers at a time.

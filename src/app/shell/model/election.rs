@@ -1,0 +1,64 @@
+//! Puts an election by hand on the stage, and applies the user's moves to it.
+
+use super::page::Page;
+use super::places::SetAside;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::cluster::model::actions::commands;
+use crate::app::stage::election::model::{Move, is_by_hand, undo};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::look::Overlay;
+use crate::session::{BRANCHES_MAX, Session};
+use crate::text::Notice;
+
+impl Page {
+    /// The sandbox and a lesson are set aside meanwhile.
+    pub(super) fn begin_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+        // Returning from another screen keeps the undo history.
+        if self.runs.election().is_some_and(|current| current.run() == session.run()) {
+            return;
+        }
+        self.pause_lesson(environment);
+        self.navigation.fragment = environment.fragment();
+        self.keep_sandbox();
+        self.clear_stage(environment);
+        self.runs.visit_election(session);
+        (self.look.is_close, self.notice) = (false, None);
+        self.save_run(environment);
+    }
+
+    pub(super) fn apply_move(&mut self, chosen: Move, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session_mut() else { return };
+        match chosen {
+            Move::Act(action) => {
+                // This screen has no list of branches, so it neither announces a new one nor stops at their limit.
+                if session.branches().len() == BRANCHES_MAX {
+                    session.forget_others();
+                }
+                let commands = commands(session, action);
+                self.control().act(commands, environment);
+                self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
+            }
+            Move::GoTo(position) => self.control().update_playback(TimeMsg::GoToStep(position), environment),
+            Move::Undo => self.edit_election(undo, environment),
+            Move::Nothing => {}
+        }
+    }
+
+    pub(super) fn edit_election(&mut self, edit: fn(&mut Session), environment: &mut dyn PageEnvironment) {
+        self.runs.session_mut().into_iter().for_each(edit);
+        self.notice = None;
+        self.save_run(environment);
+    }
+
+    /// Continues the election in the sandbox if it needs more than the bare layout: for example, because a host has
+    /// started playback, or a search has opened a panel.
+    pub(super) fn follow_election(&mut self, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
+        let has_bare_layout = matches!(self.look.run_panel(), Overlay::None | Overlay::Share) && !self.look.is_close;
+        if !has_bare_layout || self.time.is_going() || !is_by_hand(&session.run()) {
+            environment.set_fragment(&session.run().to_link());
+            *self.navigation.sandbox = SetAside::default();
+            self.runs.return_to_sandbox(Some(session.clone()), environment);
+        }
+    }
+}

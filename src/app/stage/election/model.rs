@@ -1,0 +1,102 @@
+//! Which runs are elections by hand, and what the user's input means in one.
+
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::raft::{Traffic, Verdict};
+use crate::scenario::Run;
+use crate::session::Session;
+use crate::sim::{Action, Command, FlightName, Placed, Sim};
+
+/// Whether a run has the default cluster, and the user has chosen each of its events.
+pub fn is_by_hand(run: &Run) -> bool {
+    let mut settings = run.at_start(run.seed).into_new_run();
+    settings.title.clear();
+    let is_chosen = |(step, placed): (u64, &Placed<Action>)| {
+        (placed.step, placed.at_us) == (step, 0) && matches!(placed.command, Action::Command(Command::RunNow { .. }))
+    };
+    settings == Run::newcomer().into_new_run()
+        && (0..).zip(&run.commands).all(is_chosen)
+        && run.position <= run.commands.len() as u64
+        && (run.tasks, run.playhead_us) == (0, 0)
+        && run.plans.is_empty()
+        && run.chapters.is_empty()
+}
+
+/// The election in a URL fragment, or a new one if that is empty. `None` if the fragment has anything else.
+pub fn open(fragment: &str) -> Option<Session> {
+    let run = decode_fragment(fragment).ok()?.unwrap_or_else(|| Run::newcomer().into_new_run());
+    let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
+    // The list also has the steps from which the sender had gone back.
+    let position = session.position();
+    session.seek(session.actions().len() as u64);
+    session.seek(position);
+    session.difference().is_none().then_some(session)
+}
+
+/// The inverse of [`open`].
+pub fn election_fragment(session: &Session) -> String {
+    if session.actions().is_empty() { String::new() } else { session.run().to_link() }
+}
+
+/// Responses come first, so that each vote is counted before the next request arrives.
+pub fn next_message(sim: &Sim) -> Option<FlightName> {
+    let votes = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
+    let (key, _) = votes.min_by_key(|(key, flight)| (flight.message.summary().verdict == Verdict::REQUEST, key.to))?;
+    Some((key.from, key.to, key.number, key.is_copy))
+}
+
+/// What an effect asks of an election by hand.
+#[derive(Clone, Copy, Debug)]
+pub enum Move {
+    Act(ClusterAction),
+    GoTo(u64),
+    Undo,
+    Nothing,
+}
+
+impl Move {
+    /// There is no inspector, so selecting something acts on it. `None` if the effect has its usual meaning.
+    pub fn of(effect: &Effect, session: &Session) -> Option<Self> {
+        let (position, has_future) = (session.position(), session.has_future());
+        let deliver = |message| Self::Act(ClusterAction::Deliver(message));
+        Some(match *effect {
+            Effect::Look(ViewMsg::Choose(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
+            Effect::Look(ViewMsg::Choose(Some(Selected::Message(message))))
+            | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),
+            Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
+            Effect::Time(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
+            Effect::Time(TimeMsg::Step { .. }) => next_message(session.sim()).map_or(Self::Nothing, deliver),
+            Effect::Time(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
+            // *Undo* takes back the step on screen, also if the user has gone back to it.
+            Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),
+            Effect::Branches(BranchMsg::Undo) => Self::Undo,
+            Effect::Inspect(_) => Self::Nothing,
+            _ => return None,
+        })
+    }
+}
+
+pub fn can_undo(session: &Session) -> bool {
+    session.position() > 0 || !session.has_future() && session.to_undo().is_some()
+}
+
+/// A link has no undo history, so its steps are taken back one by one.
+pub fn undo(session: &mut Session) {
+    if !session.undo() {
+        session.step_back();
+        session.forget_ahead();
+    }
+}
+
+/// Discards all steps, in a way that *Undo* reverses.
+pub fn restart(session: &mut Session) {
+    if !session.actions().is_empty() {
+        session.mark_place();
+        session.seek(0);
+        session.forget_ahead();
+    }
+}

@@ -1,0 +1,48 @@
+//! The text and the buttons of an election by hand.
+
+use super::model::{can_undo, next_message};
+use super::view::{Caption, caption};
+use crate::app::common::model::route::{Route, Subject};
+use crate::app::common::ui::address;
+use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::ui::PanelContext;
+use crate::label;
+use crate::lesson::story::TOUR;
+use yew::prelude::*;
+
+pub fn panel(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
+    // A button with nothing to do stays in its place, and keeps the focus.
+    let button = |class: &'static str, text: String, effect: Option<Effect>| {
+        let onclick = effect.map(|effect| send.reform(move |_: MouseEvent| effect.clone()));
+        html! { <button {class} type="button" aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ text }</button> }
+    };
+    let Caption { headline, explanation, invitation } = caption(session);
+    let deliver = next_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
+    let undo = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
+    let restart = (!session.actions().is_empty()).then_some(Effect::RestartElection);
+    let sandbox = Route { fragment: session.run().to_link(), ..address::current().to(Subject::Sandbox) };
+    html! {
+        <>
+            <div class="election-text">
+                <p class="title">{ label!("welcome-election") }</p>
+                <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
+                <p class="says" aria-live="polite">
+                    { explanation }{ " " }
+                    if let Some(invitation) = invitation {
+                        <b>{ invitation }</b>
+                    } else {
+                        <a href={address::of_lesson(TOUR)}>{ label!("election-tour") }</a>
+                    }
+                </p>
+            </div>
+            <p class="election-buttons">
+                { button("button primary", label!("election-deliver"), deliver) }
+                { button("button", label!("page-undo"), undo) }
+                { button("button", label!("election-restart"), restart) }
+                <a class="button" href={address::url(&sandbox)}>{ label!("election-sandbox") }</a>
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,94 @@
+//! The picture and the text of an election by hand.
+
+use crate::app::common::view::wording::{self, language};
+use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::scene::{Scene, scene};
+use crate::app::stage::story::view::scene::Retelling;
+use crate::lesson::story::Vocabulary;
+use crate::outcome::standing::{CandidateStatus, standing};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::session::Session;
+use crate::sim::{Sim, TraceEventKind};
+use crate::text::Sentence;
+use crate::{label, tr};
+use std::rc::Rc;
+
+/// Terms appear with the first timeout, whose text introduces them.
+pub const fn vocabulary(session: &Session) -> Vocabulary {
+    if session.position() > 0 { Vocabulary::Terms } else { Vocabulary::Roles }
+}
+
+/// The scene without the client and the heartbeats, which the text does not explain.
+pub fn election_scene(session: &Session) -> Scene {
+    let mut scene = Retelling::new(session, vocabulary(session), None).scene(scene(session));
+    let selectable = |flight: &Rc<Flight>| {
+        Rc::new(Flight { name: Some((flight.from, flight.to, flight.number, false)), ..Flight::clone(flight) })
+    };
+    let is_vote = |flight: &&Rc<Flight>| flight.kind == Traffic::Votes as usize;
+    scene.flights = scene.flights.iter().filter(is_vote).map(selectable).collect();
+    scene.client = None;
+    scene
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caption {
+    /// Who has won, or who can still win.
+    pub headline: String,
+    /// The rule behind the last step or the result.
+    pub explanation: String,
+    /// What the user can do next; `None` once a node has won.
+    pub invitation: Option<String>,
+}
+
+fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
+    sim.status(node).map_or(0, |status| status.epoch)
+}
+
+fn last_rule(session: &Session) -> String {
+    let delivery = session.last_step().iter().find_map(|event| match event.what {
+        TraceEventKind::Delivered { summary, .. } => Some((event.replica, summary)),
+        _ => None,
+    });
+    match delivery {
+        None if session.position() == 1 => label!("election-first-term"),
+        None => label!("election-candidate"),
+        Some((receiver, message)) if message.epoch < term_of(session.sim(), receiver) => label!("election-old-term"),
+        Some((_, message)) if message.verdict == Verdict::REQUEST => label!("election-one-vote"),
+        Some(_) => label!("election-majority"),
+    }
+}
+
+/// The state of the latest term's election. Whoever wins an earlier term is about to step down.
+pub fn caption(session: &Session) -> Caption {
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
+    let term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);
+    let is_candidate = |&node: &ReplicaId| {
+        sim.status(node).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
+    };
+    let candidates: ReplicaSet = sim.ids().filter(is_candidate).collect();
+    let contenders: ReplicaSet =
+        candidates.iter().filter(|&node| standing(session, node) == CandidateStatus::CanWin).collect();
+    let losers = candidates.without(contenders);
+    let (headline, explanation, invitation): (Sentence, _, _) = match sim.leader() {
+        Some((leader, led)) if led == term => {
+            (tr!("election-leader", node = language().who(leader), term = term), label!("election-won"), None)
+        }
+        _ if term == 0 => (tr!("election-no-leader"), label!("election-start"), Some(label!("election-select-node"))),
+        _ if contenders.is_empty() => {
+            (tr!("election-split", term = term), label!("election-new-term"), Some(label!("election-select-node")))
+        }
+        _ => {
+            let message = match (contenders.len(), losers.len()) {
+                (1, 0) => "election-one-contender",
+                (_, 0) => "election-contenders",
+                _ => "election-contenders-and-losers",
+            };
+            let (nodes, need) = (phrases.each_node(contenders), sim.voters().majority());
+            let headline = tr!(message, nodes = nodes, losers = phrases.each_node(losers), term = term, need = need);
+            let invitation =
+                if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
+            (headline, last_rule(session), Some(invitation))
+        }
+    };
+    Caption { headline: wording::plain(session, &headline.capital()), explanation, invitation }
+}

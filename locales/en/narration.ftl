@@ -120,6 +120,12 @@ headline-leads = { $leader } is the leader in { $term }.
 answer-won = { $node } won { $term }.
 answer-lost = { $node } did not win { $term }.
 answer-lost-pre-vote = { $node } did not win its pre-vote.
+answer-timed-out = It timed out before it had enough votes.
+answer-committed = It was appended in { $term }, and is now in { $count } { $count ->
+        [one] log
+       *[other] logs
+    }.
+answer-committed-later = It was appended in { $term }, and committed together with a later { $entry_word } from { $later }.
 headline-unapplied = { $write } is committed, but { $leader }, the leader, applies it only once an entry from { $term } commits.
 
 brief-elected-alone = The node’s own vote forms a majority.

@@ -71,6 +71,9 @@ headline-leads-alone = { $leader } 作为唯一投票者担任{ $term } 的领�
 headline-leads = { $leader } 是{ $term } 的领导者。
 answer-won = { $node } 赢得了{ $term } 的选举。
 answer-lost = { $node } 没有赢得{ $term } 的选举。
+answer-timed-out = 它还没得到足够的选票就超时了。
+answer-committed = 它在{ $term } 被追加，现已写入 { $count } 份日志。
+answer-committed-later = 它在{ $term } 被追加，随{ $later } 的后续{ $entry_word }一起提交。
 answer-lost-pre-vote = { $node } 没有通过预投票。
 headline-unapplied = { $write } 已提交，但要等{ $term } 的条目提交后，领导者{ $leader } 才会应用它。
 

@@ -5,8 +5,8 @@ use crate::session::Session;
 use crate::sim::{MarkKind, Sim, TraceEventKind};
 
 /// A search ends after this many of the cluster's longest timeouts, or after this many events.
-const TIMEOUTS_MAX: u64 = 10;
-const EVENTS_MAX: u64 = 5_000;
+pub(super) const TIMEOUTS_MAX: u64 = 10;
+pub(super) const EVENTS_MAX: u64 = 5_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
@@ -89,6 +89,15 @@ impl Milestone {
     /// Advances a run to its next milestone. Returns `None` if the search reaches its limit; the run has then advanced
     /// too.
     pub fn advance_to_next(session: &mut Session) -> Option<Self> {
+        Self::advance_to(session, |_| true)
+    }
+
+    /// Like [`advance_to_next`](Self::advance_to_next), but passes over commits and losses.
+    pub fn advance_to_election_result(session: &mut Session) -> Option<Self> {
+        Self::advance_to(session, |milestone| !matches!(milestone, Self::Commit | Self::Loss))
+    }
+
+    fn advance_to(session: &mut Session, is_wanted: fn(&Self) -> bool) -> Option<Self> {
         let timeout_us = session.base().protocol.longest_timeout_us();
         let latest_us = session.playhead_us().saturating_add(TIMEOUTS_MAX * timeout_us);
         for _ in 0..EVENTS_MAX {
@@ -96,7 +105,7 @@ impl Milestone {
             if session.next_due_us() > latest_us || !session.step() {
                 break;
             }
-            if let Some(milestone) = Self::reached(&before, session) {
+            if let Some(milestone) = Self::reached(&before, session).filter(is_wanted) {
                 return Some(milestone);
             }
         }

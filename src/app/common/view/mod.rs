@@ -16,3 +16,4 @@ pub mod rpc;
 pub mod table_parts;
 pub mod values;
 pub mod wording;
+pub mod write_fate;

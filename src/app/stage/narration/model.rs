@@ -1,7 +1,7 @@
 //! Chooses the text for the current moment.
 
 use crate::app::common::view::wording::{language, phrases};
-use crate::app::stage::narration::view::answer::election_result;
+use crate::app::stage::narration::view::answer::Answer;
 use crate::app::stage::narration::view::last_event::last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, safeguard};
@@ -20,9 +20,17 @@ pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safe
         .and_then(safeguard)
 }
 
+/// The answer to a shared question, while the run is paused at it.
+fn answer(run: RunContext<'_>) -> Option<Answer> {
+    Answer::at(run.session.filter(|_| run.is_at_ending())?, run.look.ending?.fate)
+}
+
 /// Whether the line below the headline would repeat the callout. The protocol view's line has the whole event.
 pub fn is_line_replaced(run: RunContext<'_>) -> bool {
-    run.callout.is_some() && !run.look.is_close && !run.session.is_some_and(explains_lost_write)
+    run.callout.is_some()
+        && !run.look.is_close
+        && !run.session.is_some_and(explains_lost_write)
+        && answer(run).is_none()
 }
 
 /// Whether the last event was a drop or a client's request. The change before it would seem to be its result.
@@ -48,7 +56,7 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
 
 /// Says what a step has covered, if the last event ends a run of identical outcomes.
 pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
-    let session = run.session.filter(|_| run.time.groups_repeats && !run.time.is_going())?;
+    let session = run.session.filter(|_| run.time.groups_repeats && !run.time.is_going() && !run.is_at_ending())?;
     let nodes = Some(Repeat::nodes(session)).filter(|nodes| nodes.len() > 1)?;
     let message = match Repeat::last(session)? {
         Repeat::PreVoteGranted => "repeats-pre-votes-granted",
@@ -78,9 +86,8 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
         (narration.headline, narration.lesson) = (headline, None);
     }
-    if let Some(result) = (run.is_at_ending() && narration.broken.is_none()).then(|| election_result(session)).flatten()
-    {
-        (narration.headline, narration.lesson) = (result, None);
+    if let Some(Answer { headline, explanation, lesson }) = answer(run) {
+        narration = Narration { headline, lesson, brief: explanation, ..narration };
     }
     Some(narration)
 }

@@ -7,6 +7,7 @@ mod clients;
 mod course;
 mod elections;
 mod executor;
+mod faulty_runs;
 mod first_practice;
 mod forms;
 mod inspector;

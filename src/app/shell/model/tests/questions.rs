@@ -1,23 +1,29 @@
 //! The question in a link, and the end of its answer.
 
+use super::faulty_runs::{ROUNDS, faulty_run};
 use super::tab::{BrowserTab, Random};
 use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::narration::model::narrate;
-use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::narration::model::{is_line_replaced, narrate};
+use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
-use crate::raft::{Family, ReplicaId, RoleKind};
+use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
-use crate::seeds::seeds;
+use crate::seeds::{is_quick, seeds};
 use crate::session::Session;
-use crate::sim::{Command, Sim};
+use crate::sim::{ClientOptions, Command, EventName, Sim};
+use std::collections::BTreeSet;
 
 /// From version 1.5: nodes 1 and 3 have timed out, and the link asks who wins.
 const TWO_CANDIDATES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA";
+/// Raft: nodes 1 and 2 hold x = 1, the others hold x = 2, and the partition has healed.
+const RIVAL_WRITES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFBA0PARIE28ty-oB8ANvNQQQXAQIBAgwBAAEBDAQAAgEYAAAABDUbP10HATAVV2hpY2ggd3JpdGUgc3Vydml2ZXM_AAgwALCasAIBmpzr6gslgJ9kg";
+/// The same in KRaft, where node 1 loses a pre-vote before it deletes x = 1.
+const RIVAL_RECORDS: &str = "#1.AAEEAAIA3AsKAgAFBwMFBagBAQFJIQWFn5cBAADy16oCh6ZEBRcBAgECAwQBAAMMAQABAQwFAAIBGAAAAAXrxXZ3OQcBlQITRG9lcyB4ID0gMSBzdXJ2aXZlPwAIlQIA_pyGBAHglrbqBA47z6og";
 const SEE_WHAT_HAPPENS: Effect = Effect::Lesson(LessonMsg::Answer(None));
 
 fn position(tab: &BrowserTab) -> u64 {
@@ -26,6 +32,10 @@ fn position(tab: &BrowserTab) -> u64 {
 
 fn headline(tab: &BrowserTab) -> String {
     narrate(tab.page().context()).unwrap().headline.plain(&[])
+}
+
+fn explanation(tab: &BrowserTab) -> String {
+    narrate(tab.page().context()).unwrap().brief.plain(&[])
 }
 
 fn ask(tab: &mut BrowserTab) {
@@ -65,7 +75,7 @@ fn a_host_still_plays_past_the_answer() {
 }
 
 #[test]
-fn the_answer_stops_where_the_senders_run_ended_or_where_the_sender_chose() {
+fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     let mut sender = BrowserTab::sandbox();
     for _ in 0..30 {
         sender.send(Effect::Time(TimeMsg::Step { is_event: true }));
@@ -74,7 +84,8 @@ fn the_answer_stops_where_the_senders_run_ended_or_where_the_sender_chose() {
     ask(&mut sender);
     let offered = sender.page().sharing().unwrap();
     assert!(offered.endings.len() > 1);
-    assert_eq!(offered.endings[offered.ending].position, 30);
+    assert!(offered.endings[offered.ending].text.ends_with("won term 1."));
+    assert!(offered.endings.iter().any(|ending| ending.position == 30));
     for ending in offered.endings {
         sender.send(PageMsg::Field(ENDING_FIELD.into(), ending.position.to_string()));
         let mut recipient = BrowserTab::open(&sender.shared());
@@ -153,4 +164,113 @@ fn every_win_and_commit_is_a_milestone_and_a_defeated_node_never_leads_that_term
         defeats += lost.len();
     }
     assert!(defeats > 0);
+}
+
+fn has_write(log: &Log, value: u64) -> bool {
+    (0..log.end_offset()).filter_map(|offset| log.get(offset)).any(|it| it.payload == Payload::Set { key: 0, value })
+}
+
+fn is_stored(sim: &Sim, value: u64) -> bool {
+    sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).any(|log| has_write(log, value))
+}
+
+#[test]
+fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
+    for link in [RIVAL_WRITES, RIVAL_RECORDS] {
+        let mut tab = BrowserTab::open(link);
+        let offered = tab.page().sharing().unwrap();
+        tab.play(SEE_WHAT_HAPPENS);
+        assert_eq!(headline(&tab), "x = 1 was lost.");
+        assert!(explanation(&tab).contains("never committed") && !is_line_replaced(tab.page().context()));
+        let session = tab.page().session().unwrap();
+        assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
+        assert_eq!(offered.endings[offered.ending].position, position(&tab));
+    }
+}
+
+#[test]
+fn a_chosen_ending_at_a_defeat_does_not_explain_a_write() {
+    let offered = BrowserTab::open(RIVAL_RECORDS).page().sharing().unwrap().endings;
+    let defeat = offered.iter().find(|ending| ending.text.contains("pre-vote")).unwrap().position;
+    let mut tab = BrowserTab::open(&format!("?until={defeat}{RIVAL_RECORDS}"));
+    tab.play(SEE_WHAT_HAPPENS);
+    assert_eq!((position(&tab), headline(&tab).as_str()), (defeat, "Node 1 did not win its pre-vote."));
+    assert!(explanation(&tab).starts_with("Node 1 "), "{}", explanation(&tab));
+}
+
+/// The tab of a recipient who has been asked about this moment, at the answer.
+fn answered(session: &Session) -> BrowserTab {
+    let mut sender = BrowserTab::open(&format!("#{}", session.run().to_link()));
+    ask(&mut sender);
+    let offered = sender.page().sharing().unwrap();
+    assert!(!sender.shared().contains("until"));
+    let mut recipient = BrowserTab::open(&sender.shared());
+    recipient.send(Effect::Time(TimeMsg::Pace(Pace::Fast)));
+    recipient.play(SEE_WHAT_HAPPENS);
+    assert!(offered.endings[offered.ending].text.ends_with(&headline(&recipient)));
+    recipient
+}
+
+#[test]
+fn a_write_that_is_in_no_log_yet_ends_at_its_commit() {
+    for (family, has_client) in Family::ALL.into_iter().flat_map(|family| [(family, false), (family, true)]) {
+        let mut session = Session::from_run(Run::of(family).into_new_run()).unwrap();
+        assert!(session.elect(ReplicaId(0)));
+        if has_client {
+            session.act(Command::AddClient { options: ClientOptions::default() }).unwrap();
+            session.act(Command::ClientRequest { client: 0, key: 0, value: 7 }).unwrap();
+        } else {
+            session.act(Command::Append { replica: ReplicaId(0), key: 0, value: 7, count: 1 }).unwrap();
+        }
+        for asked in [session.position(), 0] {
+            session.seek(asked);
+            assert_eq!(headline(&answered(&session)), "x = 7 is committed.", "{family:?} {has_client} {asked}");
+        }
+    }
+}
+
+#[test]
+fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
+    let mut fates = BTreeSet::new();
+    for seed in seeds(300) {
+        let mut session = faulty_run(seed);
+        let is_open = |sim: &Sim, value| is_stored(sim, value) && !has_write(sim.committed_log(), value);
+        let open: Vec<u64> = (0..ROUNDS).filter(|&value| is_open(session.sim(), value)).collect();
+        let tab = answered(&session);
+        let (headline, explanation, end) = (headline(&tab), explanation(&tab), tab.page().session().unwrap().sim());
+        let case = format!("seed {seed}: {headline} {explanation}");
+
+        let soon_us = session.playhead_us() + 5 * session.base().protocol.longest_timeout_us();
+        while session.next_due_us() <= soon_us && session.step() {}
+        assert!(open.iter().all(|&value| is_open(session.sim(), value) || !is_open(end, value)), "{case}");
+        if let Some((node, _)) = headline.split_once(" won ").or_else(|| headline.split_once(" did not win ")) {
+            let event =
+                tab.page().session().unwrap().after_step(end.steps() - 1).and_then(|before| before.next_event());
+            if explanation.starts_with("It timed out") {
+                assert!(!matches!(event.unwrap().name, EventName::Delivery { .. }), "{case}");
+            } else {
+                assert!(explanation.starts_with(node), "{case}");
+            }
+        }
+
+        let Some((value, fate)) = headline.strip_prefix("x = ").and_then(|rest| rest.split_once(' ')) else { continue };
+        let value = value.parse().unwrap();
+        if fate == "is committed." {
+            assert!(has_write(end.committed_log(), value), "{case}");
+            if let Some((_, copies)) = explanation.split_once("is now in ") {
+                let logs = end.ids().filter_map(|id| end.log(id).or_else(|| end.disk_log(id)));
+                assert_eq!(copies, format!("{} logs.", logs.filter(|log| has_write(log, value)).count()), "{case}");
+            }
+        } else if fate.contains("lost") {
+            assert_eq!(is_stored(end, value), fate != "was lost.", "{case}");
+            assert!(explanation.contains("never committed"), "{case}");
+            session.seek(end.steps());
+            _ = session.act(Command::Heal);
+            session.seek(end.steps() + 1_000);
+            assert!(!has_write(session.sim().committed_log(), value), "{case}");
+        }
+        fates.insert(fate.to_owned());
+    }
+    let expected = ["is committed.", "was lost.", "will be lost when the partition heals."];
+    assert!(is_quick() || expected.iter().all(|&fate| fates.contains(fate)), "{fates:?}");
 }

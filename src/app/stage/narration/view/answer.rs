@@ -1,15 +1,88 @@
-//! The headline at the answer to a shared question.
+//! The answer to a shared question: a headline and an explanation of the same outcome.
 
+use super::brief::{brief, is_message};
+use super::headline::{Summary, summary};
+use super::lost_write::{LostWrite, linked_name};
+use crate::app::common::view::changes::{change_at, last_notable_change};
 use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::write_fate::WriteFate;
+use crate::explain::{Change, holders};
 use crate::session::Session;
+use crate::sim::TraceEventKind;
 use crate::text::Sentence;
 use crate::tr;
 
-/// The result of the election that the last event has decided. Other milestones are in the usual headline.
-pub fn election_result(session: &Session) -> Option<Sentence> {
+pub struct Answer {
+    pub headline: Sentence,
+    pub explanation: Sentence,
+    /// The name of the lesson that explains it.
+    pub lesson: Option<&'static str>,
+}
+
+impl Answer {
+    /// The `fate` that the last event has decided, or else the result of an election, or else an earlier loss. The usual
+    /// narration covers any other moment, and safety violations.
+    pub fn at(session: &Session, fate: Option<WriteFate>) -> Option<Self> {
+        match fate {
+            _ if !session.sim().violations().is_empty() => None,
+            Some(fate) if fate.is_lost => Some(Self::loss(session, fate)),
+            Some(fate) => Some(Self::commit(session, fate)),
+            None => Self::election(session).or_else(|| Self::earlier_loss(session)),
+        }
+    }
+
+    fn election(session: &Session) -> Option<Self> {
+        let milestone = Milestone::last(session)?;
+        let headline = election_result(session, milestone)?;
+        let explanation = match milestone {
+            Milestone::Defeat(_) if is_timeout(session) => tr!("answer-timed-out"),
+            _ => deciding_event(session),
+        };
+        Some(Self { headline, explanation, lesson: None })
+    }
+
+    fn earlier_loss(session: &Session) -> Option<Self> {
+        let Summary { text, lesson, loss, .. } =
+            summary(session, last_notable_change(session).map(|(_, change, _)| change));
+        Some(Self { headline: text, explanation: loss?, lesson })
+    }
+
+    fn loss(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
+        let lost = LostWrite::of(session.sim(), offset, entry);
+        let explanation = lost.explanation(session.sim(), wording::phrases(session));
+        Self { headline: lost.headline(), explanation, lesson: Some("two-leaders") }
+    }
+
+    fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
+        let (sim, phrases) = (session.sim(), wording::phrases(session));
+        let (term, latest) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
+        let explanation = if latest > entry.epoch {
+            tr!("answer-committed-later", term = term, later = phrases.term(latest), entry_word = phrases.1.entry)
+        } else {
+            tr!("answer-committed", term = term, count = holders(sim, offset, entry).len())
+        };
+        Self { headline: tr!("headline-committed", write = linked_name(offset, entry)), explanation, lesson: None }
+    }
+}
+
+/// Whether a timer alone caused the last event.
+fn is_timeout(session: &Session) -> bool {
+    let events = || session.last_step().iter().map(|event| &event.what);
+    events().any(|what| matches!(what, TraceEventKind::Fired { .. })) && !events().any(is_message)
+}
+
+fn deciding_event(session: &Session) -> Sentence {
+    let (step, trace) = (session.position(), session.last_step());
+    // The brief for a new role counts the leader's followers, and does not say why this node gave up.
+    let change = change_at(session, step, trace).filter(|change| !matches!(change, Change::Role(_)));
+    let brief = change.map(|change| brief(session, step, change, trace));
+    brief.filter(|brief| !brief.is_empty()).unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
+}
+
+fn election_result(session: &Session, milestone: Milestone) -> Option<Sentence> {
     let term_name = |term| wording::phrases(session).term(term);
-    let sentence = match Milestone::last(session)? {
+    let sentence = match milestone {
         Milestone::Win { node, term } => tr!("answer-won", node = language().who(node), term = term_name(term)),
         Milestone::Defeat(Campaign { node, is_pre_vote: true, .. }) => {
             tr!("answer-lost-pre-vote", node = language().who(node))

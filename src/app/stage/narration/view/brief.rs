@@ -127,7 +127,7 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 }
 
 /// Whether a node receives a message, or handles one that has waited in its queue.
-const fn is_message(what: &TraceEventKind) -> bool {
+pub(super) const fn is_message(what: &TraceEventKind) -> bool {
     matches!(what, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
 }
 

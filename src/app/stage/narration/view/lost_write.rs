@@ -2,16 +2,14 @@
 
 use crate::app::common::view::changes::{STEPS_BACK, change_at};
 use crate::app::common::view::wording::language;
+use crate::app::common::view::write_fate::{ENTRIES_MAX, may_commit_elsewhere};
 use crate::explain::durability::has_guarantees;
-use crate::explain::{Change, committed_entry, is_superseded, stored_log};
+use crate::explain::{Change, committed_entry, holders, is_superseded};
 use crate::raft::{Entry, Log, Payload, ReplicaId};
 use crate::session::Session;
-use crate::sim::{Outcome, Sim, TraceEventKind, client_number};
+use crate::sim::{Sim, TraceEventKind};
 use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
-
-/// A write is no longer reported once a log has grown by this many entries since the conflict.
-const ENTRIES_MAX: u64 = 100;
 
 #[derive(Clone, Copy, Debug)]
 enum Status {
@@ -19,6 +17,13 @@ enum Status {
     AwaitsHeal,
     AwaitsRepair,
     Deleted,
+}
+
+impl Status {
+    fn held_by(sim: &Sim, holder: ReplicaId) -> Self {
+        let is_apart = sim.leader().is_some_and(|(leader, _)| sim.groups().are_apart(leader, holder));
+        if is_apart { Self::AwaitsHeal } else { Self::AwaitsRepair }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -32,20 +37,9 @@ fn name(entry: Entry) -> Option<String> {
     if let Payload::Set { key, value } = entry.payload { Some(language().write(key, value)) } else { None }
 }
 
-/// Whether the same write may still commit in another entry. `first` is the offset at which the logs diverge.
-fn may_commit_elsewhere(sim: &Sim, first: u64, payload: Payload) -> bool {
-    let has_copy = |log: &Log| {
-        let is_copy =
-            |offset| log.get(offset).is_none_or(|it| it.payload == payload && !is_superseded(sim, offset, it));
-        log.end_offset() > first + ENTRIES_MAX || (first..log.end_offset()).any(is_copy)
-    };
-    let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
-    let mut requests = sim.clients().iter().flat_map(|client| client.requests());
-    sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)
-        || requests.any(|request| {
-            payload == Payload::Set { key: request.key, value: request.value }
-                && (request.outcome != Outcome::Unknown || is_in_flight())
-        })
+/// The name of a write, linked to its entry.
+pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
+    Part::Thing(Referent::Entry(offset), name(entry).unwrap_or_default().into()).into()
 }
 
 /// The first write at the end of a log that can never commit.
@@ -74,6 +68,16 @@ fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
 }
 
 impl LostWrite {
+    /// The write in an entry that is known to be lost.
+    pub(super) fn of(sim: &Sim, offset: u64, entry: Entry) -> Self {
+        let status = match holders(sim, offset, entry).iter().min_by_key(|&id| sim.log(id).is_none()) {
+            Some(holder) if sim.log(holder).is_some() => Status::held_by(sim, holder),
+            Some(_) => Status::AwaitsRepair,
+            None => Status::Deleted,
+        };
+        Self { offset, entry, status }
+    }
+
     pub(crate) fn find(session: &Session) -> Option<Self> {
         let sim = session.sim();
         if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
@@ -81,12 +85,7 @@ impl LostWrite {
         }
         let held = sim.ids().filter(|&id| sim.is_voter(id)).find_map(|id| Some((id, first_lost(sim, sim.log(id)?)?)));
         if let Some((holder, (offset, entry))) = held {
-            let is_apart = sim.leader().is_some_and(|(leader, _)| sim.groups().are_apart(leader, holder));
-            return Some(Self {
-                offset,
-                entry,
-                status: if is_apart { Status::AwaitsHeal } else { Status::AwaitsRepair },
-            });
+            return Some(Self { offset, entry, status: Status::held_by(sim, holder) });
         }
         let (step, node) = last_truncation(session)?;
         let (offset, entry) = first_lost(sim, session.after_step(step.checked_sub(1)?)?.log(node)?)?;
@@ -94,8 +93,7 @@ impl LostWrite {
     }
 
     pub(super) fn headline(self) -> Sentence {
-        let write =
-            Sentence::from(Part::Thing(Referent::Entry(self.offset), name(self.entry).unwrap_or_default().into()));
+        let write = linked_name(self.offset, self.entry);
         match self.status {
             Status::AwaitsHeal => tr!("headline-lost-after-heal", write = write),
             Status::AwaitsRepair => tr!("headline-will-be-lost", write = write),

@@ -1,31 +1,12 @@
-//! The question that a link can carry, and the position at which its answer stops.
+//! The question that a link can carry, and where the run is in relation to it.
 
 use super::context::RunContext;
-use crate::app::common::view::milestone::Milestone;
 use crate::scenario::Chapter;
 use crate::session::Session;
-
-/// Without a milestone, the answer plays for the cluster's longest timeout, but for at most this many events.
-const QUIET_EVENTS_MAX: u64 = 200;
 
 /// The question of a run. Several chapters are captions instead.
 pub fn question_of(session: &Session) -> Option<&Chapter> {
     if let [question] = session.base().chapters.as_slice() { Some(question) } else { None }
-}
-
-/// The ending of a question at the position `asked`, if its link names none: the first milestone that includes all of
-/// the sender's actions.
-pub fn default_ending(session: &Session, asked: u64) -> u64 {
-    let last_action = session.actions().last().map(|action| action.step).filter(|&step| step >= asked);
-    let mut future = session.clone();
-    future.seek(last_action.unwrap_or(asked));
-    let (start, mut quiet) = (future.position(), future.clone());
-    if Milestone::advance_to_next(&mut future).is_some() {
-        return future.position();
-    }
-    let latest_us = quiet.playhead_us().saturating_add(quiet.base().protocol.longest_timeout_us());
-    while quiet.step() && quiet.next_due_us() <= latest_us && quiet.position() < start + QUIET_EVENTS_MAX {}
-    quiet.position()
 }
 
 impl<'a> RunContext<'a> {

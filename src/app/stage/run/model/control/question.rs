@@ -2,8 +2,8 @@
 
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::ending::{Ending, RunIdentity};
-use crate::app::stage::run::model::question::{default_ending, question_of};
+use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
+use crate::app::stage::run::model::question::question_of;
 
 impl RunControl<'_> {
     /// Finds the ending of a question that has just opened, and forgets one that belongs to another run.
@@ -20,11 +20,18 @@ impl RunControl<'_> {
         let (generation, _) = self.runs.generation();
         let run = RunIdentity { generation, branch: session.branch(), actions: session.actions().len() };
         self.look.ending.take_if(|ending| ending.run != run);
-        if let Some(position) = requested.filter(|&position| position > asked) {
-            self.look.ending = Some(Ending { position, is_chosen: true, run });
-        } else if self.look.ending.is_none() && (is_open || self.runs.is_guest()) && asked <= session.length() {
-            let position = default_ending(session, asked);
-            self.look.ending = (position > asked).then_some(Ending { position, is_chosen: false, run });
+        let chosen = requested.filter(|&position| position > asked);
+        let outcomes = || (asked <= session.length()).then(|| Outcomes::of(session, asked));
+        if let Some(position) = chosen {
+            let fate = outcomes().and_then(|outcomes| outcomes.fate_at(position));
+            self.look.ending = Some(Ending { position, is_chosen: true, fate, run });
+        } else if self.look.ending.is_none()
+            && (is_open || self.runs.is_guest())
+            && let Some(outcomes) = outcomes()
+        {
+            let position = outcomes.default_ending;
+            let fate = outcomes.fate_at(position);
+            self.look.ending = (position > asked).then_some(Ending { position, is_chosen: false, fate, run });
         }
     }
 

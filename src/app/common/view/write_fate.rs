@@ -1,0 +1,179 @@
+//! Follows the writes that are undecided at one moment of a run until each is committed or lost.
+//!
+//! A write is identified by its key and value, because a client's retries can put it into several entries.
+
+use super::milestone::{EVENTS_MAX, TIMEOUTS_MAX};
+use crate::explain::durability::{committed_end, has_guarantees, segments};
+use crate::explain::{committed_entry, entry_on, holders, is_superseded, stored_log};
+use crate::raft::{Entry, Log, Payload};
+use crate::session::Session;
+use crate::sim::{ClientOperation, ClientRequest, Command, Outcome, Sim, client_number};
+
+/// A write is no longer reported once a log has grown by this many entries since the conflict.
+pub const ENTRIES_MAX: u64 = 100;
+
+/// The most writes that are followed at once.
+const WRITES_MAX: usize = 16;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WriteFate {
+    /// The position after the event that decides it.
+    pub position: u64,
+    pub offset: u64,
+    pub entry: Entry,
+    /// Whether the write is lost rather than committed.
+    pub is_lost: bool,
+}
+
+/// What becomes of the undecided writes within the limits of the search.
+#[derive(Default)]
+pub struct WriteFates {
+    /// In the order of the run. Within one event, a loss comes last.
+    pub fates: Vec<WriteFate>,
+    /// The position of a safety violation, which may undo a commit.
+    pub violation: Option<u64>,
+}
+
+/// Whether the same write may still commit in another entry. `first` is the offset at which the logs diverge.
+pub fn may_commit_elsewhere(sim: &Sim, first: u64, payload: Payload) -> bool {
+    let has_copy = |log: &Log| {
+        let is_copy =
+            |offset| log.get(offset).is_none_or(|it| it.payload == payload && !is_superseded(sim, offset, it));
+        log.end_offset() > first + ENTRIES_MAX || (first..log.end_offset()).any(is_copy)
+    };
+    let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
+    let mut requests = sim.clients().iter().flat_map(|client| client.requests());
+    sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)
+        || requests.any(|request| {
+            payload == Payload::Set { key: request.key, value: request.value }
+                && (request.outcome != Outcome::Unknown || is_in_flight())
+        })
+}
+
+/// The entries that are in some log and are not committed, with their offsets.
+fn uncommitted_entries(sim: &Sim) -> impl Iterator<Item = (u64, Entry)> {
+    segments(sim).into_iter().flat_map(move |segment| {
+        let entry = move |offset| Some((offset, entry_on(sim, segment.holders.iter().next()?, offset)?));
+        (segment.first..=segment.last).take(WRITES_MAX).filter_map(entry)
+    })
+}
+
+/// The writes that a client is still trying to commit.
+fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
+    let is_committed = |request: &ClientRequest| {
+        request.taken.iter().any(|at| committed_entry(sim, at.offset).is_some_and(|entry| entry.epoch == at.epoch))
+    };
+    let requests = sim.clients().iter().flat_map(|client| client.requests());
+    requests
+        .filter(move |request| request.want == ClientOperation::Set && !request.is_settled() && !is_committed(request))
+        .map(|request| Payload::Set { key: request.key, value: request.value })
+}
+
+/// The writes that were given directly to a node within the last timeout. They may still wait in its queue or batch.
+fn submitted_writes(session: &Session) -> impl Iterator<Item = Payload> {
+    let since_us = session.playhead_us().saturating_sub(session.base().protocol.longest_timeout_us());
+    let past = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
+    past.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
+        let Command::Append { key, value, .. } = action.command.as_command()? else { return None };
+        Some(Payload::Set { key, value })
+    })
+}
+
+struct FollowedWrite {
+    payload: Payload,
+    /// The entries in which it has been seen, with their offsets.
+    entries: Vec<(u64, Entry)>,
+    /// Its loss, from the moment at which it could no longer commit but was still in a log.
+    certain_loss: Option<WriteFate>,
+}
+
+impl FollowedWrite {
+    fn undecided(session: &Session) -> Vec<Self> {
+        let stored = uncommitted_entries(session.sim()).map(|(_, entry)| entry.payload);
+        let mut writes: Vec<Self> = Vec::new();
+        for payload in stored.chain(requested_writes(session.sim())).chain(submitted_writes(session)) {
+            let is_new = writes.iter().all(|write| write.payload != payload);
+            if matches!(payload, Payload::Set { .. }) && is_new && writes.len() < WRITES_MAX {
+                writes.push(Self { payload, entries: Vec::new(), certain_loss: None });
+            }
+        }
+        writes
+    }
+
+    fn note_entries(&mut self, uncommitted: &[(u64, Entry)]) {
+        for found in uncommitted.iter().filter(|(_, entry)| entry.payload == self.payload) {
+            if !self.entries.contains(found) {
+                self.entries.push(*found);
+            }
+        }
+    }
+
+    /// Its commit at the offset `from` or later.
+    fn commit(&self, sim: &Sim, from: u64) -> Option<WriteFate> {
+        (from..committed_end(sim)).find_map(|offset| {
+            let entry = committed_entry(sim, offset).filter(|entry| entry.payload == self.payload)?;
+            Some(WriteFate { position: sim.steps(), offset, entry, is_lost: false })
+        })
+    }
+
+    /// Its loss, once it cannot commit and is in no log. The logs agree before the offset `divergence`.
+    fn follow_loss(&mut self, sim: &Sim, divergence: u64) -> Option<WriteFate> {
+        let &first = self.entries.first()?;
+        let are_superseded = self.entries.iter().all(|&(offset, entry)| is_superseded(sim, offset, entry));
+        if !are_superseded || self.certain_loss.is_none() && may_commit_elsewhere(sim, divergence, self.payload) {
+            return None;
+        }
+        let held = self.entries.iter().copied().find(|&(offset, entry)| !holders(sim, offset, entry).is_empty());
+        let (offset, entry) = held.unwrap_or(first);
+        let loss = WriteFate { position: sim.steps(), offset, entry, is_lost: true };
+        if has_guarantees(sim) {
+            self.certain_loss.get_or_insert(loss);
+        }
+        held.is_none().then_some(loss)
+    }
+}
+
+impl WriteFates {
+    /// Follows the writes that are undecided at the position `start`, through the run's later actions.
+    pub fn after(session: &Session, start: u64) -> Self {
+        let mut future = session.clone();
+        future.seek(start);
+        let (mut writes, mut found) = (FollowedWrite::undecided(&future), Self::default());
+        if writes.is_empty() || !future.sim().violations().is_empty() {
+            return found;
+        }
+        let action_times =
+            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|it| it.at_us));
+        let last_action_us = action_times.fold(future.playhead_us(), u64::max);
+        let latest_us = last_action_us.saturating_add(TIMEOUTS_MAX * future.base().protocol.longest_timeout_us());
+        let mut committed = committed_end(future.sim());
+        let divergence = uncommitted_entries(future.sim()).map(|(offset, _)| offset).fold(committed, u64::min);
+        for _ in 0..EVENTS_MAX {
+            let sim = future.sim();
+            if !sim.violations().is_empty() {
+                found.violation = Some(future.position());
+                break;
+            }
+            let uncommitted: Vec<_> = uncommitted_entries(sim).collect();
+            writes.retain_mut(|write| {
+                write.note_entries(&uncommitted);
+                let fate = write.commit(sim, committed).or_else(|| write.follow_loss(sim, divergence));
+                found.fates.extend(fate);
+                fate.is_none()
+            });
+            committed = committed.max(committed_end(sim));
+            let is_final = writes.is_empty() && has_guarantees(sim) && sim.now_us() > last_action_us;
+            if is_final || future.next_due_us() > latest_us || !future.step_unseen() {
+                break;
+            }
+        }
+        found.fates.extend(writes.iter().filter_map(|write| write.certain_loss).filter(|loss| loss.position > start));
+        found.fates.sort_by_key(|fate| (fate.position, fate.is_lost));
+        found
+    }
+
+    /// The position from which nothing more happens to the writes.
+    pub fn end(&self) -> Option<u64> {
+        self.violation.or(self.fates.last().map(|fate| fate.position))
+    }
+}

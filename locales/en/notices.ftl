@@ -48,3 +48,16 @@ notice-go-there = Go there
 notice-keep-waiting = Keep waiting
 notice-reload = Reload
 notice-later = Not now
+
+## Why a skip has failed
+
+skip-full = The run would reach its maximum length before the condition is met.
+skip-resigned = { $old } resigned before { $new } was elected.
+skip-stepped-down = { $old } stepped down before { $new } was elected.
+skip-periodic-writes = A client kept writing.
+skip-no-majority = No node could reach enough voters to win an election.
+skip-in-minority = { $node } could not reach a majority.
+skip-cut-off = { $nodes } could not reach the leader.
+skip-no-leader = At the end, there was no leader.
+skip-same-leader = { $node } remained the leader.
+skip-new-leader = { $node } was elected and remained the leader.

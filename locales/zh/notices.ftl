@@ -48,3 +48,14 @@ notice-go-there = 前往
 notice-keep-waiting = 继续等待
 notice-reload = 重新加载
 notice-later = 暂不更新
+
+skip-full = 条件满足之前，模拟就会达到最大长度。
+skip-resigned = { $old } 在{ $new } 当选之前就已退位。
+skip-stepped-down = { $old } 在{ $new } 当选之前就已退位。
+skip-periodic-writes = 有客户端一直在写入。
+skip-no-majority = 没有节点能联系到足以当选的投票者。
+skip-in-minority = { $node } 联系不上多数派。
+skip-cut-off = { $nodes } 联系不上领导者。
+skip-no-leader = 结束时没有领导者。
+skip-same-leader = { $node } 一直是领导者。
+skip-new-leader = { $node } 当选后一直是领导者。

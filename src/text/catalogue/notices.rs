@@ -4,8 +4,7 @@ use super::locale::{Locale, Localized};
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError};
 use crate::session::{ActError, BRANCHES_MAX, Difference};
-use crate::text::Failure;
-use crate::text::{Events, Labels, Notice};
+use crate::text::{Events, Failure, Labels, Notice};
 
 /// The detail is always English, so other languages add the category.
 pub fn invalid_input(locale: Locale, error: &InputError) -> String {
@@ -96,7 +95,7 @@ pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
         Notice::LeftLesson => locale.label("lessons-back-to-the-lesson"),
         Notice::LessonOver => locale.label("notice-another-lesson"),
         Notice::OtherFuture(_) => locale.label("notice-go-there"),
-        Notice::NotYet(_) => locale.label("notice-keep-waiting"),
+        Notice::NotYet(_) | Notice::Failed(Failure::Skip { can_wait: true, .. }) => locale.label("notice-keep-waiting"),
         Notice::Newer => locale.label("notice-reload"),
         _ => return None,
     })

@@ -170,6 +170,14 @@ impl Session {
         self.push_undo(Edit::Search, line);
     }
 
+    /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
+    #[doc(hidden)]
+    pub fn return_to_marked_place(&mut self) {
+        if let Some(kept) = self.undo.pop_if(|kept| matches!(kept.edit, Edit::Search)) {
+            self.restore(kept);
+        }
+    }
+
     /// Performs several actions at the playhead. They are undone as one.
     ///
     /// # Errors

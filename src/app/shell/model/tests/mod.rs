@@ -21,6 +21,7 @@ mod releases;
 mod reloads;
 mod routes;
 mod safeguards;
+mod skips;
 mod story;
 mod story_attacks;
 mod tab;

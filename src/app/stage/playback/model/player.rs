@@ -4,10 +4,9 @@
 //! change. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_ms};
+use super::skip::{Skip, Target};
 use super::speed::{change_pause_ms, float, speed, words_ms};
-use super::stepping::{
-    SEARCH_STEPS_PER_FRAME, search_rule, step_back, step_back_over_repeats, step_forward, step_over_repeats,
-};
+use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -16,7 +15,7 @@ use crate::executor::NEVER;
 use crate::explain::Change;
 use crate::raft::ReplicaId;
 use crate::raft::checks::ProtocolRule;
-use crate::session::{Condition, Jump, Search, Session};
+use crate::session::{Condition, Edit, Jump, Session};
 use crate::text::Notice;
 
 /// The time constant with which playback accelerates, in milliseconds.
@@ -31,8 +30,6 @@ const FAST_FORWARD_ABOVE_EVENTS: u64 = 90;
 const FAST_FORWARD_AFTER_MS: f64 = 12_000.0;
 /// The most steps in one tick, so that the page stays responsive.
 const STEPS_PER_TICK: u32 = 400;
-/// The virtual time after which a search asks whether to continue, in microseconds.
-const SEARCH_LIMIT_US: u64 = 60_000_000;
 /// The most real time that one tick accounts for, in milliseconds. A page that was suspended resumes where it stopped.
 const TICK_MAX_MS: f64 = 250.0;
 
@@ -64,20 +61,13 @@ impl Pace {
     }
 }
 
-/// The condition or rule that ends a search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Target {
-    Condition(Condition),
-    Rule(&'static ProtocolRule),
-}
-
 /// Where playback stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Goal {
     /// When the user pauses.
     Ever,
-    /// At a target after the given position, or else at the given time.
-    Until(Target, u64, u64),
+    /// At the target of a skip, or else back at its start.
+    Skip(Skip),
     /// At this position.
     Position(u64),
     /// At the end of the current pause.
@@ -108,7 +98,7 @@ pub enum TimeMsg {
     Until(Condition),
     /// Seeks to the previous event of a kind.
     Last(Jump),
-    /// Continues a search that reached its time limit.
+    /// Repeats the last search with twice its time limit.
     WaitOn,
     Pace(Pace),
     /// Runs until a node applies a rule.
@@ -133,8 +123,7 @@ pub struct PlaybackState {
     pub(crate) never_hurries: bool,
     /// The real time spent playing towards the goal.
     watched_ms: f64,
-    /// The target of the last search.
-    awaited: Option<Target>,
+    last_skip: Option<Skip>,
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
     pub(crate) callouts: CalloutPauses,
@@ -275,25 +264,20 @@ impl PlaybackState {
                 self.is_single = false;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
-            TimeMsg::Until(until) => return self.start_search(Target::Condition(until), session),
-            TimeMsg::UntilRule(rule) => return self.start_search(Target::Rule(rule), session),
-            TimeMsg::WaitOn => return self.awaited.and_then(|until| self.start_search(until, session)),
+            TimeMsg::Until(until) => self.start_skip(Skip::new(Target::Condition(until), session), session),
+            TimeMsg::UntilRule(rule) => self.start_skip(Skip::new(Target::Rule(rule), session), session),
+            TimeMsg::WaitOn => self.start_skip(self.last_skip?.longer(session), session),
             TimeMsg::Pace(pace) => self.pace = pace,
         }
         None
     }
 
-    /// Starts a search for a target. The search can be undone like an action.
-    fn start_search(&mut self, until: Target, session: &mut Session) -> Option<Notice> {
+    /// Starts a skip, which can be undone like an action.
+    fn start_skip(&mut self, skip: Skip, session: &mut Session) {
         self.stop();
         self.is_single = false;
-        if matches!(until, Target::Condition(condition) if !session.can_come(condition)) {
-            return Some(Notice::Never);
-        }
         session.mark_place();
-        self.awaited = Some(until);
-        self.goal = Some(Goal::Until(until, session.position(), session.playhead_us().saturating_add(SEARCH_LIMIT_US)));
-        None
+        (self.last_skip, self.goal) = (Some(skip), Some(Goal::Skip(skip)));
     }
 
     /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
@@ -314,8 +298,8 @@ impl PlaybackState {
     /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen, and `words` is the number of
     /// words in the narration.
     pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> FrameResult {
-        if let Some(Goal::Until(until, since, latest_us)) = self.goal {
-            return self.search(until, since, latest_us, session);
+        if let Some(Goal::Skip(skip)) = self.goal {
+            return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
         }
         if matches!(self.goal, Some(Goal::Position(_))) && self.callouts.position.is_none() {
             self.watched_ms += elapsed_ms;
@@ -397,25 +381,15 @@ impl PlaybackState {
         ticked
     }
 
-    /// Runs one frame of a search at full speed, and stops at its target or its time limit.
-    fn search(&mut self, until: Target, since: u64, latest_us: u64, session: &mut Session) -> FrameResult {
-        let found = match until {
-            Target::Condition(condition) => session.search(condition, since, SEARCH_STEPS_PER_FRAME),
-            Target::Rule(rule) => search_rule(rule, latest_us, session),
-        };
-        let is_late = session.playhead_us() >= latest_us;
-        if found == Search::Going && !is_late {
-            return FrameResult { has_stepped: true, notice: None };
+    fn continue_skip(&mut self, skip: Skip, session: &mut Session) -> Option<Notice> {
+        // A failure must not take back an edit that the user has made meanwhile.
+        if !matches!(session.to_undo(), Some(Edit::Search)) {
+            self.start_skip(Skip::new(skip.target, session), session);
+            return None;
         }
-        session.look_back();
+        let notice = skip.run_frame(session).break_value()?;
         self.stop();
-        let notice = match found {
-            Search::Going => Some(Notice::NotYet(SEARCH_LIMIT_US)),
-            Search::Ended if session.is_full() => Some(Notice::Full),
-            Search::Ended if session.next_due_us() == NEVER => Some(Notice::NothingLeft),
-            Search::Ended | Search::Found => None,
-        };
-        FrameResult { has_stepped: true, notice }
+        notice
     }
 
     const fn is_fast(&self) -> bool {

@@ -5,8 +5,7 @@ use crate::app::common::view::changes::{STEPS_BACK, change_at, last_notable_chan
 use crate::app::common::view::observation::is_event_of;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
-use crate::raft::checks::{ProtocolRule, record};
-use crate::session::{Search, Session};
+use crate::session::Session;
 
 /// The most steps that a search takes in one frame.
 pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
@@ -67,22 +66,4 @@ pub(super) fn step_back_over_repeats(session: &mut Session) {
     while kind.is_some() && Repeat::last(session) == kind && session.position() > 0 {
         step_back(session);
     }
-}
-
-/// Steps until a node applies a rule. Like any search, it ends when a safety property is violated.
-pub(super) fn search_rule(rule: &ProtocolRule, latest_us: u64, session: &mut Session) -> Search {
-    let violations = session.sim().violations().len();
-    for _ in 0..SEARCH_STEPS_PER_FRAME {
-        let (has_stepped, checks) = record(|| session.step());
-        if checks.iter().any(|check| check.rule == rule) {
-            return Search::Found;
-        }
-        if !has_stepped || session.sim().violations().len() > violations {
-            return Search::Ended;
-        }
-        if session.playhead_us() >= latest_us {
-            break;
-        }
-    }
-    Search::Going
 }

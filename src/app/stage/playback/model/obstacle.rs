@@ -1,0 +1,141 @@
+//! Why a skip has failed, and whether a longer one could succeed.
+//!
+//! Both examine the run at the skip's limit, and an obstacle states only what was observed until then. A skip to a rule
+//! has no condition.
+
+use crate::executor::NEVER;
+use crate::explain::{is_running, reach};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::session::{Condition, Jump, Session};
+use crate::sim::{Mark, MarkKind, PPM, Sim};
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+
+/// A cluster has settled after this many of its longest timeouts without an action or a new leader.
+const SETTLING_TIMEOUTS: u64 = 5;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    /// The old leader stepped down before the new one was elected.
+    Succession {
+        old: ReplicaId,
+        new: ReplicaId,
+    },
+    PeriodicWrites,
+    NoMajority,
+    /// The node that should commit cannot reach a majority.
+    InMinority(ReplicaId),
+    /// These running voters cannot reach the leader.
+    CutOff(ReplicaSet),
+    NoLeader,
+    SameLeader(ReplicaId),
+    /// The last leader that was elected during the skip.
+    NewLeader(ReplicaId),
+}
+
+fn past_marks(session: &Session) -> &[Mark] {
+    &session.marks()[..session.marks().partition_point(|mark| mark.step <= session.position())]
+}
+
+/// The marks of the wins so far, latest first.
+fn wins(session: &Session) -> impl Iterator<Item = &Mark> {
+    past_marks(session).iter().rev().filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))
+}
+
+/// The last change of leader, if it came after `start` and the old leader had stepped down by then.
+fn succession(session: &Session, start: u64) -> Option<Obstacle> {
+    let mut wins = wins(session);
+    let (new, old) = (wins.next().filter(|win| win.step > start)?, wins.next()?);
+    let mut between = past_marks(session).iter().filter(|mark| old.step < mark.step && mark.step < new.step);
+    let end = between
+        .find(|mark| mark.replica == old.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped))?;
+    (end.what != MarkKind::Stopped && old.replica != new.replica)
+        .then_some(Obstacle::Succession { old: old.replica, new: new.replica })
+}
+
+fn cut_off(sim: &Sim) -> Option<Obstacle> {
+    let (leader, _) = sim.leader()?;
+    let unreached = sim.voters().all().without(reach(sim, leader, sim.voters()));
+    let running: ReplicaSet = unreached.iter().filter(|&id| is_running(sim, id)).collect();
+    (!running.is_empty()).then_some(Obstacle::CutOff(running))
+}
+
+fn in_minority(sim: &Sim, node: ReplicaId) -> Option<Obstacle> {
+    let has_majority = is_running(sim, node) && sim.voters().is_majority(reach(sim, node, sim.voters()));
+    (!has_majority).then_some(Obstacle::InMinority(node))
+}
+
+fn has_periodic_writes(sim: &Sim) -> bool {
+    sim.clients().iter().any(|client| client.every_us() > 0)
+}
+
+impl Obstacle {
+    /// The obstacle of a skip that began at the position `start`.
+    pub fn find(session: &Session, condition: Option<Condition>, start: u64) -> Self {
+        let sim = session.sim();
+        let specific = match condition {
+            Some(Condition::Idle) if has_periodic_writes(sim) => Some(Self::PeriodicWrites),
+            _ if session.holds(Condition::NoMajority, start) => Some(Self::NoMajority),
+            Some(Condition::Leaders(2..)) => succession(session, start),
+            Some(Condition::Idle | Condition::Leaders(1)) => cut_off(sim),
+            Some(Condition::Committed { node: node @ 1.., .. }) => in_minority(sim, ReplicaId(node - 1)),
+            _ => None,
+        };
+        specific.unwrap_or_else(|| match sim.leader() {
+            None => Self::NoLeader,
+            Some((leader, _)) if wins(session).any(|win| win.replica == leader && win.step > start) => {
+                Self::NewLeader(leader)
+            }
+            Some((leader, _)) => Self::SameLeader(leader),
+        })
+    }
+
+    pub fn sentence(self, phrases: Phrases<'_>) -> Sentence {
+        let who = |node| phrases.0.who(node);
+        let sentence = match self {
+            Self::Succession { old, new } if phrases.1.pulls => tr!("skip-resigned", old = who(old), new = who(new)),
+            Self::Succession { old, new } => tr!("skip-stepped-down", old = who(old), new = who(new)),
+            Self::PeriodicWrites => tr!("skip-periodic-writes"),
+            Self::NoMajority => tr!("skip-no-majority"),
+            Self::InMinority(node) => tr!("skip-in-minority", node = who(node)),
+            Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.each_node(nodes)),
+            Self::NoLeader => tr!("skip-no-leader"),
+            Self::SameLeader(node) => tr!("skip-same-leader", node = who(node)),
+            Self::NewLeader(node) => tr!("skip-new-leader", node = who(node)),
+        };
+        sentence.capital()
+    }
+}
+
+/// Whether the cluster has had time to react to its last change, and no delayed message will disturb it.
+fn has_settled(session: &Session) -> bool {
+    let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
+    let last_change_us = wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|it| it.at_us));
+    let has_delayed_message = session.sim().flights().any(|(key, flight)| {
+        flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
+    });
+    now_us.saturating_sub(last_change_us.unwrap_or(0)) >= SETTLING_TIMEOUTS * timeout_us && !has_delayed_message
+}
+
+fn loses_messages_at_random(sim: &Sim) -> bool {
+    sim.ids().any(|from| sim.ids().any(|to| from != to && (1..PPM).contains(&sim.link(from, to).loss_ppm)))
+}
+
+/// Whether anything can still remove the obstacle without a new action of the user.
+pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, obstacle: Obstacle) -> bool {
+    let sim = session.sim();
+    if !session.scheduled().is_empty() || session.actions().last().is_some_and(|it| it.step >= session.position()) {
+        return true;
+    }
+    let is_about_leaders = matches!(condition, Some(Condition::Leaders(_) | Condition::Next(Jump::Election)));
+    match obstacle {
+        _ if session.next_due_us() == NEVER => false,
+        Obstacle::PeriodicWrites => false,
+        _ if !has_settled(session) => true,
+        Obstacle::NoMajority | Obstacle::InMinority(_) | Obstacle::CutOff(_) => false,
+        Obstacle::NoLeader => true,
+        Obstacle::Succession { .. } | Obstacle::SameLeader(_) | Obstacle::NewLeader(_) => {
+            loses_messages_at_random(sim) || has_periodic_writes(sim) && !is_about_leaders
+        }
+    }
+}

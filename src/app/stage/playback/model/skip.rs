@@ -1,0 +1,86 @@
+//! Runs at full speed to a target. No event after the time limit runs, and a skip that fails returns to its start.
+
+use super::obstacle::{Obstacle, can_waiting_help};
+use super::stepping::SEARCH_STEPS_PER_FRAME;
+use crate::app::common::view::wording;
+use crate::executor::NEVER;
+use crate::raft::checks::{ProtocolRule, record};
+use crate::session::{Condition, Session};
+use crate::text::{Failure, Notice};
+use crate::tr;
+use std::ops::ControlFlow;
+
+/// The limit of a first attempt, in virtual microseconds.
+const LIMIT_US: u64 = 60_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Target {
+    Condition(Condition),
+    /// A node applies this rule.
+    Rule(&'static ProtocolRule),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Skip {
+    pub target: Target,
+    /// The position at which it began.
+    start: u64,
+    start_us: u64,
+    limit_us: u64,
+}
+
+impl Skip {
+    pub const fn new(target: Target, session: &Session) -> Self {
+        Self { target, start: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
+    }
+
+    pub const fn longer(self, session: &Session) -> Self {
+        Self { limit_us: self.limit_us.saturating_mul(2), ..Self::new(self.target, session) }
+    }
+
+    const fn end_us(self) -> u64 {
+        self.start_us.saturating_add(self.limit_us)
+    }
+
+    /// Breaks at the target or at a safety violation, or with a notice if the skip has failed. Its start must be the
+    /// session's marked place.
+    pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<Notice>> {
+        let violations = session.sim().violations().len();
+        for _ in 0..SEARCH_STEPS_PER_FRAME {
+            let mut step = || session.next_due_us() <= self.end_us() && session.step();
+            let (has_stepped, has_arrived) = match self.target {
+                Target::Condition(condition) => (step(), session.holds(condition, self.start)),
+                Target::Rule(rule) => {
+                    let (has_stepped, checks) = record(step);
+                    (has_stepped, checks.iter().any(|check| check.rule == rule))
+                }
+            };
+            if has_arrived || session.sim().violations().len() > violations {
+                session.look_back();
+                return ControlFlow::Break(None);
+            }
+            if !has_stepped {
+                session.set_playhead(self.end_us());
+                let notice = self.failure(session);
+                session.return_to_marked_place();
+                return ControlFlow::Break(Some(notice));
+            }
+        }
+        ControlFlow::Continue(())
+    }
+
+    /// The notice for a skip that has ended at the session's moment.
+    fn failure(self, session: &Session) -> Notice {
+        let failed = |text, can_wait| Notice::Failed(Failure::Skip { text: wording::plain(session, &text), can_wait });
+        if session.is_full() {
+            return if session.position() == self.start { Notice::Full } else { failed(tr!("skip-full"), false) };
+        }
+        if session.position() == self.start && session.next_due_us() == NEVER {
+            return Notice::NothingLeft;
+        }
+        let condition = if let Target::Condition(condition) = self.target { Some(condition) } else { None };
+        let (obstacle, phrases) = (Obstacle::find(session, condition, self.start), wording::phrases(session));
+        let limit = tr!("notice-not-yet", seconds = self.limit_us / 1_000_000);
+        failed(phrases.join([limit, obstacle.sentence(phrases)]), can_waiting_help(session, condition, obstacle))
+    }
+}

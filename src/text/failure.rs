@@ -64,13 +64,6 @@ pub enum Failure {
     SavedFileNotAlone,
     /// The address has opened an earlier state of the saved run with this id.
     EarlierState(String),
-    /// A skip did not reach its target, as the text explains. A longer one might if `can_wait`.
-    #[doc(hidden)]
-    #[serde(skip)]
-    Skip {
-        text: String,
-        can_wait: bool,
-    },
 }
 
 impl Failure {
@@ -103,9 +96,7 @@ impl Failure {
             Self::SolutionNotSaved => ("failure-solution-not-saved", ""),
             Self::SolutionTooLong => ("failure-solution-too-long", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
-            Self::Walkthrough(reason) | Self::UnknownNode(reason) | Self::Skip { text: reason, .. } => {
-                return plain(reason, 300);
-            }
+            Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, 300),
             Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),
             Self::SavedFileIncomplete => ("failure-saved-file-incomplete", ""),
             Self::SavedFileDamaged => ("failure-saved-file-damaged", ""),

@@ -95,7 +95,7 @@ pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
         Notice::LeftLesson => locale.label("lessons-back-to-the-lesson"),
         Notice::LessonOver => locale.label("notice-another-lesson"),
         Notice::OtherFuture(_) => locale.label("notice-go-there"),
-        Notice::NotYet(_) | Notice::Failed(Failure::Skip { can_wait: true, .. }) => locale.label("notice-keep-waiting"),
+        Notice::NotYet(_) => locale.label("notice-keep-waiting"),
         Notice::Newer => locale.label("notice-reload"),
         _ => return None,
     })

@@ -4,6 +4,7 @@ use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::preferences::{self, Choices};
+use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
@@ -144,6 +145,14 @@ impl Page {
     #[must_use]
     pub fn session(&self) -> Option<&Session> {
         self.runs.session().filter(|_| self.traced.is_none())
+    }
+
+    /// The text of the notice, and that of its button.
+    pub(crate) fn notice_text(&self) -> Option<(String, Option<&'static str>)> {
+        let notice = self.notice.as_ref()?;
+        let (general, button) = language().notice(notice);
+        let obstacle = self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
+        Some((obstacle.unwrap_or(general), button))
     }
 
     /// The current time of the run or the imported log.

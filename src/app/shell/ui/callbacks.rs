@@ -72,6 +72,8 @@ impl Callbacks {
     }
 
     pub fn notice(&self, page: &Page) -> Html {
-        page.notice.as_ref().map(|it| notice(it, &self.root.reform(|()| RootMsg::FollowNotice))).unwrap_or_default()
+        page.notice_text()
+            .map(|(text, button)| notice(text, button, &self.root.reform(|()| RootMsg::FollowNotice)))
+            .unwrap_or_default()
     }
 }

@@ -2,7 +2,6 @@
 
 use super::faulty_runs::{faulty_run, minority_with, settled_run};
 use super::tab::BrowserTab;
-use crate::app::common::view::wording::language;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::raft::{Family, Replica, ReplicaId, RoleKind};
@@ -27,7 +26,7 @@ fn failure(tab: &mut BrowserTab, skip: TimeMsg) -> Option<(String, bool)> {
     };
     let before = state(tab);
     tab.play(Effect::Time(skip));
-    let (text, button) = language().notice(tab.page().notice.as_ref()?);
+    let (text, button) = tab.page().notice_text()?;
     assert_eq!(state(tab), before, "{text}");
     Some((text, button.is_some()))
 }

@@ -102,7 +102,7 @@ impl Root {
                 downloads::answers(self.app.page().context());
                 return Redraw::Nothing;
             }
-            Some(Notice::Failed(Failure::Skip { .. })) => Effect::Time(TimeMsg::WaitOn),
+            Some(Notice::NotYet(_)) => Effect::Time(TimeMsg::WaitOn),
             Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),
             Some(Notice::LeftLesson) => return self.send(PageMsg::Navigate(NavigationMsg::ResumeLesson)),
             _ => Effect::Runs(RunsMsg::Back),

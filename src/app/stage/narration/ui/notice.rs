@@ -1,17 +1,14 @@
 //! A status message that stays in view at the bottom of the sidebar.
 
-use crate::app::common::view::wording::language;
-use crate::text::Notice;
 use yew::prelude::*;
 
-pub fn notice(notice: &Notice, on: &Callback<()>) -> Html {
-    let (says, offers) = language().notice(notice);
+pub fn notice(text: String, button: Option<&'static str>, on: &Callback<()>) -> Html {
     html! {
         <p class="notice" role="status">
-            { says }
-            if let Some(offers) = offers {
+            { text }
+            if let Some(button) = button {
                 { " " }
-                <button class="text-button" type="button" onclick={on.reform(|_| ())}>{ offers }</button>
+                <button class="text-button" type="button" onclick={on.reform(|_| ())}>{ button }</button>
             }
         </p>
     }

@@ -4,7 +4,7 @@
 //! change. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_ms};
-use super::skip::{Skip, Target};
+use super::skip::{Skip, SkipFailure, Target};
 use super::speed::{change_pause_ms, float, speed, words_ms};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use crate::app::common::view::changes::change_at;
@@ -124,6 +124,8 @@ pub struct PlaybackState {
     /// The real time spent playing towards the goal.
     watched_ms: f64,
     last_skip: Option<Skip>,
+    /// Why that skip has failed.
+    pub(crate) skip_failure: Option<String>,
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
     pub(crate) callouts: CalloutPauses,
@@ -387,9 +389,11 @@ impl PlaybackState {
             self.start_skip(Skip::new(skip.target, session), session);
             return None;
         }
-        let notice = skip.run_frame(session).break_value()?;
+        let failure = skip.run_frame(session).break_value()?;
         self.stop();
-        notice
+        let SkipFailure { notice, text } = failure?;
+        self.skip_failure = text;
+        Some(notice)
     }
 
     const fn is_fast(&self) -> bool {

@@ -6,7 +6,7 @@ use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::raft::checks::{ProtocolRule, record};
 use crate::session::{Condition, Session};
-use crate::text::{Failure, Notice};
+use crate::text::Notice;
 use crate::tr;
 use std::ops::ControlFlow;
 
@@ -29,6 +29,12 @@ pub(super) struct Skip {
     limit_us: u64,
 }
 
+pub(super) struct SkipFailure {
+    pub notice: Notice,
+    /// The text that names the obstacle. [`Notice`] is released, and has no place for it.
+    pub text: Option<String>,
+}
+
 impl Skip {
     pub const fn new(target: Target, session: &Session) -> Self {
         Self { target, start: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
@@ -42,9 +48,9 @@ impl Skip {
         self.start_us.saturating_add(self.limit_us)
     }
 
-    /// Breaks at the target or at a safety violation, or with a notice if the skip has failed. Its start must be the
+    /// Breaks at the target or at a safety violation, or with its failure. Its start must be the
     /// session's marked place.
-    pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<Notice>> {
+    pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<SkipFailure>> {
         let violations = session.sim().violations().len();
         for _ in 0..SEARCH_STEPS_PER_FRAME {
             let mut step = || session.next_due_us() <= self.end_us() && session.step();
@@ -61,22 +67,28 @@ impl Skip {
             }
             if !has_stepped {
                 session.set_playhead(self.end_us());
-                let notice = self.failure(session);
+                let failure = self.failure(session);
                 session.return_to_marked_place();
-                return ControlFlow::Break(Some(notice));
+                return ControlFlow::Break(Some(failure));
             }
         }
         ControlFlow::Continue(())
     }
 
-    /// The notice for a skip that has ended at the session's moment.
-    fn failure(self, session: &Session) -> Notice {
-        let failed = |text, can_wait| Notice::Failed(Failure::Skip { text: wording::plain(session, &text), can_wait });
-        if session.is_full() {
-            return if session.position() == self.start { Notice::Full } else { failed(tr!("skip-full"), false) };
+    /// Describes a skip that has ended at the session's moment.
+    fn failure(self, session: &Session) -> SkipFailure {
+        let failed = |text, can_wait| SkipFailure {
+            notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },
+            text: Some(wording::plain(session, &text)),
+        };
+        if session.position() == self.start && (session.is_full() || session.next_due_us() == NEVER) {
+            return SkipFailure {
+                notice: if session.is_full() { Notice::Full } else { Notice::NothingLeft },
+                text: None,
+            };
         }
-        if session.position() == self.start && session.next_due_us() == NEVER {
-            return Notice::NothingLeft;
+        if session.is_full() {
+            return failed(tr!("skip-full"), false);
         }
         let condition = if let Target::Condition(condition) = self.target { Some(condition) } else { None };
         let (obstacle, phrases) = (Obstacle::find(session, condition, self.start), wording::phrases(session));

@@ -1,7 +1,6 @@
 //! Performs the model's changes of the browser's history, and finds the links that need no reload.
 
 use crate::app::common::ui::{address, browser};
-use crate::app::shell::model::app::LoadKind;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
 use gloo_utils::window;
@@ -11,14 +10,10 @@ pub fn is_framed() -> bool {
     window().parent().ok().flatten() != Some(window())
 }
 
-pub fn load_kind() -> LoadKind {
+pub fn is_reload() -> bool {
     let timing = window().performance().map(|performance| performance.get_entries_by_type("navigation").get(0));
     let kind = timing.and_then(|timing| js_sys::Reflect::get(&timing, &"type".into()).ok()?.as_string());
-    match kind.as_deref() {
-        Some("reload") => LoadKind::Reload,
-        Some("back_forward") => LoadKind::BackOrForward,
-        _ => LoadKind::Navigation,
-    }
+    kind.is_some_and(|kind| kind == "reload")
 }
 
 pub fn current_entry() -> Entry {

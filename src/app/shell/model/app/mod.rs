@@ -96,23 +96,13 @@ pub enum Download {
     Complete,
 }
 
-/// How the browser came to load the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LoadKind {
-    /// By a link, a bookmark or a typed URL.
-    #[default]
-    Navigation,
-    Reload,
-    BackOrForward,
-}
-
 /// The facts about the browser that the model needs before it opens a link.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Surroundings {
     /// Whether the page is in a frame of another page.
     pub is_framed: bool,
     pub prefers_reduced_motion: bool,
-    pub load_kind: LoadKind,
+    pub is_reload: bool,
 }
 
 /// Components can read it, but can change it only with a message.
@@ -156,14 +146,12 @@ impl App {
         linked_lesson: Option<Unit>,
         mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
-        let latest = match surroundings.load_kind {
-            LoadKind::Reload if !surroundings.is_framed => unwritten::catch_up_after_reload(&entry, &*browser),
-            LoadKind::BackOrForward if !surroundings.is_framed => unwritten::catch_up(&entry, &*browser),
-            _ => entry.clone(),
+        let latest = if surroundings.is_reload && !surroundings.is_framed {
+            unwritten::catch_up_after_reload(&entry, &*browser)
+        } else {
+            unwritten::catch_up(&entry, &*browser)
         };
-        if surroundings.load_kind != LoadKind::Reload {
-            unwritten::leave(&mut *browser);
-        }
+        unwritten::leave(&mut *browser);
         let route = Self::first_route(&latest, &mut *browser);
         let outside = Routed {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },

@@ -81,10 +81,12 @@ pub fn leave(environment: &mut dyn PageEnvironment) {
     }
 }
 
-/// The latest form of an entry to which the browser has returned.
+/// The latest form of an entry to which the browser has returned. One without a state is a link that has just been
+/// opened.
 pub fn catch_up(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
     let (Unwritten { current, left, .. }, written) = (Unwritten::load(environment), fingerprint(entry));
-    current.iter().chain(&left).find(|update| update.written == written).map_or_else(|| entry.clone(), Update::entry)
+    let update = current.iter().chain(&left).find(|update| update.written == written);
+    update.filter(|_| entry.state().is_some()).map_or_else(|| entry.clone(), Update::entry)
 }
 
 /// Like [`catch_up`]. If the address changes while a reload is under way, Chromium loads the earlier URL without its

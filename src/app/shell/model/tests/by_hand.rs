@@ -154,7 +154,7 @@ fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
         for turn in 0..40 {
             match tab.arrows() {
                 arrows if turn > seed % 5 && !arrows.is_empty() && random.pick(&Vec::from_iter(0..12)) > 0 => {
-                    tab.select_arrow(random.pick(&arrows))
+                    tab.select_arrow(random.pick(&arrows));
                 }
                 _ => tab.time_out(random.pick(&[1, 2, 3, 4, 5])),
             }

@@ -4,7 +4,7 @@ use super::lessons::UNITS;
 pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
-use crate::app::shell::model::app::{App, AppMsg, Download, LoadKind, Surroundings};
+use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
@@ -166,7 +166,7 @@ impl BrowserTab {
         }
         self.index += usize::from(url != self.address());
         self.entries.splice(self.index.., [Entry::parse(url, None).into()]);
-        if is_same_page { self.go_to_entry(self.index) } else { self.load(LoadKind::Navigation) }
+        if is_same_page { self.go_to_entry(self.index) } else { self.load(Surroundings::default()) }
     }
 
     pub fn reload(&mut self) {
@@ -181,17 +181,16 @@ impl BrowserTab {
         if self.entry() != requested {
             self.entries[self.index] = Entry::from(requested.address).into();
         }
-        self.load(LoadKind::Reload);
+        self.load(Surroundings { is_reload: true, ..Surroundings::default() });
     }
 
     /// Visits another site, and comes back.
     pub fn leave_and_return(&mut self) {
         self.send(PageMsg::Leave);
-        self.load(LoadKind::BackOrForward);
+        self.load(Surroundings::default());
     }
 
-    fn load(&mut self, load_kind: LoadKind) {
-        let surroundings = Surroundings { load_kind, ..Surroundings::default() };
+    fn load(&mut self, surroundings: Surroundings) {
         self.app = App::new(self.entry(), surroundings, None, Box::new(self.storage.clone()));
         self.serve();
     }

@@ -41,7 +41,7 @@ fn work(tab: &mut BrowserTab, random: &mut Random) {
     let node = random.pick(&[0, 1, 2, 3, 4]);
     match random.pick(&["act", "act", "step", "step", "step back"]) {
         "act" if shown(tab).is_election => {
-            tab.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node))))))
+            tab.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node))))));
         }
         "act" => tab.crash(node + 1),
         "step" => tab.send(Effect::Time(TimeMsg::Step { is_event: true })),

@@ -61,7 +61,7 @@ thread_local! {
 pub fn begin(linked_lesson: Option<Unit>) {
     let surroundings = Surroundings {
         is_framed: history::is_framed(),
-        load_kind: history::load_kind(),
+        is_reload: history::is_reload(),
         prefers_reduced_motion: browser::matches("(prefers-reduced-motion: reduce)"),
     };
     STARTUP_APP.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));

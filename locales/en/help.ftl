@@ -191,5 +191,5 @@ reading-close = Close the simulator
 reading-questions = Common questions
 reading-rule = Rule
 reading-prevents = Prevents:
-reading-lesson-note = This lesson follows a simulated cluster. Select “Run this step” to see and use the nodes and panels that the text mentions.
+reading-lesson-note = This lesson follows a simulated cluster. Select “Play this run” to see and use the nodes and panels that the text mentions.
 reading-story-note = Each picture shows the deciding moment of a run. Select it to play that run.

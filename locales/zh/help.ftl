@@ -191,5 +191,5 @@ reading-close = 关闭模拟器
 reading-questions = 常见问题
 reading-rule = 规则
 reading-prevents = 防止：
-reading-lesson-note = 本课讲解一个模拟集群。点击“运行这一步”，即可查看并操作文中提到的节点和面板。
+reading-lesson-note = 本课讲解一个模拟集群。点击“播放这次运行”，即可查看并操作文中提到的节点和面板。
 reading-story-note = 每张图都是一次运行中的关键时刻。点击它即可播放这次运行。

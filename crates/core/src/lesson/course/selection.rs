@@ -19,7 +19,7 @@ impl Course {
     #[doc(hidden)]
     pub fn selectable_choices(&self) -> Option<&[Condition]> {
         match self.open_prompt()? {
-            Prompt::Choices(all) if all.len() > 1 && node(&all[0]) != node(&all[1]) => Some(all),
+            Prompt::Choices(all) if all.len() > 1 && node(&all[0])? != node(&all[1])? => Some(all),
             _ => None,
         }
     }

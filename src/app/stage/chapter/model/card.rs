@@ -15,6 +15,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg, missing_text};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::goal::goal_text;
+use crate::app::stage::run::model::panes::Pane;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::walkthrough::Step;
@@ -42,6 +43,10 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
         let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
         let rule = run.references().and_then(|references| references.rule);
         card.counterexample = rule.map(|rule| example(Family::PAPER, rule));
+        // The executor's lanes replace the cluster, so there is no node to select.
+        if matches!(run.references().and_then(|references| references.pane), Some(Pane::Executor | Pane::Modes)) {
+            card.instruction = None;
+        }
         if !is_playing {
             add_majorities(&mut card, course, session);
         }

@@ -43,7 +43,7 @@ saved-confirm-delete = Delete permanently
 
 copy-manually = The clipboard is unavailable. Copy the selected text:
 link-local = Local link: it opens only on this computer.
-link-from-file = This link names no site. To open it, paste it into the page of any copy of Raftwerk.
+link-from-file = This link names no site. To open it, paste it into the search field of Lessons in any copy of Raftwerk.
 single-file-download = Download as HTML
 single-file-about = One file that contains all of Raftwerk and opens here, without a network
 single-file-suggestion = You can send the HTML file instead.

@@ -39,7 +39,7 @@ saved-confirm-delete = 永久删除
 
 copy-manually = 剪贴板不可用，请手动复制选中的文字：
 link-local = 本地链接：只能在这台电脑上打开。
-link-from-file = 此链接不含网址。把它粘贴到任意一份 Raftwerk 的页面中即可打开。
+link-from-file = 此链接不含网址。把它粘贴到任意一份 Raftwerk 的“课程”搜索框中即可打开。
 single-file-download = 下载为 HTML
 single-file-about = 单个文件包含完整的 Raftwerk，无需网络即可打开当前内容
 single-file-suggestion = 也可以改为发送 HTML 文件。

@@ -170,6 +170,14 @@ const GESTURES = [
     await sees(page.locator(".node.leader"));
   }],
 
+  ["list of lessons: a link that is pasted into the search field opens", "?screen=lessons", async ({ page, select, sees }) => {
+    await page.evaluate((link) => navigator.clipboard.writeText(link), `raftwerk.html${LINKS.election}`);
+    await select(page.getByRole("searchbox"));
+    // A test cannot reach the system's Paste menu.
+    await page.keyboard.press("ControlOrMeta+V");
+    await sees(nodeAs(page, 2, "candidate"));
+  }, { permissions: ["clipboard-read", "clipboard-write"] }],
+
   ["log import: the button asks for several files", "?screen=logs", async ({ page, select }) => {
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), select(button(page, "Choose files"))]);
     assert.ok(chooser.isMultiple());

@@ -67,13 +67,14 @@ const isInField = ({ target }) => target instanceof Element && target.closest("i
 const acceptsDrop = (event) => !isInField(event) || event.dataTransfer?.types.includes("Files");
 
 /**
- * The fields for logs and for results open a link. In any other field, a link is text.
+ * The fields for logs and for results open a link. So does a search field, because a phone can paste only into a field.
+ * In any other field, a link is text.
  * @param {Event} event
  * @param {DataTransfer | null} transfer
  */
 function openLinkInField(event, transfer) {
   const { target } = event;
-  const takesLinks = target instanceof Element && target.matches(":is(.setting-up, .collect) textarea:read-write");
+  const takesLinks = target instanceof Element && target.matches(":is(.setting-up, .collect) textarea:read-write, .search input");
   if (takesLinks && openLink(transfer?.getData("text/plain") ?? "", { isAlone: true })) event.preventDefault();
 }
 

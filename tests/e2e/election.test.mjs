@@ -1,0 +1,137 @@
+// The election by hand and the list of steps, with real input and motion.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, headline, load, moment, node, pass, ready } from "./browser.mjs";
+import { arrowPoint, centreOf, DEVICES, pointerOf } from "./pointer.mjs";
+import { setUp } from "./visitor.mjs";
+
+const visit = setUp();
+/** How long a message takes to arrive, and its response to appear. */
+const DELIVERY_MS = 700;
+
+const steps = (page) => page.locator(".past-steps li").allTextContents();
+const currentStep = (page) => page.locator(".past-steps [aria-current]").textContent();
+const arrow = (page, from, to) => arrowPoint(page, `from node ${from} to node ${to}`);
+
+async function deliver(page, pointer, ...links) {
+  for (const link of links) {
+    await pass(page, DELIVERY_MS);
+    await pointer.select(await arrow(page, ...link));
+  }
+}
+
+async function contest(t, device, candidates) {
+  const page = await visit(t, "?election", device);
+  const pointer = await pointerOf(page, device);
+  await pointer.select(...candidates.map((id) => node(page, id)));
+  await pass(page, DELIVERY_MS);
+  return { page, pointer };
+}
+
+test("an election is contested with the mouse, undone, shared, and finished by touch in another browser", async (t) => {
+  const page = await visit(t, "", { ...DEVICES.laptop, lessons: true, permissions: ["clipboard-read", "clipboard-write"] });
+  const mouse = await pointerOf(page, DEVICES.laptop);
+  await mouse.select(button(page, "Step through an election"), node(page, 2), node(page, 4));
+  await deliver(page, mouse, [2, 1], [4, 3], [2, 5]);
+  assert.equal(await headline(page), "Node 2 can still win, but node 4 cannot.");
+  await mouse.select(button(page, "Undo"), button(page, "Share"), button(page, "Copy link"));
+
+  const friend = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), { ...DEVICES.phone, lessons: true });
+  assert.equal(await headline(friend), "Nodes 2 and 4 can still win. Each needs 3 votes.");
+  await deliver(friend, await pointerOf(friend, DEVICES.phone), [4, 5], [5, 4], [3, 4]);
+  await friend.reload();
+  await ready(friend);
+  assert.equal(await headline(friend), "Node 4 is the leader of term 1.");
+  assert.equal((await steps(friend)).length, 7);
+});
+
+for (const [name, device] of Object.entries(DEVICES)) {
+  test(`a drag delivers an arrow, and selecting a step goes back to it: ${name}`, async (t) => {
+    const { page, pointer } = await contest(t, device, [2, 4]);
+    await pointer.drag(await arrow(page, 4, 1), await centreOf(node(page, 1)));
+    assert.equal(await currentStep(page), "Node 1 voted for node 4");
+    for (const screen of ["election", "sandbox"]) {
+      const step = screen === "election" ? "Node 4 timed out" : "Node 2 timed out";
+      if (screen === "sandbox") await pointer.select(page.getByRole("link", { name: "Open in sandbox" }));
+      const path = device.hasTouch ? ["All steps", step, "Hide steps"] : [step];
+      await pointer.select(...path.map((label) => button(page, label)));
+      assert.equal(await currentStep(page), step);
+    }
+  });
+}
+
+test("a broad finger delivers each arrow of three rivals at its head, beside nodes and crossings", async (t) => {
+  const { page, pointer } = await contest(t, DEVICES.phone, [1, 2, 4]);
+  const devtools = await page.context().newCDPSession(page);
+  for (const from of [1, 2, 4]) {
+    for (const to of [1, 2, 3, 4, 5].filter((id) => id !== from)) {
+      const head = await page.locator(`.message[aria-label$="from Node ${from} to Node ${to}"] .trail`).evaluate((path) => {
+        const { x, y } = path.getPointAtLength(path.getTotalLength() - 6).matrixTransform(path.getScreenCTM());
+        return { x, y };
+      });
+      await devtools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ ...head, radiusX: 20, radiusY: 20 }] });
+      await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+      await pass(page, DELIVERY_MS);
+      assert.match(await currentStep(page), new RegExp(`^Node ${to} (voted for|rejected) node ${from}$`));
+      await pointer.select(button(page, "Undo"));
+      await pass(page, DELIVERY_MS);
+    }
+  }
+});
+
+test("the keyboard completes an election without losing the focus, and axe finds nothing", async (t) => {
+  const page = await visit(t, "?election", { ...DEVICES.laptop, real: true });
+  await node(page, 3).press("Enter");
+  await page.getByRole("button", { name: /from Node 3 to Node 5/ }).focus();
+  for (let count = 2; count <= 5; count += 1) {
+    await page.keyboard.press("Enter");
+    await page.locator(`.past-steps li:nth-child(${count})`).waitFor();
+    await page.locator(".message:focus").waitFor({ state: "attached" });
+  }
+  assert.equal(await headline(page), "Node 3 is the leader of term 1.");
+  await page.keyboard.press("Control+z");
+  await page.getByRole("heading", { name: /^Node 3 can win/ }).waitFor();
+  await page.locator(".past-steps [aria-current]").press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await page.locator(".past-steps [aria-current]", { hasText: "Node 3 got node 5’s vote" }).waitFor();
+  await page.evaluate(load("axe-core").source);
+  const { violations } = await page.evaluate(() => globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } }));
+  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
+});
+
+test("playback only adds rows to the steps, which hold still and are not announced", async (t) => {
+  const page = await visit(t, "?view=simple", DEVICES.laptop);
+  await button(page, "Step").click();
+  const { y: top } = await page.locator(".past-steps").boundingBox();
+  let before = await steps(page);
+  await button(page, "Play").click();
+  for (let sample = 0; sample < 60; sample += 1) {
+    await pass(page, 250);
+    const now = await steps(page);
+    assert.deepEqual([now.slice(-before.length), (await page.locator(".past-steps").boundingBox()).y], [before, top]);
+    before = now;
+  }
+  assert.match(before.join(), /won the election/);
+  assert.equal(await page.locator(":is([aria-live], [role=status]) .past-steps li, .past-steps [aria-live]").count(), 0);
+});
+
+test("a step that changes the address during a reload is kept", async (t) => {
+  for (const url of ["?election", "?view=simple"]) {
+    const page = await visit(t, url, { ...DEVICES.laptop, real: true });
+    if (url === "?election") await node(page, 1).click();
+    const before = await moment(page);
+    const hasStepped = page.waitForEvent("console", (message) => message.text().startsWith("#"));
+    await page.route(/raft\/(\?|$)/, (route) => hasStepped.then(() => route.continue()));
+    // The driver cannot reach a page that is being replaced, so the page takes the step itself.
+    await Promise.all([page.waitForEvent("load"), page.evaluate(() => {
+      location.reload();
+      setTimeout(() => document.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" })), 100);
+      setTimeout(() => dispatchEvent(new Event("blur")), 200);
+      setTimeout(() => console.info(location.hash), 500);
+    })]);
+    await ready(page);
+    assert.notEqual(await moment(page), before);
+    assert.equal(`#${await moment(page)}`, (await hasStepped).text());
+  }
+});

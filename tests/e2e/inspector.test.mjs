@@ -27,7 +27,7 @@ async function drag(page, from, to, target = to) {
   await pass(page, 600);
 }
 
-test("node 4 is elected by dragging, and its deciding vote is dropped from the timeline", async (t) => {
+test("node 4 is elected by dragging, and its deciding vote is rewound and dropped", async (t) => {
   const page = await withCandidates(t, [4], LAPTOP);
   const firstColumn = () => page.locator("[data-variable=votedFor]").boundingBox();
   const place = await firstColumn();
@@ -41,7 +41,6 @@ test("node 4 is elected by dragging, and its deciding vote is dropped from the t
   assert.match(await headline(page), /^Node 4 is the leader/);
   assert.ok(Math.abs((await firstColumn()).x - place.x) < 1, "the columns hold still");
 
-  await button(page, "4 wins").click();
   await action(page, "Rewind").click();
   await action(page, "Drop").click();
   assert.match(await headline(await visit(t, `#${await moment(page)}`)), /^Node 4 is a candidate with 2/);
@@ -59,7 +58,7 @@ test("a finger reaches each of two overlapping arrows, and drags one", async (t)
   for (const [type, ...points] of [["touchStart", await onArrow(page, 1, 4)], ["touchMove", await centre(page, 4)], ["touchEnd"]]) {
     await devtools.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
   }
-  await button(page, "4 voted for 1").waitFor();
+  await inspector(page).filter({ hasText: /RequestVote from 1 to 4.*Delivered/ }).waitFor();
 });
 
 test("the keyboard alone elects a node, and the focus returns to the picture", async (t) => {

@@ -124,6 +124,8 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
   if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);
   const text = document.querySelector(".page > .narration");
   for (const box of wholeText && text ? [text, ...text.querySelectorAll("*")] : []) {
+    // The list of steps grows with the run, and scrolls.
+    if (box.matches(".past-steps > ol")) continue;
     const isClipped = getComputedStyle(box).overflowY !== "visible" && !box.closest(".spoken") && box.clientHeight > 1 && box.scrollHeight > box.clientHeight + 2;
     if (isClipped) faults.push(`narration: ${box.scrollHeight - box.clientHeight} px are cut off`);
   }

@@ -386,3 +386,16 @@ fn a_shared_run_can_carry_a_goal() {
     visit.play(Effect::Time(TimeMsg::PlayPause));
     assert!(visit.is_solved() && visit.record() == Record::default());
 }
+
+#[test]
+fn a_question_asks_for_a_node_only_if_its_choices_are_nodes_on_screen() {
+    for (name, chapter, asks_for_node) in
+        [("who-leads", 0, true), ("stale-controller", 2, false), ("event-executor", 4, false)]
+    {
+        let mut visit = Visit::new("");
+        visit.begin(name, chapter, 0);
+        visit.send(Effect::SkipBeats);
+        let card = visit.page.source().card(&Default::default()).unwrap();
+        assert_eq!((card.question.is_some(), card.instruction.is_some()), (true, asks_for_node), "{name}");
+    }
+}

@@ -5,7 +5,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::ViewMsg;
-use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::app::stage::saved_runs::model::input::single_run;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -28,7 +28,7 @@ pub fn is_by_hand(run: &Run) -> bool {
 
 /// The election in a URL fragment, or a new one if that is empty. `None` if the fragment has anything else.
 pub fn open(fragment: &str) -> Option<Session> {
-    let run = decode_fragment(fragment).ok()?.unwrap_or_else(|| Run::newcomer().into_new_run());
+    let run = if fragment.is_empty() { Run::newcomer().into_new_run() } else { single_run(fragment)? };
     let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
     // The list also has the steps from which the sender had gone back.
     let position = session.position();

@@ -6,7 +6,7 @@ use super::{App, unwritten};
 use crate::app::common::model::route::{BEAT, Route, Screen, Subject};
 use crate::app::panels::protocol_view::model::url::selection_parameter;
 use crate::app::stage::election::model::election_fragment;
-use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::app::stage::saved_runs::model::input::single_run;
 use crate::lesson::Stage;
 use crate::session::Session;
 
@@ -122,7 +122,7 @@ impl App {
 
     /// Whether the run on screen is a guest that came from the tab's fragment.
     fn has_linked_guest(&self) -> bool {
-        self.page.runs.is_guest() && matches!(decode_fragment(&self.outside.route.fragment), Ok(Some(_)))
+        self.page.runs.is_guest() && single_run(&self.outside.route.fragment).is_some()
     }
 
     /// Whether the run on screen is the one in the tab's fragment, without an edit.

@@ -10,7 +10,7 @@ use crate::app::common::model::route::{Route, Subject};
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
-use crate::app::stage::saved_runs::model::input::decode_fragment;
+use crate::app::stage::saved_runs::model::input::single_run;
 use crate::app::stage::saved_runs::model::store::{self, Snapshot};
 use crate::scenario::Run;
 use crate::text::{Failure, Notice};
@@ -18,7 +18,7 @@ use crate::text::{Failure, Notice};
 /// The run that a route opens in the sandbox.
 fn linked_run(route: &Route) -> Option<Run> {
     let is_plain_run = route.subject == Subject::Sandbox && route.screen.is_none();
-    is_plain_run.then(|| decode_fragment(&route.fragment).ok()?)?
+    is_plain_run.then(|| single_run(&route.fragment))?
 }
 
 /// A stored run, and the route that shows it once it is the tab's own.

@@ -1,7 +1,9 @@
 //! A reload, a bookmark and *Back* open the run that they name.
 
 use super::tab::{BrowserTab, Storage};
+use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::shell::model::app::AppMsg;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -96,5 +98,20 @@ fn a_reload_keeps_the_beat() {
         let (beat, moment) = (tab.page().school.beat_parameter().unwrap(), tab.moment());
         tab.reload();
         assert_eq!((tab.page().school.beat_parameter(), tab.moment()), (Some(beat), moment));
+    }
+}
+
+#[test]
+fn a_walkthrough_is_not_mistaken_for_the_stored_run_of_its_first_step() {
+    let mut author = with_two_branches();
+    author.send(PageMsg::Walkthrough(AuthorMsg::Open));
+    author.send(PageMsg::Walkthrough(AuthorMsg::Add));
+    let mut walkthrough = author.page().author.draft.clone();
+    walkthrough.steps[0].note = "Look".into();
+    let link = format!("#{}", walkthrough.link().unwrap());
+    for _ in 0..2 {
+        let reader = author.beside(&link);
+        assert_eq!((reader.page().walkthrough().is_some(), &reader.page().notice), (true, &None));
+        author.crash(1);
     }
 }

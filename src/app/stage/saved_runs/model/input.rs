@@ -25,6 +25,11 @@ pub(crate) fn decode_fragment(fragment: &str) -> Result<Option<Run>, LinkError> 
     }
 }
 
+/// The run in a fragment that holds nothing else. [`decode_fragment`] also returns the first run of a walkthrough.
+pub(crate) fn single_run(fragment: &str) -> Option<Run> {
+    decode_fragment(fragment).ok()?.filter(|_| matches!(document(fragment), Ok(None)))
+}
+
 /// The fragment of a whole URL, or a bare fragment. Some chat programs escape the `#`.
 fn fragment_of(text: &str) -> &str {
     match text.rsplit_once("%23") {

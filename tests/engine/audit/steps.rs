@@ -7,6 +7,7 @@ use crate::seeds::seeds;
 use raftwerk::raft::RoleKind;
 use raftwerk::reports::{StepFilter, listed_steps};
 use raftwerk::session::Session;
+use raftwerk::sim::Sim;
 
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 
@@ -17,21 +18,23 @@ fn every_event_has_a_specific_and_true_name() {
         run.names.clear();
         let end = run.position.min(400);
         let mut session = Session::from_run(run.rewound()).expect("the run opens");
-        while session.position() < end && session.step() {
+        while session.position() < end && session.step_and_look() {
             let Some(event) = listed_steps(&session, PAUSED).pop() else { continue };
             let (sim, kind) = (session.sim(), event.name.replace(char::is_numeric, "N"));
             let node = || id(*named_nodes(&event.name).first().expect("a node"));
             let role = || sim.status(node()).map(|status| status.role);
+            let term = |sim: &Sim| sim.status(node()).map(|status| status.epoch);
             let is_true = match kind.trim() {
                 "An executor task ran" => false,
                 "Node N crashed" | "Node N stopped" => sim.replica(node()).is_none(),
                 "Node N was paused" => sim.is_paused(node()),
                 "Node N resumed" => !sim.is_paused(node()),
-                "Node N won the election" => role() == Some(RoleKind::Leader),
-                "Node N started an election" => role() == Some(RoleKind::Candidate),
+                "Node N won the election" => matches!(role(), Some(RoleKind::Leader | RoleKind::Resigned)),
+                "Node N started an election" => term(sim) > term(session.before().expect("a step")),
                 "Node N started a pre-vote" => role() == Some(RoleKind::Prospective),
                 "The network was partitioned" => sim.groups().last() > 0,
                 "The network was healed" => sim.is_whole(),
+                "Node N’s timer fired: next request" | "Node N’s timer fired: retry" => false,
                 _ => true,
             };
             report.reach(kind.trim(), String::new);

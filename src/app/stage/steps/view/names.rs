@@ -7,7 +7,7 @@ use crate::explain::Change;
 use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Verdict};
 use crate::session::Session;
 use crate::sim::{
-    Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind,
+    Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind, client_id,
 };
 use crate::text::Sentence;
 use crate::{label, tr};
@@ -81,9 +81,12 @@ fn action_name(action: Action) -> Option<Name> {
     Some((id, action.place(), action.place()))
 }
 
-fn becomes_prospective(event: &TraceEvent) -> bool {
-    let TraceEventKind::Note(note) = event.what else { return false };
-    note.role_change().is_some_and(|change| change.to == RoleKind::Prospective)
+/// With pre-vote disabled, a KRaft node passes through this role within one event.
+fn ends_prospective(trace: &[TraceEvent]) -> bool {
+    let role_change =
+        |event: &TraceEvent| if let TraceEventKind::Note(note) = event.what { note.role_change() } else { None };
+    let mut roles = trace.iter().filter_map(role_change).map(|change| change.to);
+    roles.rfind(|role| matches!(role, RoleKind::Prospective | RoleKind::Candidate)) == Some(RoleKind::Prospective)
 }
 
 fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
@@ -93,7 +96,7 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
     Some(match change {
         Change::Elected { leader, .. } => alone("step-wins", leader),
         Change::Campaigns(node) if is_timeout => alone("step-times-out", node),
-        Change::Campaigns(node) if trace.iter().any(becomes_prospective) => alone("step-starts-pre-vote", node),
+        Change::Campaigns(node) if ends_prospective(trace) => alone("step-starts-pre-vote", node),
         Change::Campaigns(node) => alone("step-campaigns", node),
         Change::Vote { by, to, is_yes: false } => ("step-rejects", by, to),
         Change::Vote { by, to, .. } if is_pre_vote => ("step-pre-votes", by, to),
@@ -135,7 +138,10 @@ fn sentence((id, node, other): Name) -> Sentence {
 
 /// The name of a delivery, a timer or a task.
 fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<Sentence> {
-    let node = language().who(event.replica);
+    let node = language().who(match event.what {
+        TraceEventKind::Command(Command::RunNow { event: EventName::Client { client, .. } }) => client_id(client),
+        _ => event.replica,
+    });
     let task = |kind| wording::plain(session, &language().task(kind));
     let timer = match event.what {
         TraceEventKind::Delivered { from, number, summary, .. } => {

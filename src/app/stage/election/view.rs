@@ -4,9 +4,10 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::story::view::scene::Retelling;
+use crate::explain::{Change, change};
 use crate::lesson::story::Vocabulary;
 use crate::outcome::standing::{CandidateStatus, standing};
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind};
 use crate::text::Sentence;
@@ -49,12 +50,17 @@ fn last_rule(session: &Session) -> String {
         TraceEventKind::Delivered { summary, .. } => Some((event.replica, summary)),
         _ => None,
     });
-    match delivery {
-        None if session.position() == 1 => label!("election-first-term"),
-        None => label!("election-candidate"),
-        Some((receiver, message)) if message.epoch < term_of(session.sim(), receiver) => label!("election-old-term"),
-        Some((_, message)) if message.verdict == Verdict::REQUEST => label!("election-one-vote"),
-        Some(_) => label!("election-majority"),
+    let term = |node| term_of(session.sim(), node);
+    if delivery.is_some_and(|(receiver, message)| message.epoch < term(receiver)) {
+        return label!("election-old-term");
+    }
+    match change(session.last_step(), false) {
+        Some(Change::Campaigns(_)) if session.position() == 1 => label!("election-first-term"),
+        Some(Change::Campaigns(node)) if term(node) > 1 => label!("election-later-candidate"),
+        Some(Change::Campaigns(_)) => label!("election-candidate"),
+        Some(Change::Vote { is_yes: true, .. }) => label!("election-vote-in-flight"),
+        Some(Change::Vote { is_yes: false, .. }) => label!("election-one-vote"),
+        _ => label!("election-majority"),
     }
 }
 
@@ -75,7 +81,7 @@ pub fn caption(session: &Session) -> Caption {
         }
         _ if term == 0 => (tr!("election-no-leader"), label!("election-start"), Some(label!("election-select-node"))),
         _ if contenders.is_empty() => {
-            (tr!("election-split", term = term), label!("election-new-term"), Some(label!("election-select-node")))
+            (tr!("election-split", term = term), label!("election-new-term"), Some(label!("election-select-candidate")))
         }
         _ => {
             let message = match (contenders.len(), losers.len()) {
@@ -84,7 +90,7 @@ pub fn caption(session: &Session) -> Caption {
                 _ => "election-contenders-and-losers",
             };
             let (nodes, need) = (phrases.each_node(contenders), sim.voters().majority());
-            let headline = tr!(message, nodes = nodes, losers = phrases.each_node(losers), term = term, need = need);
+            let headline = tr!(message, nodes = nodes, losers = phrases.each_node(losers), need = need);
             let invitation =
                 if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
             (headline, last_rule(session), Some(invitation))

@@ -27,6 +27,7 @@ editor-link = Link to this table
 editor-return = Edit table
 editor-resumed = This is the table that you had open earlier. “Load current state” shows the state of the run, and keeps this table as a draft.
 editor-unsaved = The browser could not save this table. Copy the link to the table to keep your work.
+editor-unsaved-paste = The browser could not save this table. Confirm it, then copy its link to keep your work.
 editor-draft-name = “{ $title }” ({ $count ->
         [one] 1 node
        *[other] { $count } nodes
@@ -61,7 +62,7 @@ paste-unused = { $count ->
        *[other] { $count } numbers or roles are not used, starting with “{ $text }”.
     }
 paste-assumed = The text does not give the term of every entry, so the missing terms were filled in.
-paste-missing = Some entries have no readable term. Correct them in the text or in the log cell.
+paste-missing = Some entries in the pasted text have no readable term. Check their log cells.
 paste-decreasing = The numbers in a log decrease, so some of them may not be terms.
 paste-renumbered = Index { $index } became index 1.
 paste-meaning = Meaning of “{ $text }”

@@ -30,6 +30,7 @@ add-node-catch-up = { $node } is catching up with the leader’s log.
 add-node-configuration = { $node } is a voter. The new configuration is being committed.
 add-node-full = A cluster can have at most { $count } nodes.
 add-node-fixed-voters = This cluster’s voters are fixed. Start a new cluster to add nodes.
+add-node-static-quorum = This cluster’s voters are fixed. In New cluster → All settings, set Quorum type to dynamic.
 add-node-partitioned = Heal the partition before you add a node.
 add-node-no-quorum = Adding a node needs a majority. Restart a voter first.
 add-node-too-long = This run is too long to add a node. Start a new cluster.

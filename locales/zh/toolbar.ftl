@@ -30,6 +30,7 @@ add-node-catch-up = { $node } 正在追赶领导者的日志。
 add-node-configuration = { $node } 已成为投票者，新配置正在提交。
 add-node-full = 一个集群最多有 { $count } 个节点。
 add-node-fixed-voters = 此集群的投票者是固定的。请新建集群以添加节点。
+add-node-static-quorum = 此集群的投票者是固定的。请新建集群，并在“全部设置”中将“仲裁类型”设为“动态”。
 add-node-partitioned = 请先恢复网络分区，再添加节点。
 add-node-no-quorum = 添加节点需要多数派。请先重启一个投票者。
 add-node-too-long = 此运行过长，无法添加节点。请新建集群。

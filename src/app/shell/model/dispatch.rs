@@ -168,6 +168,8 @@ impl Page {
         if std::mem::replace(&mut self.panels.owner, panel) != panel {
             self.panels.fields = Fields::default();
             self.notice.take_if(|it| panel == Overlay::Share && matches!(it, Notice::OtherFuture(_)));
+            // This notice would cover *Start*.
+            self.notice.take_if(|notice| panel == Overlay::NewCluster && *notice == Notice::Replaced);
             if !matches!(panel, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();
             }

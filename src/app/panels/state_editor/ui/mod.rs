@@ -322,7 +322,9 @@ pub fn panel(state: &StateEditor, editor: &Editor, send: &Callback<Effect>, on: 
                 <p class="note">{ label!("editor-resumed") }</p>
             }
             if draft.is_unsaved() {
-                <p class="wrong" role="alert">{ label!("editor-unsaved") }</p>
+                <p class="wrong" role="alert">
+                    { label!(if state.pasted.is_pending() { "editor-unsaved-paste" } else { "editor-unsaved" }) }
+                </p>
             }
         </>
     };

@@ -181,7 +181,7 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
     let cases = [
         (Run::newcomer(), [0, 1, 2].map(crash).concat(), "needs a majority"),
         (Run::newcomer(), partition.to_vec(), "Heal the partition"),
-        (Run::of(Family::PAPER.other()), Vec::new(), "voters are fixed"),
+        (Run::of(Family::PAPER.other()), Vec::new(), "set Quorum type to dynamic"),
         (blocked, Vec::new(), "no leader would be elected"),
     ];
     for (run, faults, reason) in cases {

@@ -59,6 +59,7 @@ impl Refusal {
     pub fn text(&self, session: &Session) -> String {
         match self {
             Self::Full => label!("add-node-full", count = REPLICAS_MAX),
+            Self::FixedVoters if wording::words(session).pulls => label!("add-node-static-quorum"),
             Self::FixedVoters => label!("add-node-fixed-voters"),
             Self::Partitioned => label!("add-node-partitioned"),
             Self::NoQuorum => label!("add-node-no-quorum"),

@@ -1,7 +1,7 @@
 //! Random sequences of edits, undos, reloads and switches in two tabs, compared with a model that keeps whole copies.
 
 use crate::seeds::cases;
-use crate::storage::tab::{Origin, Tab};
+use crate::storage::tab::{Origin, Tab, begin_run};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use raftwerk::lesson::walkthrough::{Step, Walkthrough};
@@ -9,7 +9,6 @@ use raftwerk::page::author::AuthorMsg;
 use raftwerk::page::documents::DocumentMsg;
 use raftwerk::page::editor::EditorMsg;
 use raftwerk::page::look::Panel;
-use raftwerk::session::Session;
 use raftwerk::setup::{Column, Row, Table};
 use std::collections::BTreeMap;
 
@@ -110,15 +109,15 @@ struct Pair {
     earlier: BTreeMap<u64, Model>,
 }
 
+/// The model compares only texts, so all tables and rows must be equal in their other fields.
 fn empty_table() -> Table {
-    Table::at_moment(&Session::newcomer())
-}
-
-/// The model compares only texts, so all rows must be equal in their other fields.
-fn blank_row() -> Row {
     let mut tab = Tab::new(&Origin::default());
     tab.show(Panel::Situation);
-    tab.editor().table.rows[0].clone()
+    tab.editor().table.clone()
+}
+
+fn blank_row() -> Row {
+    empty_table().rows[0].clone()
 }
 
 /// The same holds for steps.
@@ -140,6 +139,10 @@ fn notes(walkthrough: &Walkthrough) -> Texts {
 impl Pair {
     fn new(kind: Kind, origin: &Origin) -> Self {
         let mut pair = Self { kind, tab: Tab::new(origin), model: Model::new(vec![]), earlier: BTreeMap::new() };
+        if kind == Kind::Table {
+            // A blank table has the settings of the run behind it, and a received table puts one with seed 0 there.
+            pair.tab.send(begin_run(empty_table().settings().at_start(0)));
+        }
         pair.model = Model::new(pair.blank());
         pair.open_editor();
         pair

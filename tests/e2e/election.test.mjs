@@ -54,8 +54,12 @@ for (const [name, device] of Object.entries(DEVICES)) {
     for (const screen of ["election", "sandbox"]) {
       const step = screen === "election" ? "Node 4 timed out" : "Node 2 timed out";
       if (screen === "sandbox") await pointer.select(page.getByRole("link", { name: "Open in sandbox" }));
-      const path = device.hasTouch ? ["All steps", step, "Hide steps"] : [step];
-      await pointer.select(...path.map((label) => button(page, label)));
+      if (device.hasTouch) {
+        await pointer.select(button(page, "All steps"));
+        assert.ok(await page.locator(".node-table").isHidden(), "the list takes the place of the table");
+      }
+      await pointer.select(button(page, step));
+      if (device.hasTouch) await pointer.select(button(page, "Hide steps"));
       assert.equal(await currentStep(page), step);
     }
   });

@@ -71,7 +71,7 @@ impl Move {
             Effect::Time(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
             Effect::Time(TimeMsg::Step { .. }) => next_message(session.sim()).map_or(Self::Nothing, deliver),
             Effect::Time(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
-            // *Undo* takes back the step on screen, also if the user has gone back to it.
+            // The session would undo its newest step, but the user is looking at an earlier one.
             Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),
             Effect::Branches(BranchMsg::Undo) => Self::Undo,
             Effect::Inspect(_) => Self::Nothing,

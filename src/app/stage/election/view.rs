@@ -64,7 +64,7 @@ fn last_rule(session: &Session) -> String {
     }
 }
 
-/// The state of the latest term's election. Whoever wins an earlier term is about to step down.
+/// Describes only the latest term, because a leader of an earlier term steps down when it learns of that one.
 pub fn caption(session: &Session) -> Caption {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);

@@ -49,7 +49,7 @@ impl App {
         HistoryWork { changes, retry_ms }
     }
 
-    /// Lets the current entry name this very moment, also during playback, because the user may be leaving it.
+    /// Updates the current entry even during playback, so that the user can return to this moment.
     pub(super) fn prepare_to_leave(&mut self) {
         if self.has_own_address() {
             self.page.save_run(&mut self.outside);

@@ -44,7 +44,7 @@ struct Gesture {
     /// Where the pointer is, once it has left the start.
     dragged_to: Option<Point>,
     is_down: bool,
-    /// Keeps the click from a node to which the browser has attributed the press.
+    /// Stops the click from reaching a nearby node, which would time out.
     _click_guard: Option<EventListener>,
 }
 

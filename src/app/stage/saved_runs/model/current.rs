@@ -174,7 +174,7 @@ impl Runs {
         self.identity.id()
     }
 
-    /// The user's own run, also while a guest is shown.
+    /// The user's own run, even while a guest is shown.
     pub(crate) fn own_session(&self) -> Option<&Session> {
         self.session().filter(|_| !self.is_guest).or_else(|| Some(&self.own.as_ref()?.session))
     }

@@ -1,5 +1,6 @@
 //! State and update logic.
 
+pub mod checksum;
 pub mod environment;
 pub mod fields;
 pub mod files;

@@ -2,6 +2,7 @@
 //!
 //! An attempt is stored under its chapter, its goal, or its assignment and student.
 
+use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::stage::saved_runs::model::opening::open_now;
@@ -28,8 +29,7 @@ impl AttemptKey {
     }
 
     pub fn of_goal(name: &str, course: &Course) -> Self {
-        const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISCSI);
-        Self::Goal(format!("{PREFIX}{name}.{:08x}", CRC.checksum(course.run().as_bytes())))
+        Self::Goal(format!("{PREFIX}{name}.{:08x}", checksum(course.run())))
     }
 
     pub fn name(&self) -> &str {

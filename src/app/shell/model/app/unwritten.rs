@@ -4,6 +4,7 @@
 //! entry is brought up to date when the user returns to it.
 
 use super::entry::Entry;
+use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use serde::{Deserialize, Serialize};
 
@@ -37,8 +38,7 @@ struct Unwritten {
 }
 
 fn fingerprint(entry: &Entry) -> u32 {
-    const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISCSI);
-    CRC.checksum((entry.address.to_url("") + &entry.state().unwrap_or_default()).as_bytes())
+    checksum(&(entry.address.to_url("") + &entry.state().unwrap_or_default()))
 }
 
 impl Unwritten {

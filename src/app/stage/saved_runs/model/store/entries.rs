@@ -5,6 +5,7 @@
 //! supersedes it. [`Slot::Run`] still mirrors the latest link, for earlier versions on the same origin.
 
 use super::snapshot::Snapshot;
+use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -30,11 +31,6 @@ pub(super) struct Entry {
     pub(super) run: Result<Snapshot, String>,
     sequence: u32,
     replaces: Option<u32>,
-}
-
-fn checksum(link: &str) -> u32 {
-    const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISCSI);
-    CRC.checksum(link.as_bytes())
 }
 
 fn legacy_id(link: &str) -> String {

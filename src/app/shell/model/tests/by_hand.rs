@@ -55,6 +55,13 @@ fn contested() -> BrowserTab {
 }
 
 #[test]
+fn at_most_30_words_precede_the_first_selection() {
+    let Caption { headline, explanation, invitation } = BrowserTab::open("?election").caption();
+    let text = [crate::label!("welcome-election"), headline, explanation, invitation.unwrap()].join(" ");
+    assert!(text.split_whitespace().count() <= 30, "{text}");
+}
+
+#[test]
 fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
     let sender = contested();
     let code = embed_route("", &sender.page().sharing().unwrap().route, "", FIGURE_SIZE);

@@ -4,8 +4,9 @@
 
 use super::arguments::Phase;
 use super::note::Cause;
+use super::progress::Progress;
 use super::replica::{ClassicReplica, Cx};
-use super::state::{Progress, Role, Tally};
+use super::state::{Role, Tally};
 use crate::raft::edit::StateEdit;
 use crate::raft::projection::RoleKind;
 

@@ -6,10 +6,11 @@
 
 use super::arguments::{Phase, RequestVote, RequestVoteResponse};
 use super::note::{Cause, Note};
+use super::progress::Progress;
 use super::replica::{ClassicReplica, Cx, ELECTION, HEARTBEAT, saturating_u8};
 use super::rulebook;
 use super::settings::WhenRefused;
-use super::state::{Progress, Role, Tally};
+use super::state::{Role, Tally};
 use super::variant::Variant;
 use crate::raft::checks::{applied, check, check_votes};
 use crate::raft::ids::{ById, ReplicaSet};

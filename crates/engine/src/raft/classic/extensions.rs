@@ -61,7 +61,7 @@ pub struct LeaderExtensions {
 }
 
 impl LeaderExtensions {
-    /// Encodes the state for a [digest](Encoder), a hash that verifies a replay. The default state writes nothing.
+    /// Encodes the state for a [digest](Encoder). The default state writes nothing.
     pub(super) fn encode(&self, out: &mut Encoder) {
         let Self { round, round_times_us, reads, change, transfer, has_sent_timeout_now } = self;
         if *self == Self::default() {

@@ -62,10 +62,7 @@ impl ClassicReplica {
     pub(super) fn send_chunk(&mut self, follower: ReplicaId, cx: &mut Cx<'_>) {
         let (term, round, chunks) = (self.current_term, self.extensions.round, cx.settings.snapshot_chunks);
         let (Some(progress), Some(latest)) = (self.role.progress_mut(follower), &self.snapshot) else { return };
-        let SnapshotTransfer { snapshot, chunk } =
-            progress.sending.get_or_insert_with(|| SnapshotTransfer { snapshot: Arc::clone(latest), chunk: 0 }).clone();
-        // Send this follower no entries until the transfer has ended.
-        (progress.is_streaming, progress.is_waiting) = (false, true);
+        let SnapshotTransfer { snapshot, chunk } = progress.ensure_transfer(latest);
         applied!(
             rulebook::SEND_SNAPSHOT,
             ["follower" = follower],
@@ -81,15 +78,13 @@ impl ClassicReplica {
         if !self.accept_response(follower_id, term, round, cx) {
             return;
         }
-        let sending = self.role.progress_mut(follower_id).and_then(|progress| progress.sending.as_mut());
-        match sending.filter(|transfer| transfer.snapshot.last_included() == last_included && transfer.chunk == chunk) {
-            Some(transfer) => {
-                transfer.chunk = stored;
-                self.on_joiner_progress(follower_id, cx);
-                self.send_chunk(follower_id, cx);
-            }
+        let progress = self.role.progress_mut(follower_id);
+        if progress.is_some_and(|progress| progress.advance_transfer(last_included, chunk, stored)) {
+            self.on_joiner_progress(follower_id, cx);
+            self.send_chunk(follower_id, cx);
+        } else {
             // A response to any chunk but the one sent most recently proves only that the follower is reachable.
-            None => cx.note(Note::NothingNew { by: follower_id }),
+            cx.note(Note::NothingNew { by: follower_id });
         }
     }
 

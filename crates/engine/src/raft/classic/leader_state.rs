@@ -2,7 +2,8 @@
 //!
 //! The state is stored in [`Role::Leader`]. [`LeaderState`] borrows it, so that callers need not match on the role.
 
-use super::state::{Progress, Role};
+use super::progress::Progress;
+use super::state::Role;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
 
 #[derive(Clone, Copy)]

@@ -141,7 +141,7 @@ impl Members {
         self.0.retain(|&(entry_index, _)| entry_index >= kept);
     }
 
-    /// Encodes the configurations for a [digest](Encoder), a hash that verifies a replay. The initial one is omitted,
+    /// Encodes the configurations for a [digest](Encoder). The initial one is omitted,
     /// because it is a setting.
     pub(super) fn encode(&self, out: &mut Encoder) {
         for &(entry_index, configuration) in self.0.iter().filter(|(entry_index, _)| *entry_index > 0) {

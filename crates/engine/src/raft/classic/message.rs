@@ -235,7 +235,7 @@ impl ClassicMessage {
         }
     }
 
-    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay. Fields that older releases lacked
+    /// Encodes the message for a [digest](Encoder). Fields that older releases lacked
     /// are written only if they are set, so that stored digests stay valid.
     pub fn encode(&self, out: &mut Encoder) {
         match self {

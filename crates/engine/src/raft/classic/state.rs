@@ -17,6 +17,7 @@
 //! | Any | Follower | A message with a higher term | The message's |
 
 use super::members::Members;
+use super::progress::Progress;
 use super::snapshot::{Snapshot, SnapshotTransfer};
 use crate::raft::digest::Encoder;
 use crate::raft::ids::{ById, ReplicaId, ReplicaSet};
@@ -25,39 +26,6 @@ use crate::raft::projection::RoleKind;
 use crate::raft::replica::DiskContents;
 use crate::raft::voters::Voters;
 use std::sync::Arc;
-
-/// A leader's replication state for one follower.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Progress {
-    /// nextIndex: the next entry to send.
-    pub next: u64,
-    /// matchIndex: the highest index that is known to match the leader's log; 0 while unknown.
-    pub matched: u64,
-    /// Whether the leader knows where the logs match. With pipelining, it then sends entries without waiting for
-    /// responses. Until then it *probes*, with one request at a time.
-    pub is_streaming: bool,
-    /// Whether the leader awaits a response before it sends more entries. It has no effect while the leader is
-    /// pipelining entries to this follower.
-    pub is_waiting: bool,
-    /// When the follower last responded, in local microseconds.
-    pub heard_us: Option<u64>,
-    /// The highest *heartbeat round* that the follower has responded to. The leader numbers the heartbeats with which
-    /// it confirms its leadership for reads, and each response repeats the number.
-    pub round: u32,
-    /// The snapshot transfer in progress. The leader sends the follower no AppendEntries until it ends.
-    pub sending: Option<SnapshotTransfer>,
-}
-
-impl Progress {
-    /// The initial progress of a follower whose log the leader knows nothing about: nextIndex is `next`, and matchIndex
-    /// is 0.
-    #[must_use]
-    pub const fn unknown(next: u64) -> Self {
-        // Every log matches at index 0, so no probing is needed.
-        let is_streaming = next == 1;
-        Self { next, matched: 0, is_streaming, is_waiting: false, heard_us: None, round: 0, sending: None }
-    }
-}
 
 /// The responses in an election or a PreVote phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +81,7 @@ impl Role {
         }
     }
 
-    /// Encodes the role for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes the role for a [state digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Follower { leader } => {

@@ -492,7 +492,7 @@ impl AnyDisk {
         }
     }
 
-    /// Encodes the disk for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes the disk for a [state digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, disk => disk.encode(out));
     }

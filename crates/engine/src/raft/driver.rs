@@ -322,7 +322,7 @@ impl RaftClientDriver<MockEventExecutor<Task>> {
         self.last_completed
     }
 
-    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.last_task_us);
         out.u32(self.tasks_at_instant);

@@ -81,7 +81,7 @@ impl MessageSummary<AnyKind> {
 }
 
 impl AnyMessage {
-    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
+    /// Encodes the message for a [digest](Encoder).
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         of_each!(self, message => message.encode(out));

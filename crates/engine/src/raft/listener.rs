@@ -226,7 +226,7 @@ impl Listener {
         }
     }
 
-    /// Encodes the map and the sessions for a [digest](Encoder), a hash that verifies a replay.
+    /// Encodes the map and the sessions for a [digest](Encoder).
     pub fn encode_state(&self, out: &mut Encoder) {
         for &(key, value) in &self.map {
             out.u32(key.into());

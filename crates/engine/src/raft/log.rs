@@ -452,7 +452,7 @@ impl Log {
         if ours.epoch == diverging.epoch { ours.end_offset.min(diverging.end_offset) } else { ours.end_offset }
     }
 
-    /// Encodes the log for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes the log for a [state digest](Encoder).
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         out.u64(self.end);

@@ -121,7 +121,7 @@ pub trait Replica: Clone + Debug {
     /// knows no live leader, or the settings do not enable leader stickiness.
     fn loyal_to(&self, settings: &Self::Settings, now_us: u64, candidate: ReplicaId) -> Option<ReplicaId>;
 
-    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder).
     fn encode(&self, out: &mut Encoder);
 
     /// Encodes the persistent state, such as the epoch and the vote, for a [protocol digest](Encoder).

@@ -101,7 +101,7 @@ pub enum StateMachineRequest {
 }
 
 impl StateMachineRequest {
-    /// Encodes the request for a [digest](Encoder), a hash that verifies a replay.
+    /// Encodes the request for a [digest](Encoder).
     pub fn encode(self, out: &mut Encoder) {
         match self {
             Self::Read { key } => {

@@ -75,7 +75,7 @@ impl Timer {
         Self { kind, peer: Some(peer) }
     }
 
-    /// Encodes the timer for a [digest](Encoder), a hash that verifies a replay. Unlike its table index, the encoding
+    /// Encodes the timer for a [digest](Encoder). Unlike its table index, the encoding
     /// does not change when kinds are added.
     #[inline]
     pub fn encode(self, out: &mut Encoder) {

@@ -128,7 +128,7 @@ impl Voters {
         self.sets().map(quorum_value_in).min().unwrap_or(0)
     }
 
-    /// Encodes the voters for a [digest](Encoder), a hash that verifies a replay. The second set is written only during
+    /// Encodes the voters for a [digest](Encoder). The second set is written only during
     /// joint consensus.
     pub fn encode(self, out: &mut Encoder) {
         for set in self.sets() {

@@ -163,7 +163,7 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.executor.complete(number, result.map_or_else(Outcome::Error, Outcome::Value));
     }
 
-    /// Encodes all state that affects future behaviour, for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes all state that affects future behaviour, for a [state digest](Encoder).
     #[inline]
     pub fn encode(&self, out: &mut Encoder) {
         self.replica.encode(out);

@@ -431,7 +431,7 @@ impl KRaftReplica {
             self.end_change(Ok(()), cx);
             // A leader that is no longer a voter resigns when a pending removal commits. A removal that has timed out
             // is no longer pending, so the leader keeps leading, as in Kafka. Committing a later addition does not make
-            // it resign, except under the rules before `V4`.
+            // it resign. Runs saved by older releases did resign then, and must replay in the same way.
             let is_removed = !self.is_voter() && (kind == ChangeKind::Remove || self.behaviour < Behaviour::V4);
             if let Role::Leader { must_resign, .. } = &mut self.role {
                 *must_resign |= is_removed;

@@ -394,7 +394,7 @@ impl KRaftMessage {
         Some(Self { address: Address::of(to), correlation: 0, body })
     }
 
-    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
+    /// Encodes the message for a [digest](Encoder).
     pub fn encode(&self, out: &mut Encoder) {
         out.u32(self.correlation);
         self.address.encode(out);

@@ -142,7 +142,7 @@ impl Role {
         }
     }
 
-    /// Encodes the role for a [state digest](Encoder), a hash that verifies a replay.
+    /// Encodes the role for a [state digest](Encoder).
     pub(super) fn encode(&self, out: &mut Encoder) {
         let encode_id = |out: &mut Encoder, id: Option<ReplicaId>| out.u8(id.map_or(u8::MAX, |id| id.0));
         match self {

@@ -51,8 +51,9 @@ impl KRaftReplica {
         }
     }
 
-    /// Makes the check due if the update period has ended. This is called for every inbound message, because a message
-    /// would wake Kafka's follower.
+    /// Lets the next state poll check this follower's entry in the voter set, if the update period has ended. This is
+    /// called for every inbound message, because Kafka's follower would wake up for it and notice that the period is
+    /// over.
     #[inline]
     pub(super) fn notice_update_period(&mut self) {
         if self.update_period() == UpdatePeriod::Expired && self.behaviour >= Behaviour::V4 {

@@ -147,7 +147,7 @@ impl NetworkMessage {
         }
     }
 
-    /// Encodes the message for a [digest](Encoder), a hash that verifies a replay.
+    /// Encodes the message for a [digest](Encoder).
     pub(in crate::sim) fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Peer(message) => message.encode(out),

@@ -16,6 +16,7 @@
 //! event or user action at or after its due time. The result is the same as syncing on time, because nothing can write
 //! to the disk between steps.
 
+use super::nodes::StopCause;
 use super::periodic_sync::PeriodicSync;
 use super::{Member, Sim};
 use crate::raft::{AnyDisk, Encoder, Replica, ReplicaId};
@@ -101,7 +102,7 @@ impl Sim {
         // progress and counts every write as synced.
         let workload = self.workloads.get(id.index()).filter(|workload| !workload.is_synced());
         let synced_disk = workload.map(|workload| Arc::clone(&workload.synced.disk));
-        self.stop_member(id, keep_unflushed, None);
+        self.stop_member(id, StopCause::Crash { keep_unflushed });
         if keep_unflushed {
             return;
         }
@@ -112,7 +113,8 @@ impl Sim {
                 self.note(id, ExtendedNote::LostUnsynced { synced_us, entries: lost.end - lost.start });
             }
         } else if let Some(lost) = synced_disk.and_then(|disk| self.revert_disk(id, &disk)) {
-            // The node had acknowledged none of the lost writes, so this is not a `DiskLoss`.
+            // The node had acknowledged none of the lost writes, so Raft's assumptions still hold, and no
+            // `DiskLoss` is recorded.
             self.checker.forget_epochs_after(id, self.status(id).map_or(0, |status| status.epoch));
             self.note(id, ExtendedNote::SyncInterrupted { entries: lost.end - lost.start });
         }

@@ -4,6 +4,7 @@
 //! It writes its *effects*, such as messages to send, to a [buffer](crate::raft::Effects). After each task, this module
 //! checks the safety properties, records what happened in the trace, sends the messages and responds to clients.
 
+use super::nodes::StopCause;
 use super::{Member, Scratch, Sim};
 use crate::raft::{CompletedTask, DriverState, Replica, ReplicaId, Status, TaskError, TaskKind};
 use crate::sim::clients::NetworkMessage;
@@ -155,7 +156,7 @@ impl Sim {
         }
         if let Some(failure) = self.scratch.failure.take() {
             self.trace(id, TraceEventKind::Failed(failure.fault, failure.task));
-            self.stop_member(id, false, Some(failure));
+            self.stop_member(id, StopCause::FatalError(failure));
         }
     }
 }

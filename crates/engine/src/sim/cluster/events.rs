@@ -143,8 +143,8 @@ impl Sim {
             replica: key.to,
             name: delivery_name(key),
         }));
-        // In a run without slow work, all overdue events are sorted as if they were due now. In a run with slow work,
-        // they are sorted by their original due times, so that tasks which have had to wait keep their order.
+        // Usually tasks take no time, and all overdue events are sorted as if they were due now. If tasks or disk syncs
+        // do take time, events are sorted by their original due times, so that those which have waited keep their order.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
         events.sort_by_key(|event| {
             // The classes are those in the module documentation, counted from 0. The other values break ties.

@@ -16,6 +16,14 @@ use crate::raft::{
 use crate::sim::clients::client_number;
 use crate::sim::trace::TraceEventKind;
 
+/// Why a node stops. Its disk always keeps the writes that the replica has [flushed](super::disks).
+#[derive(Clone, Copy)]
+pub(super) enum StopCause {
+    Shutdown,
+    Crash { keep_unflushed: bool },
+    FatalError(Failure),
+}
+
 impl Sim {
     /// Starts a node from the contents of its disk. Does nothing if it is already running.
     pub(super) fn start_member(&mut self, id: ReplicaId) {
@@ -31,6 +39,7 @@ impl Sim {
                 // The task and timer counters continue from before the restart. Saved runs identify an event by these
                 // numbers (see `EventName`), so they must not repeat.
                 let mut executor = MockEventExecutor::for_simulation(tasks);
+                // Delays are measured from the executor's own clock, which must first be set to the present.
                 executor.see(&self.time);
                 let clock = self.clocks[id.index()];
                 let mut client = RaftClient::new(id, replicas, disk, executor, settings, clock, &mut env);
@@ -48,10 +57,12 @@ impl Sim {
     }
 
     /// Stops a running node, which loses its volatile state and its unanswered client requests.
-    ///
-    /// The disk keeps the writes that the replica has [flushed](super::disks). With `keep_unflushed`, it keeps the
-    /// unflushed writes too. `failure` is the fatal error that stopped the node, if any.
-    pub(super) fn stop_member(&mut self, id: ReplicaId, keep_unflushed: bool, failure: Option<Failure>) {
+    pub(super) fn stop_member(&mut self, id: ReplicaId, cause: StopCause) {
+        let (keep_unflushed, failure) = match cause {
+            StopCause::Shutdown => (true, None),
+            StopCause::Crash { keep_unflushed } => (keep_unflushed, None),
+            StopCause::FatalError(failure) => (false, Some(failure)),
+        };
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
                 let mut status = driver.client().replica().status();
@@ -92,7 +103,7 @@ impl Sim {
     /// Completes a graceful shutdown, which preserves all writes, flushed or not.
     pub(super) fn complete_shutdown(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
         self.trace(id, TraceEventKind::Ended(ended));
-        self.stop_member(id, true, None);
+        self.stop_member(id, StopCause::Shutdown);
     }
 
     /// Calls `f` on a node's [`RaftClient`]; `None` if the node is down.

@@ -1,41 +1,57 @@
-//! Chooses the wording of a run with changed rules.
+//! Chooses the wording of a run in which the user has changed Raft's rules.
 //!
-//! A standard message can be false under a changed rule. `changed_rules.ftl` then has a counterpart, whose id is that
-//! of the message with `--` and a suffix. [`Phrases`](super::Phrases) carries the selection. An event whose timer is
-//! fired manually has counterparts too, because no timeout has expired in it. So do notes whose purpose is only
-//! apparent from the rest of their event.
+//! A standard message, such as "a majority has the entry", can be false under a changed rule. `changed_rules.ftl` then
+//! has a *counterpart*, whose id is that of the message with `--` and a [`Suffix`]. A few suffixes depend on a setting
+//! or on the event instead. [`Phrases`](super::Phrases) carries the selection.
 
 use crate::explain::is_forced_timeout;
 use crate::raft::{ProtocolSettings, QUORUM, StateMachineRequest};
 use crate::sim::{Command, TraceEvent, TraceEventKind};
 
-/// Each suffix, with the changes that select it. If a message has several counterparts, the earlier one is used.
-const SUFFIXES: &[(&str, &[&str])] = &[
-    ("forced", &[]),
-    ("unverified-match", &["match_from_log_end", "use_stale_responses", "check_prev"]),
-    ("self-count", &["removed_does_not_count"]),
-    ("observers", &["only_voters"]),
-    ("stale-votes", &["count_stale_votes"]),
-    ("on-all", &["commit_if_on_all"]),
-    ("quorum", &[QUORUM]),
-    ("second-vote", &["one_vote", "vote_on_disk", "volatile_vote", "volatile_term", "clear_vote_on_append"]),
-    ("kept-vote", &["keep_vote_across_terms"]),
-    ("by-length", &["longest_log_wins"]),
-    ("by-term", &["last_term_only"]),
-    ("logs-compared", &[]),
-    ("strictly-newer", &["strictly_newer_log"]),
-    ("no-reset", &["no_reset_on_append"]),
-    ("reset-on-acceptance", &["no_reset_on_rejected_append"]),
-    ("unverified-commit", &["commit_to_log_end", "commit_before_check", "check_prev"]),
-    ("always-truncates", &["cut_at_conflict"]),
-    ("committed-configuration", &["config_from_log"]),
-    ("one-majority", &["both_majorities"]),
-    ("early-transfer", &["transfer_when_caught_up"]),
-    ("leases", &[]),
-    ("pre-vote", &[]),
-    ("read", &[]),
-    ("unscheduled", &[]),
-];
+/// Defines [`Suffix`]. A line has the variant, its text in message ids, and the changed rules that select it, if any.
+macro_rules! suffixes {
+    ($($(#[$comment:meta])* $suffix:ident = $text:literal $(if changed [$($rule:expr),+])?;)*) => {
+        /// A circumstance in which some messages need other words. If several apply to a message, the first one wins.
+        #[derive(Clone, Copy)]
+        enum Suffix { $($(#[$comment])* $suffix),* }
+
+        const SUFFIXES: &[(Suffix, &str, &[&str])] = &[$((Suffix::$suffix, $text, &[$($($rule),+)?])),*];
+    };
+}
+
+suffixes! {
+    /// The user has fired a timer, so no timeout has expired.
+    Forced = "forced";
+    UnverifiedMatch = "unverified-match" if changed ["match_from_log_end", "use_stale_responses", "check_prev"];
+    SelfCount = "self-count" if changed ["removed_does_not_count"];
+    Observers = "observers" if changed ["only_voters"];
+    StaleVotes = "stale-votes" if changed ["count_stale_votes"];
+    OnAll = "on-all" if changed ["commit_if_on_all"];
+    Quorum = "quorum" if changed [QUORUM];
+    SecondVote = "second-vote"
+        if changed ["one_vote", "vote_on_disk", "volatile_vote", "volatile_term", "clear_vote_on_append"];
+    KeptVote = "kept-vote" if changed ["keep_vote_across_terms"];
+    ByLength = "by-length" if changed ["longest_log_wins"];
+    ByTerm = "by-term" if changed ["last_term_only"];
+    /// Voters compare logs. This is also selected in standard runs, because its message is false without that rule.
+    LogsCompared = "logs-compared";
+    StrictlyNewer = "strictly-newer" if changed ["strictly_newer_log"];
+    NoReset = "no-reset" if changed ["no_reset_on_append"];
+    ResetOnAcceptance = "reset-on-acceptance" if changed ["no_reset_on_rejected_append"];
+    UnverifiedCommit = "unverified-commit" if changed ["commit_to_log_end", "commit_before_check", "check_prev"];
+    AlwaysTruncates = "always-truncates" if changed ["cut_at_conflict"];
+    CommittedConfiguration = "committed-configuration" if changed ["config_from_log"];
+    OneMajority = "one-majority" if changed ["both_majorities"];
+    EarlyTransfer = "early-transfer" if changed ["transfer_when_caught_up"];
+    /// The leader serves reads under a lease.
+    Leases = "leases";
+    /// The event belongs to a pre-vote, not to an election.
+    PreVote = "pre-vote";
+    /// The event handles a read, which its heartbeats confirm.
+    Read = "read";
+    /// A message or a command caused the event, so its heartbeats are not the periodic ones.
+    Unscheduled = "unscheduled";
+}
 
 /// The suffixes that a run selects, with one bit for each.
 #[derive(Clone, Copy, Debug)]
@@ -48,16 +64,16 @@ impl Rules {
 
     pub fn of(protocol: &ProtocolSettings) -> Self {
         let changes = protocol.changes();
-        let selected =
-            SUFFIXES.iter().enumerate().filter(|(_, (_, names))| changes.iter().any(|it| names.contains(it)));
-        Self(selected.map(|(bit, _)| 1 << bit).sum())
-            .with("leases", protocol.has_leases())
-            .with("logs-compared", !changes.contains(&"compare_logs"))
+        let is_changed = |rule| changes.contains(rule);
+        SUFFIXES
+            .iter()
+            .fold(Self::STANDARD, |selection, &(suffix, _, rules)| selection.with(suffix, rules.iter().any(is_changed)))
+            .with(Suffix::Leases, protocol.has_leases())
+            .with(Suffix::LogsCompared, !changes.contains(&"compare_logs"))
     }
 
-    fn with(self, suffix: &str, is_selected: bool) -> Self {
-        let bit = SUFFIXES.iter().position(|&(other, _)| other == suffix).expect("a listed suffix");
-        Self(self.0 | u32::from(is_selected) << bit)
+    const fn with(self, suffix: Suffix, is_selected: bool) -> Self {
+        Self(self.0 | (is_selected as u32) << suffix as u32)
     }
 
     /// Also selects the suffixes for the event with this trace.
@@ -72,15 +88,15 @@ impl Rules {
             TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
             other => matches!(other, TraceEventKind::Delivered { .. }),
         };
-        self.with("forced", is_forced_timeout(trace))
-            .with("pre-vote", has(|what| matches!(what, TraceEventKind::Note(note) if note.is_pre_vote())))
-            .with("read", has(is_read))
-            .with("unscheduled", has(is_request))
+        self.with(Suffix::Forced, is_forced_timeout(trace))
+            .with(Suffix::PreVote, has(|what| matches!(what, TraceEventKind::Note(note) if note.is_pre_vote())))
+            .with(Suffix::Read, has(is_read))
+            .with(Suffix::Unscheduled, has(is_request))
     }
 
     /// The id of the counterpart that replaces a message, if one exists.
     pub fn counterpart(self, id: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
-        let selected = SUFFIXES.iter().enumerate().filter(|(bit, _)| self.0 >> bit & 1 == 1);
-        selected.map(|(_, (suffix, _))| format!("{id}--{suffix}")).find(|id| exists(id))
+        let selected = SUFFIXES.iter().filter(|&&(suffix, ..)| self.0 & 1 << suffix as u32 != 0);
+        selected.map(|(_, text, _)| format!("{id}--{text}")).find(|id| exists(id))
     }
 }

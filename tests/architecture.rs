@@ -416,14 +416,19 @@ fn sources(folder: &Path, all: &mut Vec<PathBuf>) {
 const SOURCE_FOLDERS: [&str; 4] = ["crates/engine/src", "crates/trace/src", "crates/core/src", "src"];
 
 /// The sources by their module paths.
-fn files() -> BTreeMap<Vec<String>, String> {
+fn files() -> Files {
+    let files = files_in(&SOURCE_FOLDERS);
+    assert!(files.len() > 30, "the sources are found");
+    files
+}
+
+fn files_in(folders: &[&str]) -> Files {
     let mut all = Vec::new();
-    for folder in SOURCE_FOLDERS {
+    for folder in folders {
         sources(Path::new(folder), &mut all);
     }
-    assert!(all.len() > 30, "the sources are found");
     let file = |path: PathBuf| {
-        let inside = SOURCE_FOLDERS.iter().find_map(|folder| path.strip_prefix(folder).ok());
+        let inside = folders.iter().find_map(|folder| path.strip_prefix(folder).ok());
         let inside = inside.expect("below a source folder").with_extension("");
         let mut parts: Vec<String> = inside.iter().map(|part| part.to_string_lossy().into_owned()).collect();
         if parts.last().is_some_and(|last| last == "mod") {
@@ -451,6 +456,17 @@ fn every_module_imports_only_the_modules_that_it_is_allowed_to() {
 fn the_files_of_a_module_have_no_import_cycle() {
     let found = import_cycles(&files());
     assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn the_files_of_the_course_and_the_tools_have_no_import_cycle() {
+    for folder in ["cli/src", "crates/course/src", "crates/site/src", "xtask/src"] {
+        // `import_cycles` looks within each top-level module, so the whole crate is treated as one.
+        let nested = files_in(&[folder]).into_iter().map(|(path, source)| {
+            ([vec!["tool".to_owned()], path].concat(), source.replace("crate::", "crate::tool::"))
+        });
+        assert_eq!(import_cycles(&nested.collect()), [""; 0], "{folder}");
+    }
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use crate::browsers::Program;
 use crate::process::{command, output, run, step};
-use crate::test::cargo_test;
 use anyhow::{Context, Result, ensure};
 use std::path::Path;
 use std::process::Command;
@@ -33,10 +32,4 @@ pub(crate) fn check_format() -> Result<()> {
         ensure!(files.is_empty(), "run `cargo xtask fix` to format {files}");
         Ok(())
     })
-}
-
-pub(crate) fn test_recorder() -> Result<()> {
-    let mut cargo = cargo_test();
-    cargo.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
-    step("recorder tests in Go", || run(&mut cargo))
 }

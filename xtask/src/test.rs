@@ -75,7 +75,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
         Some(Part::Full) => full_tier(options),
         Some(Part::Native) => native(),
         Some(Part::Crates) => crates(),
-        Some(Part::Recorder) => go::test_recorder(),
+        Some(Part::Recorder) => recorder(),
         Some(Part::Web) => web(),
         Some(Part::E2e) => {
             let mut node = e2e_command(options)?;
@@ -124,7 +124,7 @@ fn full_tier(options: &Options) -> Result<()> {
     let built = build(options);
     in_parallel(
         || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
-        || all([step("native tests, all seeds", || run(&mut sweeps)), crates(), go::test_recorder(), web()]),
+        || all([step("native tests, all seeds", || run(&mut sweeps)), crates(), recorder(), web()]),
     )
 }
 
@@ -156,7 +156,7 @@ fn cargo_for_product(subcommand: &str) -> Command {
     cargo
 }
 
-pub(crate) fn cargo_test() -> Command {
+fn cargo_test() -> Command {
     let mut cargo = cargo_for_product("test");
     cargo.arg("--no-fail-fast");
     cargo
@@ -188,6 +188,12 @@ fn crates() -> Result<()> {
             run(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "raftwerk-site"]))
         }),
     ])
+}
+
+fn recorder() -> Result<()> {
+    let mut cargo = cargo_test();
+    cargo.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
+    step("recorder tests in Go", || run(&mut cargo))
 }
 
 fn web() -> Result<()> {

@@ -1,6 +1,7 @@
 //! Beats in a script. Each states the event that its sentence is about, and fails if the run has another.
 
-use crate::script::{Script, claim, id};
+use crate::nodes::id;
+use crate::script::{Script, claim};
 use raftwerk::decision::{Decision, Outcome, rejected_change};
 use raftwerk::explain::{Change, change};
 use raftwerk::lesson::beat::{Beat, TaskMark};

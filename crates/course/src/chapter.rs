@@ -4,18 +4,7 @@ use crate::challenges::design::Design;
 use raftwerk::lesson::beat::{Beat, Beats};
 use raftwerk::lesson::majorities::Group;
 use raftwerk::lesson::{self, Question};
-use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
-
-/// A node is the leader; 0 is any node.
-pub const fn leads(node: u8) -> Condition {
-    Condition::Role { node, role: RoleKind::Leader }
-}
-
-/// A node knows that the entry at an offset is committed; 0 is any node.
-pub const fn committed(node: u8, offset: u64) -> Condition {
-    Condition::Committed { node, offset }
-}
 
 #[derive(Default)]
 pub struct Chapter {

@@ -6,10 +6,12 @@
 mod beats;
 mod challenges;
 mod chapter;
+mod conditions;
 pub mod demos;
 pub mod files;
 pub mod generate;
 mod lessons;
+mod nodes;
 mod plain;
 mod plan;
 pub mod play;

@@ -18,6 +18,7 @@
 //! | `to2@1`, `to@1`, `snap2` | Node 1 transfers leadership to node 2, or to a node of its choice. Node 2 takes a snapshot. |
 //! | `+300`, `clock1x50` | 300 ms pass. The clock of node 1 runs at 50 %. |
 
+use crate::nodes::id;
 use raftwerk::raft::classic::{ChangeEnd, ClassicReplica, ClassicSettings, Note, Rules, WhenRefused};
 use raftwerk::raft::{
     AppendError, ChangeError, ClientResponse, ClientSettings, Either, ExecutorMode, MemberChange, ProtocolSettings,
@@ -48,10 +49,6 @@ pub struct Play {
     pub faults: Vec<String>,
     /// How much time passes between two events, as long as nothing is due.
     apart_us: u64,
-}
-
-fn id(shown: u8) -> ReplicaId {
-    ReplicaId(shown - 1)
 }
 
 fn digits(text: &str) -> Vec<u8> {

@@ -2,12 +2,9 @@
 //!
 //! Nodes count from 1.
 
-use crate::script::id;
-use raftwerk::raft::{MemberChange, ReplicaId, ReplicaSet};
+use crate::nodes::{id, ids};
+use raftwerk::raft::{MemberChange, ReplicaSet};
 use raftwerk::sim::{Action, ClientOptions, Command, Durations, Groups, LinkConditions, Sim, SyncMode, Writes};
-
-/// The node number of the first client.
-pub const CLIENT: u8 = 33;
 
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
@@ -119,10 +116,6 @@ impl Step {
         };
         vec![command.into()]
     }
-}
-
-pub fn ids(nodes: &[u8]) -> impl Iterator<Item = ReplicaId> {
-    nodes.iter().copied().map(id)
 }
 
 pub fn latency(min_ms: u32, max_ms: u32) -> LinkConditions {

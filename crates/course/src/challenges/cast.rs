@@ -1,7 +1,8 @@
 //! Gives the roles of a design to other nodes, and puts committed entries before its logs.
 
 use super::design::Design;
-use crate::script::{id, initial_state};
+use crate::nodes::id;
+use crate::script::initial_state;
 use crate::steps::Step;
 use raftwerk::lesson::challenge::Check;
 use raftwerk::raft::ProtocolSettings;

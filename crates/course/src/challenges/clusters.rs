@@ -1,7 +1,8 @@
 //! The clusters with which several lessons and challenges start.
 
+use crate::nodes::ids;
 use crate::script::{Script, Timeouts, initial_state};
-use crate::steps::{ids, latency};
+use crate::steps::latency;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::scenario::Run;

@@ -1,6 +1,6 @@
 //! Turns the description of a challenge into its run, and finds the seeds with which it is fair.
 
-use crate::chapter::leads;
+use crate::conditions::leads;
 use crate::plain::plain;
 use crate::script::{Script, claim};
 use crate::steps::Step;

@@ -3,10 +3,11 @@
 pub use super::cases::{CASES, joined};
 pub use super::clusters::*;
 pub use super::design::{Design, among, leader, not, on};
-pub use crate::chapter::committed;
+pub use crate::conditions::committed;
+pub use crate::nodes::{CLIENT, ids};
 pub use crate::script::initial_state;
 pub use crate::steps::Step::{self, *};
-pub use crate::steps::{CLIENT, ids, latency};
+pub use crate::steps::latency;
 pub use raftwerk::lesson::challenge::Check::{self, *};
 pub use raftwerk::lesson::challenge::Tool;
 pub use raftwerk::raft::MemberChange::{Add, Learn, Remove, Replace};

@@ -1,7 +1,8 @@
 //! What a script does to its cluster.
 
-use super::{Claim, Script, claim, id};
-use crate::steps::{Step, ids};
+use super::{Claim, Script, claim};
+use crate::nodes::{id, ids};
+use crate::steps::Step;
 use raftwerk::raft::{MemberChange, RoleKind, Timer, TimerKind};
 use raftwerk::sim::{Action, ClientOptions, Command, EventName, FlightName, Writes};
 

@@ -20,10 +20,6 @@ pub fn claim(holds: bool, statement: &str) -> Claim {
     if holds { Ok(()) } else { Err(statement.to_owned()) }
 }
 
-pub const fn id(node: u8) -> ReplicaId {
-    ReplicaId(node - 1)
-}
-
 /// The state with which a node starts. `log` has the term of each entry.
 pub fn initial_state(log: &[u32], term: u32, commit_index: u64) -> Start {
     Start { log: log.to_vec(), epoch: term, high_watermark: Some(commit_index), ..Start::default() }

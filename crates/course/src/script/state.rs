@@ -1,6 +1,7 @@
 //! What a script can observe.
 
-use super::{Script, id};
+use super::Script;
+use crate::nodes::id;
 use raftwerk::raft::classic::{ClassicMessage, ClassicReplica, Note, Role};
 use raftwerk::raft::{Either, Replica, RoleKind, TaskKind};
 use raftwerk::sim::{FlightName, NetworkMessage, Outcome, Property, TraceEventKind};

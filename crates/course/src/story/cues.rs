@@ -1,6 +1,6 @@
 //! The beats of the story. Each names the event that its sentence is about, and the generator finds it in the run.
 
-use crate::script::id;
+use crate::nodes::id;
 use raftwerk::decision::{Decision, Outcome};
 use raftwerk::lesson::beat::Beat;
 use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values};

@@ -2,8 +2,8 @@
 
 mod challenge;
 
+use crate::nodes::ids;
 use crate::prelude::*;
-use crate::steps::ids;
 use raftwerk::raft::ReplicaId;
 
 pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(6);

@@ -1,0 +1,14 @@
+//! Node numbers. Scripts count nodes from 1, as the page does, but the engine's [`ReplicaId`] counts from 0.
+
+use raftwerk::raft::ReplicaId;
+
+/// Stands for the first client where a node number is expected, such as on one side of a partition.
+pub const CLIENT: u8 = 33;
+
+pub const fn id(node: u8) -> ReplicaId {
+    ReplicaId(node - 1)
+}
+
+pub fn ids(nodes: &[u8]) -> impl Iterator<Item = ReplicaId> {
+    nodes.iter().copied().map(id)
+}

@@ -32,12 +32,13 @@ const EXPORTS: [(&str, &str); 4] = [
     ("<svg", "an image, which opens in a browser"),
 ];
 
+/// The input of a command: a run, a walkthrough (a series of annotated runs), or a table of the nodes' starting states.
 pub(crate) struct Document {
     content: Content,
     /// The run, or the one that the document starts with, after a replay that has validated its commands. A state table
     /// may have none.
     session: Result<Session>,
-    /// The design in the link to an experiment.
+    /// The experiment's settings and number of trials, if the input is the link to one.
     pub(crate) design: Option<Design>,
 }
 
@@ -54,6 +55,7 @@ fn parameter(url: &str, name: &str) -> Option<String> {
     form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name).map(|(_, value)| value.into_owned())
 }
 
+/// Reads JSON or a link. Other things that the page exports are recognised only to give a helpful error.
 fn parse(text: &str) -> Result<(Content, Option<Design>)> {
     if let Some((_, kind)) = EXPORTS.iter().find(|(start, _)| text.starts_with(start)) {
         bail!("this is {kind}; it cannot be replayed, so use the run's link or its scenario file from Share");
@@ -85,7 +87,7 @@ fn has_fragment(text: &str) -> bool {
     }
 }
 
-/// The error without its mention of a link.
+/// Converts an error about a file's content, so that its message does not speak of a link.
 fn file_error(error: link::LinkError) -> anyhow::Error {
     match error {
         link::LinkError::Invalid(error) => error.into(),

@@ -1,4 +1,5 @@
-//! `experiment`: runs a preset over many seeds and compares settings.
+//! `raftwerk experiment`: simulates one situation, such as a leader crash, with many seeds, and prints statistics for
+//! each of the compared settings. One simulation is a *trial*. The options form a [`Design`], which a [`Study`] runs.
 
 use crate::document::Document;
 use crate::output::{Output, Verdict, progress};
@@ -81,6 +82,8 @@ fn play(study: &Study) -> Result<Vec<Trial>, InputError> {
     Ok(trials.into_iter().map(|(_, trial)| trial).collect())
 }
 
+/// Formats the percentiles and the outcomes of each setting. If one value was varied over a range (`--sweep`), it adds
+/// the most common outcome in each part of that range.
 fn table(report: &Report) -> String {
     let mut text = String::new();
     let cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));

@@ -1,4 +1,10 @@
-//! `why`, `outcomes` and `history`: what led to a moment, what can follow it, and how a state can arise.
+//! Three commands that analyse a run or a state:
+//!
+//! - `why` prints the chain of events that led to a moment.
+//! - `outcomes` lists how the election at a moment can end.
+//! - `history` searches for a run that produces the given logs.
+//!
+//! Each gets a JSON report from [`reports`], and prints either that or its sentences.
 
 use crate::document::Document;
 use crate::output::{Output, Verdict, progress};
@@ -119,6 +125,7 @@ pub(crate) fn outcomes(args: &OutcomesArgs, out: &mut Output) -> Result<Verdict>
     Ok(Verdict::Pass)
 }
 
+/// The state to explain: the table in the link or file `source`, or else one node for each of `logs`.
 fn table(logs: &[String], source: Option<&Path>) -> Result<Table> {
     if let Some(source) = source {
         return Document::open(source)?.into_table();

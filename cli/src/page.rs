@@ -1,4 +1,5 @@
-//! `serve` and `site`: the page that `build.rs` embeds.
+//! `raftwerk serve` serves the simulator's web page, and `raftwerk site` writes it to disk. `build.rs` embeds the
+//! page's files in the binary.
 
 use crate::output::{Output, Verdict, note};
 use anyhow::{Context, Result, ensure};

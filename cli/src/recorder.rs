@@ -1,4 +1,5 @@
-//! `recorder`: the Go file that records the RPCs of the MIT 6.5840 Raft lab.
+//! `raftwerk recorder`: writes a Go file into a student's MIT 6.5840 Raft lab. It prints every RPC of the lab's tests,
+//! so that `raftwerk trace` can check them.
 
 use crate::output::{Output, Verdict, note};
 use anyhow::{Context, Result, ensure};

@@ -1,4 +1,5 @@
-//! `run` and `link`: commands that take a scenario file or a link.
+//! `raftwerk run` replays a scenario and prints its events as text, JSON or a Mermaid diagram. `raftwerk link` prints
+//! the URL that opens it in the page. Both take a file or a link.
 
 use crate::document::Document;
 use crate::output::{Output, Verdict, note};
@@ -155,12 +156,13 @@ fn print_json(session: &Session, out: &mut Output) -> Result<()> {
         let is_last = lines.last().is_none_or(|line| line.step == session.position());
         out.line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
     })?;
+    let (_, notice) = say::changed_rules_notice(session);
     let outcome = json!({
         "events": session.position().to_string(),
         "now_us": session.playhead_us().to_string(),
         "leader": session.leader().map(|(id, term)| json!({ "node": id.0 + 1, "term": term })),
         "violations": violations(session).iter().map(Violation::json).collect::<Value>(),
-        "notice": say::changed_rules_notice(session).1,
+        "notice": notice,
         "differs": session.difference().is_some(),
         "fragment": session.run().to_link(),
     });
@@ -174,7 +176,8 @@ fn outcome_text(session: &Session) -> Vec<String> {
         format!("Time: {}", say::language().time(session.playhead_us())),
         format!("Leader: {}", leader.as_deref().unwrap_or("none")),
     ];
-    lines.extend(Some(say::changed_rules_notice(session).1).filter(|notice| !notice.is_empty()));
+    let (_, notice) = say::changed_rules_notice(session);
+    lines.extend(Some(notice).filter(|notice| !notice.is_empty()));
     let violations = violations(session);
     if violations.is_empty() {
         lines.push("No safety property was violated.".into());

@@ -128,6 +128,7 @@ fn print_ending(section: &SectionReport, out: &mut Output) -> Result<()> {
     out.line("")
 }
 
+/// Prints the report on each section, which is one test run or Raft group.
 fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
@@ -147,7 +148,7 @@ fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Resu
     Ok(())
 }
 
-/// The same object as the package's `judgeTrace` returns.
+/// The output of `--json`. The npm package's `judgeTrace` returns the same object.
 fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
     let (mut elections, mut faults, mut sections) = (Vec::new(), Vec::new(), Vec::new());
     for (place, it) in reports.iter().enumerate() {

@@ -18,6 +18,7 @@ pub struct Contact {
     pub term: Option<u32>,
 }
 
+/// What became of a vote request to one voter. If several lines disagree, the later variant wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Reply {
     /// The log shows the request, but no result.
@@ -29,6 +30,7 @@ pub enum Reply {
     Granted,
 }
 
+/// One attempt of a node to be elected: a round of vote or pre-vote requests.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Campaign {
     /// Its first event. For a node without lines, that is a voter's response.
@@ -40,7 +42,7 @@ pub struct Campaign {
 
 impl Campaign {
     pub fn voters(&self, reply: Reply) -> ReplicaSet {
-        self.replies.iter().filter(|it| *it.1 == reply).map(|it| *it.0).collect()
+        self.replies.iter().filter(|&(_, &given)| given == reply).map(|(&voter, _)| voter).collect()
     }
 
     fn record_reply(&mut self, voter: ReplicaId, reply: Reply) {
@@ -63,7 +65,7 @@ impl Repeats {
     }
 }
 
-/// The state of one node at the end of a trace.
+/// The state of one node at the end of a trace. Each `usize` is an index into the trace's events.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Activity {
     pub has_lines: bool,
@@ -118,7 +120,7 @@ impl Activity {
         }
     }
 
-    /// Several lines about one term count once.
+    /// Records a line which shows that the node has no leader. Several lines about one term count once.
     fn record_no_leader(&mut self, event: usize, term: Option<u32>) {
         if self.leaderless.is_none() {
             // It rejected those candidates because it had a leader.
@@ -197,7 +199,8 @@ impl Activity {
         }
     }
 
-    /// hashicorp/raft enters the candidate state for a pre-vote too, so other lines must tell the two apart.
+    /// Tracks the campaigns of a hashicorp/raft node. It enters the candidate state for a pre-vote too, so other lines
+    /// must tell the two apart.
     fn read_hashicorp_campaign(&mut self, event: usize, what: &EventKind, now: &ReportedState) {
         match (what, now.role) {
             (EventKind::Note(Note::Timeout { .. }), _) => self.has_timed_out = true,
@@ -220,6 +223,7 @@ impl Activity {
         }
     }
 
+    /// Updates the activity from the role, term and leader in one of the node's own events.
     fn read_state(&mut self, format: Format, event: usize, Event { node, what, now, .. }: &Event) {
         self.has_lines = true;
         match *what {
@@ -271,6 +275,8 @@ impl Activity {
         }
     }
 
+    /// Adds a vote request to the node's campaign, or starts a new campaign with it. `is_cut` says that its link was
+    /// disabled.
     fn request_vote(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
         // Rounds of pre-votes have the same term.
@@ -302,6 +308,7 @@ impl Activity {
     }
 }
 
+/// Updates the candidate and the voter from one line of a vote or pre-vote RPC.
 fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (stage, message): (Stage, &Message)) {
     let Message { kind, from, to, ok, .. } = *message;
     let is_system = trace.format.is_known_system();

@@ -1,4 +1,7 @@
-//! Determines which node wrote each line.
+//! Determines the *author* of each log line: the node that wrote it.
+//!
+//! Many lines, such as "shutting down", do not name their node. Such a line is attributed to the node that names itself
+//! in the surrounding lines of the same [`Stream`], or else to its [source](super::sources), such as its pod or file.
 
 use super::draft::Draft;
 use super::error::ReadError;
@@ -13,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most nodes in one stream, before clusters are separated and Kafka's observers are left out.
 const STREAM_NODES_MAX: usize = 250;
 
-/// The lines of one file that have the same prefix.
+/// The lines of one file that have the same [prefix](super::unwrap::origin), such as `etcd-1 |`.
 #[derive(Default)]
 struct Stream {
     /// The first and last line in which each node names itself.
@@ -27,6 +30,7 @@ struct Stream {
 }
 
 impl Stream {
+    /// Records the line's role, and sets `is_mixed` if one server cannot have made that transition.
     fn follow_role(&mut self, draft: &Draft) {
         use RoleKind::{Leader, Prospective, Unattached};
         let role = match (&draft.what, draft.role) {
@@ -41,16 +45,17 @@ impl Stream {
         };
     }
 
-    /// The author of a line that names none, unless the lines of several nodes are interleaved around it.
+    /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
+    /// lines of two nodes, a startup message (`is_banner`) belongs to the next node, and any other to the previous one.
     fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
         let mut around = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
         if let Some((node, _)) = around.next() {
             return around.next().is_none().then_some(node);
         }
-        let previous = self.spans.iter().filter(|(_, span)| span.1 < line).max_by_key(|(_, span)| span.1);
-        let next = self.spans.iter().filter(|(_, span)| span.0 > line).min_by_key(|(_, span)| span.0);
-        let overlaps = |(node, own): (&String, &(u32, u32))| {
-            self.spans.iter().any(|(other, span)| other != node && span.0 < own.1 && own.0 < span.1)
+        let previous = self.spans.iter().filter(|(_, (_, last))| *last < line).max_by_key(|(_, (_, last))| *last);
+        let next = self.spans.iter().filter(|(_, (first, _))| *first > line).min_by_key(|(_, (first, _))| *first);
+        let overlaps = |(node, (start, end)): (&String, &(u32, u32))| {
+            self.spans.iter().any(|(other, (first, last))| other != node && first < end && start < last)
         };
         let nearest = if is_banner { next.or(previous) } else { previous.or(next) };
         nearest.filter(|&nearest| !overlaps(nearest)).map(|(node, _)| node)
@@ -123,7 +128,7 @@ impl<'a> Authors<'a> {
                 )
         };
         let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
-        lines.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)))
+        lines.reduce(|(total, first), (count, line)| (total + count, first.min(line)))
     }
 
     /// The only node of a source. A rotated file may have no line in which its node names itself.
@@ -144,7 +149,10 @@ impl<'a> Authors<'a> {
         self.attempts(file).filter(|record| !record.draft.node.is_empty())
     }
 
+    /// The records of a part, with `node` filled in if the author is known, and empty otherwise. Omits records with a
+    /// truncated node name, or with an announced leader that cannot be identified.
     fn attempts(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
+        // If no node names itself anywhere, the input is taken to be a short excerpt.
         let (part, is_excerpt) = (&self.parts[file], self.by_source.is_empty());
         part.records().filter_map(move |mut record| {
             let draft = &mut record.draft;

@@ -1,4 +1,4 @@
-//! Links the lines of each RPC by their `message.id`.
+//! Links the log lines of each RPC (a *call*) by their `message.id`, so that a response can be traced to its request.
 //!
 //! A call has up to four lines: the caller sends the request, the handler starts, the handler returns, and the caller
 //! receives the response.
@@ -43,10 +43,12 @@ pub(super) const fn stage(event: &Event) -> Option<(Stage, &Message)> {
     }
 }
 
+/// Connects one event to the other lines of its call.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 struct Link {
     /// One more than the position of the call's previous line, or 0. A million links must stay small.
     previous: u32,
+    /// Whether the line has a call id.
     is_tagged: bool,
     is_cut: bool,
     /// Whether its call has a later line.
@@ -68,12 +70,13 @@ pub struct Calls {
 /// The time in which a tester stops all nodes at the end of a test.
 const TEARDOWN_US: u64 = 250_000;
 
+/// The events that send a request with an id, in order.
 fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
     let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
         ordinal += u32::from(event.what != EventKind::State);
         follows_stop |= event.what == EventKind::Stop;
-        let (_, tag) = tags.next_if(|it| it.0 == position)?;
+        let (_, tag) = tags.next_if(|&&(tagged, _)| tagged == position)?;
         (stage(event)?.0 == Stage::Request).then_some(Request { id: tag.id, ordinal, line: event.line, follows_stop })
     })
 }
@@ -83,17 +86,20 @@ fn encode_position(position: Option<usize>) -> u32 {
 }
 
 impl Calls {
-    /// `tags` holds positions in `events`.
+    /// Links the events that have the same id, nodes and kind of RPC. `tags` pairs indexes into `events` with their
+    /// ids.
     ///
     /// A program may use `id` for something else, such as the sender or a counter of all messages. The ids are ignored
-    /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the recorder
-    /// has printed them. `lost_line` is the first line that is known to be damaged or missing.
+    /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the
+    /// [recorder](crate::trace#terms) has printed them. `lost_line` is the first line that is known to be damaged or
+    /// missing.
     pub(super) fn new(events: &[Event], mut tags: Vec<(u32, Tag)>, is_recorded: bool, lost_line: Option<u32>) -> Self {
         let key = |&(position, tag): &(u32, Tag)| {
             let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
             let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
             ((tag.id, ends, message.kind), stage, position)
         };
+        let (call_of, stage_of) = (|line: &(u32, Tag)| key(line).0, |line: &(u32, Tag)| key(line).1);
         if tags.is_empty() && !is_recorded {
             return Self::default();
         }
@@ -101,24 +107,25 @@ impl Calls {
         numbering.missing_from = numbering.missing_from.into_iter().chain(lost_line).min();
         let last_request = numbering.counts_lines.then(|| requests(events, &tags).last()).flatten();
         tags.sort_by_key(|(_, tag)| tag.id);
-        tags.chunk_by_mut(|one, next| one.1.id == next.1.id).for_each(|lines| lines.sort_by_key(key));
+        tags.chunk_by_mut(|(_, one), (_, next)| one.id == next.id).for_each(|lines| lines.sort_by_key(key));
         let mut links = vec![Link::default(); events.len()];
         let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
-        for call in tags.chunk_by(|one, next| key(one).0 == key(next).0) {
-            let (last, stages) = (&call[call.len() - 1], call.len());
+        for call in tags.chunk_by(|one, next| call_of(one) == call_of(next)) {
+            let (last @ (_, Tag { id, .. }), stages) = (&call[call.len() - 1], call.len());
+            // The call has fewer lines than its last stage requires.
             if is_recorded
-                && numbering.first_call.is_some_and(|first| last.1.id >= first)
-                && key(last).1 as usize >= stages
+                && numbering.first_call.is_some_and(|first| *id >= first)
+                && stage_of(last) as usize >= stages
             {
                 numbering.missing_from = Some(0);
             }
-            // No later request shows that this call's own is missing.
-            if let Some(request) = last_request.filter(|request| last.1.id > request.id) {
+            // An id above that of the last request shows that this call's request line is missing.
+            if let Some(request) = last_request.filter(|request| *id > request.id) {
                 numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
             let mut earlier: &[(u32, Tag)] = &[];
-            for lines in call.chunk_by(|one, next| key(one).1 == key(next).1) {
-                let stage = key(&lines[0]).1;
+            for lines in call.chunk_by(|one, next| stage_of(one) == stage_of(next)) {
+                let stage = stage_of(&lines[0]);
                 if earlier.is_empty() && stage <= Stage::HandlerStart {
                     requests += lines.len();
                     if lines.len() > 1 {
@@ -128,7 +135,7 @@ impl Calls {
                 }
                 if stage >= Stage::HandlerEnd {
                     responses += lines.len();
-                    linked += if key(&call[0]).1 <= Stage::HandlerStart { lines.len() } else { 0 };
+                    linked += if stage_of(&call[0]) <= Stage::HandlerStart { lines.len() } else { 0 };
                 }
                 // The network may duplicate a message, so a later stage can have several lines.
                 for (copy, &(position, tag)) in lines.iter().enumerate() {
@@ -217,6 +224,7 @@ impl Calls {
         self.links.get(position).is_some_and(|link| link.is_tagged)
     }
 
+    /// Whether the event sends a request on a network link that the test has disabled.
     pub fn is_cut(&self, position: usize) -> bool {
         self.links.get(position).is_some_and(|link| link.is_cut)
     }

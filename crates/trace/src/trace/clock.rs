@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clock(Stamp);
 
+/// The calendar date and time at `us` microseconds since 1970.
 fn civil(us: i64) -> Option<DateTime> {
     Some(Offset::UTC.to_datetime(Timestamp::from_microsecond(us).ok()?))
 }

@@ -45,7 +45,7 @@ impl Clusters {
         }
         let has_rest = authors.iter().any(|node| !found.contains_key(&sets.add(node)));
         let mut found: Vec<_> = found.into_iter().collect();
-        found.sort_by(|one, other| one.1.cmp(&other.1));
+        found.sort_by(|(_, one), (_, other)| one.cmp(other));
         Self { sets, found, has_rest }
     }
 
@@ -56,7 +56,7 @@ impl Clusters {
     /// The number of a node's cluster.
     pub(super) fn of(&self, node: &str) -> usize {
         let set = self.sets.set(node);
-        self.found.iter().position(|it| Some(it.0) == set).unwrap_or(self.found.len())
+        self.found.iter().position(|&(cluster_set, _)| Some(cluster_set) == set).unwrap_or(self.found.len())
     }
 
     /// `None` if there is only one cluster.

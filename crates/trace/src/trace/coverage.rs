@@ -49,6 +49,7 @@ impl Check {
         }
     }
 
+    /// Whether the events state the values that this check compares.
     fn is_possible(self, events: &[Event]) -> bool {
         let any = |filter: fn(&Event) -> bool| events.iter().any(filter);
         let grants = || {
@@ -96,7 +97,7 @@ impl Coverage {
         Self::after(trace, &judge)
     }
 
-    /// The coverage of printed state, once `judge` has seen all of it.
+    /// The coverage of the checks of printed state, once `checker` has seen every event.
     pub(super) fn after(trace: &Trace, judge: &StateChecker) -> Self {
         let mut nodes_without_lines: ReplicaSet = (0..).map(ReplicaId).take(trace.names.len()).collect();
         trace.events.iter().for_each(|event| nodes_without_lines.remove(event.node));

@@ -46,6 +46,7 @@ fn chunk(source: &mut dyn Read) -> Result<Vec<u8>, FileProblem> {
 }
 
 impl<'a> Lines<'a> {
+    /// Detects the compression and the encoding from the first chunk. Rejects archives and binary files.
     pub(super) fn new(source: &'a mut dyn Read) -> Result<Self, FileProblem> {
         let mut head = chunk(source)?;
         let mut source: Box<dyn Read> = Box::new(source);

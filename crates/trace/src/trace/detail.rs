@@ -1,4 +1,5 @@
-//! The values that a check compares.
+//! The values that a failed check compared, such as the last entries of a candidate and its voter. The report shows
+//! them beside the [violation](super::Violation).
 
 use super::line::{Kind, Message};
 use crate::raft::ReplicaId;
@@ -12,7 +13,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// A candidate's or a snapshot's last entry, or the entry before the new ones.
+    /// The entry that a request identifies: a candidate's or a snapshot's last entry, or the one at `prevLogIndex`.
     pub(crate) fn named_by(request: &Message) -> Option<Self> {
         // The placeholder at index 0 has any term, often -1.
         let index = request.index?;
@@ -37,10 +38,12 @@ pub enum Detail {
     None,
     /// The request that the node sent or accepted. An append request without entries is a heartbeat.
     Request(Kind),
+    /// The last log entries of a candidate and of the node that answered its vote request.
     LastEntries {
         candidate: Entry,
         voter: Entry,
     },
+    /// The node accepted an append request whose `prevLogTerm` does not match its log.
     Mismatch {
         is_heartbeat: bool,
         previous_term: Option<u32>,

@@ -1,4 +1,7 @@
-//! A reader's result for one line: an event whose nodes still have names.
+//! The content of one log line, as a [reader](super::readers) has parsed it.
+//!
+//! A [`ParsedLine`] refers to nodes by their names in the log. Once all files are read, [`Nodes`](super::nodes::Nodes)
+//! numbers the nodes and converts it to an [`Event`](super::Event).
 
 use super::calls::Tag;
 use super::line::{EventKind, Message, Note};
@@ -32,6 +35,7 @@ pub(super) enum Identity {
     Name { name: String, address: String },
 }
 
+/// What one line states. The fields from `role` to `voters` are those of [`ReportedState`](super::ReportedState).
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Draft {
     /// Empty if the line does not name its node.
@@ -59,6 +63,7 @@ impl Draft {
         Self { what: EventKind::Note(note), ..self }
     }
 
+    /// False for a line that only gives the name of a node or a cluster.
     pub(super) const fn is_event(&self) -> bool {
         self.alias.is_none() && !matches!(self.identity, Some(Identity::Cluster(_) | Identity::Name { .. }))
     }
@@ -89,6 +94,7 @@ impl Draft {
         }
     }
 
+    /// Rejects an index or a node name that is too large, with a message for the user.
     pub(super) fn validate(self) -> Result<Self, String> {
         let (index, commit) = match self.what {
             EventKind::Send(Message { index, commit, .. }) | EventKind::Receive(Message { index, commit, .. }) => {

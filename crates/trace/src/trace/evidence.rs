@@ -1,4 +1,5 @@
-//! Finds the earlier lines that prove a violation.
+//! Finds the earlier lines that prove a violation, so that the report can quote them. For a second vote in one term,
+//! for example, that is the line with the first vote.
 
 use super::judge::{Fault, FaultKind};
 use super::line::{Event, EventKind, Kind, Message};

@@ -1,4 +1,4 @@
-//! Built-in regular expressions.
+//! Regular expressions that can be declared as statics, for the syntax of logs.
 
 use regex::Regex;
 use std::ops::Deref;

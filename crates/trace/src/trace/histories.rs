@@ -1,4 +1,5 @@
-//! Finds where a cluster starts over, so that its terms repeat: after a restore, or with empty data directories.
+//! Finds where a cluster starts over, so that its terms repeat: after a restore, or with empty data directories. Each
+//! of these *histories* is checked separately; otherwise a repeated term would seem to have two leaders.
 //!
 //! A node that restarts with less data than it had has been *reset*. Resets start a new history only if the log shows
 //! that the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
@@ -37,10 +38,11 @@ fn leader_sighting(event: &Event) -> Option<Sighting> {
     Some(Sighting { at: moment(event), leader, term: event.now.term? })
 }
 
+/// A restart after which a node has less data than before.
 #[derive(Clone, Copy)]
 struct Reset {
     node: ReplicaId,
-    /// The position of the restart in the node's sequence.
+    /// The index of the restart in the node's sequence.
     place: usize,
     at: Moment,
     reason: Restart,
@@ -61,8 +63,10 @@ pub(super) struct History {
     pub reformatted: ReplicaSet,
 }
 
+/// Finds the resets in a cluster's events, and decides which of them start a history.
 struct Log<'a> {
     events: &'a [Event],
+    /// For each node, the indexes of its events, in order. An *offset* is an index into such a sequence.
     sequences: &'a [Vec<usize>],
     format: Format,
     /// The ID of the data directory, for the events that state it.
@@ -76,7 +80,7 @@ fn is_start(event: &Event) -> bool {
 }
 
 impl Log<'_> {
-    /// The position of the first line that a starting process logs, before the one that marks the start.
+    /// Moves the offset of a start back over the lines that the process logs while it initializes.
     fn with_preamble(&self, sequence: &[usize], mut place: usize) -> usize {
         let start_us = self.events[sequence[place]].at_us;
         while let Some(Event { what, now, at_us, .. }) = place.checked_sub(1).map(|it| &self.events[sequence[it]]) {
@@ -91,6 +95,7 @@ impl Log<'_> {
         place
     }
 
+    /// The resets of one node: restarts without data, with a lower or repeated term, or with a new data directory.
     fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
         let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
         // The highest terms since the last reset: of any line, and with a known leader.
@@ -184,7 +189,7 @@ impl Log<'_> {
         is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
     }
 
-    /// The position at which a node without a reset enters the history that `reset` starts: its first line if that is
+    /// The offset at which a node without a reset enters the history that `reset` starts: its first line if that is
     /// later than the reset, or its next start if it would not log a reset.
     fn entry_position(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
         let events = || sequence.iter().map(|&index| &self.events[index]).enumerate().skip(from);
@@ -264,11 +269,12 @@ pub(super) fn split(
         |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
     let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty(restart)).collect();
     for (node, sequence) in sequences.iter().enumerate() {
-        let cuts: Vec<_> = starts.iter().enumerate().filter_map(|(history, it)| Some((it.1[node]?, history))).collect();
+        let cuts: Vec<_> = starts.iter().enumerate().filter_map(|(history, (_, at))| Some((at[node]?, history))).collect();
         let replaced = pending.iter().filter(|it| it.node.index() == node && it.reason == Restart::Reformatted);
         let replaced: Vec<_> = replaced.map(|it| it.place).collect();
         for (place, &index) in sequence.iter().enumerate() {
-            let history = &mut histories[cuts[cuts.partition_point(|it| it.0 <= place) - 1].1];
+            let (_, number) = cuts[cuts.partition_point(|&(start, _)| start <= place) - 1];
+            let history = &mut histories[number];
             if replaced.contains(&place) {
                 let Event { line, at_us, node, .. } = events[index];
                 let now = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };

@@ -1,4 +1,5 @@
-//! The result of an import.
+//! The result of reading a set of log files: an [`Import`], which has a [`Section`] for each test run or Raft group,
+//! whose events form a [`Trace`].
 //!
 //! Lines are numbered consecutively across all files, from 1. [`Import::locate`] gives a line's file and its number
 //! in that file.
@@ -32,7 +33,8 @@ pub enum Format {
 }
 
 impl Format {
-    /// Whether the exact meaning of each statement is known from the system's source.
+    /// Whether the log is from etcd, Kafka, hashicorp/raft or raft-rs. The exact meaning of their log messages is known
+    /// from their source code, unlike that of a user's own program.
     #[must_use]
     pub const fn is_known_system(self) -> bool {
         !matches!(self, Self::Lines | Self::Pattern)
@@ -103,13 +105,15 @@ pub struct Section {
     /// Nodes that got a new data directory while the cluster kept running.
     #[serde(serialize_with = "super::line::members")]
     pub reformatted: ReplicaSet,
+    /// Whether the test that printed these lines passed.
     #[doc(hidden)]
     pub test: Outcome,
+    /// The problems that the servers logged without a change of leader.
     #[doc(hidden)]
     pub troubles: Vec<ProblemReport>,
     #[doc(hidden)]
     pub calls: Calls,
-    /// The mistakes in print statements that were corrected.
+    /// The mistakes in the checked program's print statements that the import has corrected.
     #[doc(hidden)]
     pub misprints: Vec<Misprint>,
 }

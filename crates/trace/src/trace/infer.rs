@@ -1,9 +1,11 @@
-//! Completes a node's events with values that follow from its neighbouring lines.
+//! Completes a node's events with values that follow from its neighbouring lines. For example, a line "entering leader
+//! state" without a term gets the term of the campaign before it.
 
 use super::import::Format;
 use super::line::{Event, EventKind, Kind, Note, ReportedState};
 use crate::raft::{ReplicaSet, RoleKind};
 
+/// Completes the events of one node. `sequence` has their indexes, in order.
 pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format) {
     match format {
         Format::Lines | Format::Pattern => return infer_enclosed_terms(events, sequence),
@@ -17,7 +19,8 @@ pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format)
     }
 }
 
-/// Keeps a Kafka controller's lines only until the node's first Raft line. They repeat its changes of state, but lag.
+/// Drops the lines in which a Kafka controller announces a leader, from the node's first Raft line on. They repeat its
+/// changes of state, but lag. `files` has the indexes of the node's events in each file.
 pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
     let is_announcement = |place: usize| events[place].what == EventKind::Note(Note::Announced);
     let is_raft = |&&place: &&usize| events[place].now.term.is_some() && !is_announcement(place);
@@ -31,7 +34,7 @@ pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
     }
 }
 
-/// Terms never decrease, so a vote or a victory between two lines of one term is in that term.
+/// Gives a vote or a victory between two lines of one term that term, since terms never decrease.
 fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     let mut previous = None;
     for (end, &place) in sequence.iter().enumerate() {
@@ -50,7 +53,7 @@ fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     }
 }
 
-/// etcd and raft-rs log "became follower" with the stored term just before the line that marks a start.
+/// Marks a "became follower" just before a start as part of that start. etcd and raft-rs log it with the stored term.
 fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
     for pair in sequence.windows(2) {
         let (first, start) = (&events[pair[0]], &events[pair[1]]);
@@ -66,7 +69,7 @@ fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
     }
 }
 
-/// hashicorp/raft logs the term when a campaign starts, but not when the node enters the leader state.
+/// Gives each victory the term of its campaign. hashicorp/raft logs no term when a node enters the leader state.
 fn infer_leader_terms(events: &mut [Event], sequence: &[usize]) {
     let mut campaign = None;
     for &place in sequence {

@@ -243,6 +243,7 @@ impl StateChecker {
         }
     }
 
+    /// The voters among which a node needs a majority; `None` if they are unknown.
     fn voters(&self, id: ReplicaId) -> Option<ReplicaSet> {
         // If any node states its voters, a majority is checked only for nodes whose own voters are known.
         if self.minds.iter().any(|mind| mind.voters.is_some()) {
@@ -292,6 +293,7 @@ impl StateChecker {
         mind.is_fresh &= *now == ReportedState::default();
     }
 
+    /// Checks and records a printed `votedFor`, which must not change within a term, even across a restart.
     fn check_vote(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let Some(vote) = now.vote else { return };
@@ -312,6 +314,7 @@ impl StateChecker {
         mind.voted = vote.map(|whom| (term, whom)).or(mind.voted);
     }
 
+    /// Checks and records a printed role. A new leader must be the only one of its term, and have a majority.
     fn check_role(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let term = mind.term.unwrap_or(0);
@@ -361,6 +364,7 @@ impl StateChecker {
         }
     }
 
+    /// Checks and records a printed log. It must keep acknowledged entries in a restart, and shrink only on a conflict.
     fn check_log(&mut self, id: ReplicaId, now: &ReportedState) {
         let mind = &mut self.minds[id.index()];
         let last = now.last.or_else(|| now.log.as_ref().map(|log| log.len() as u64));
@@ -428,6 +432,7 @@ impl StateChecker {
         }
     }
 
+    /// Records a message that a node receives, so that its later response and state can be checked against it.
     fn receive(&mut self, id: ReplicaId, message: &Message) {
         let term = message.term.unwrap_or(0);
         if message.kind == Kind::Vote && message.ok == Some(true) && message.from != id {
@@ -471,7 +476,8 @@ impl StateChecker {
     /// Records a request that a node sends. An append request shows which entries the leader has.
     fn record_request(&mut self, id: ReplicaId, message: &Message) {
         let mind = &mut self.minds[id.index()];
-        mind.open.entry(message.to.0).or_default().0 += 1;
+        let (in_current_term, _) = mind.open.entry(message.to.0).or_default();
+        *in_current_term += 1;
         if message.kind == Kind::Vote {
             // etcd counts its own vote before it sends the requests.
             mind.prints_votes = mind.granted.contains(id);
@@ -518,6 +524,7 @@ impl StateChecker {
         }
     }
 
+    /// Checks a granted or rejected vote against the node's earlier vote and the two logs (§5.2, §5.4.1).
     fn check_vote_response(&mut self, id: ReplicaId, message: &Message, ok: bool, term: Option<u32>) {
         let to = message.to;
         let mind = &mut self.minds[id.index()];
@@ -526,7 +533,7 @@ impl StateChecker {
             mind.is_free_for = None;
             return;
         };
-        let asked = mind.asked.get(&to.0).filter(|(asked, _)| asked.term.is_none_or(|asked| asked == term));
+        let asked = mind.asked.get(&to.0).filter(|(asked, _)| asked.term.is_none_or(|requested| requested == term));
         let (asked, end) = asked.cloned().unwrap_or_else(|| (message.clone(), None));
         let theirs = asked.log_term.zip(asked.index);
         let is_behind = theirs.zip(mind.last_entry()).map(|(theirs, own)| theirs < own);

@@ -1,4 +1,5 @@
-//! Hints about why a log ends without a leader.
+//! Finds two reasons why an imported log may end without a leader: a node never starts an election, or keeps rejecting
+//! a candidate. The report shows each as a [`Hint`].
 
 use super::activity::Activity;
 use super::calls::Calls;
@@ -10,7 +11,8 @@ use crate::raft::ReplicaId;
 /// Longer than a generous election timeout of 3 s. The lab's tests wait about 5 s for a leader.
 const IDLE_US: u64 = 3_200_000;
 
-/// The nodes of a complete recording whose election timer should have expired long before its end.
+/// The nodes of a complete [recording](crate::trace#terms) whose election timer should have expired long before its
+/// end.
 pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) -> Vec<Hint> {
     let events = &trace.events;
     let hint = |(node, it): (ReplicaId, &Activity)| {
@@ -31,7 +33,8 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
     }
 }
 
-/// For each server without a leader, the candidate that it keeps rejecting. `troubles` reads those of hashicorp/raft.
+/// For each etcd or Kafka server without a leader, the candidate that it keeps rejecting. The rejections of
+/// hashicorp/raft are counted by [`problem_reports`](super::problem_reports).
 pub(super) fn rejected_candidates(format: Format, activities: &[Activity]) -> Vec<Hint> {
     let hint = |(node, it): (ReplicaId, &Activity)| {
         let (candidate, lines) = it.rejected_candidate().filter(|_| matches!(format, Format::Etcd | Format::Kafka))?;

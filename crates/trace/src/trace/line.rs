@@ -138,6 +138,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message<Node = ReplicaId> {
     pub kind: Kind,
+    /// Whether it is a response rather than a request.
     pub is_answer: bool,
     pub from: Node,
     pub to: Node,
@@ -372,6 +373,8 @@ pub struct Event {
     /// The time of the event, in microseconds since the start of the trace.
     pub at_us: u64,
     pub node: ReplicaId,
+    /// What happened.
     pub what: EventKind,
+    /// The node's state, as far as the line reports it.
     pub now: ReportedState,
 }

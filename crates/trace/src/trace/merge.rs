@@ -1,4 +1,7 @@
-//! Merges the files of one test run and Raft group into a section for each cluster and history.
+//! Merges the lines that several files have about one test run and Raft group into ordered events.
+//!
+//! The result is usually one [`Section`]. There are more if the files are from separate [clusters](super::clusters), or
+//! if a cluster started over and so has several [histories].
 
 use super::authors::Authors;
 use super::calls::{Calls, Tag};
@@ -31,7 +34,9 @@ struct Cluster {
     /// The events that belong to a call with an id.
     tags: Vec<(u32, Tag)>,
     test: Outcome,
+    /// Whether the [recorder](crate::trace#terms) printed all files.
     is_recorded: bool,
+    /// The first line that is damaged or missing. With several files it is 0, which means anywhere.
     lost_line: Option<u32>,
     /// The ID of the data directory, for the events that state it.
     directories: BTreeMap<usize, String>,
@@ -66,6 +71,7 @@ fn won_terms(parts: &[Part]) -> BTreeSet<u32> {
     victories.filter_map(|it| it.draft.term).collect()
 }
 
+/// Attributes the lines to nodes, separates the clusters, and adds their sections to the import.
 fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut ProblemReports) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file.cmp(&other.file));
@@ -87,7 +93,7 @@ fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut Problem
     import.understood = import.understood.saturating_sub(unused);
     import.has_mixed_servers |= authors.has_mixed_stream();
     let unattributed = (unused > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
-    import.unattributed = unattributed.reduce(|one, other| (one.0 + other.0, one.1.min(other.1)));
+    import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
     drop(authors);
     drop(parts);
     let sections = clusters.into_iter().flat_map(|cluster| cluster.sections(format));
@@ -96,6 +102,7 @@ fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut Problem
 }
 
 impl Cluster {
+    /// Numbers the nodes of the cluster with this index, and converts their lines to events.
     fn collect(parts: &[Part], authors: &Authors<'_>, clusters: &Clusters, number: usize) -> Result<Self, ReadError> {
         let records = |file| authors.records(file).filter(|record| clusters.of(&record.draft.node) == number);
         let (files, servers) = (parts.len(), &authors.servers);
@@ -149,6 +156,7 @@ impl Cluster {
         Ok(cluster)
     }
 
+    /// Aligns the clocks, joins each node's files, and interleaves the nodes' events into one section per history.
     fn sections(self, format: Format) -> Vec<Section> {
         let Self {
             title, nodes, mut events, stamps, mut tags, test, is_recorded, lost_line, directories, quorums, ..
@@ -234,7 +242,7 @@ fn has_cut_term(event: &Event, earlier: &[Event]) -> bool {
     event.now.term.zip(previous).is_some_and(is_cut)
 }
 
-/// Without times, terms are the only clock that separate files share.
+/// Sets the time of each event to its node's term. Without times, terms are the only clock that separate files share.
 fn use_terms_as_time(events: &mut [Event], sequence: &[usize]) {
     let mut term = 0;
     for &place in sequence {

@@ -1,4 +1,7 @@
-//! The state of one node, as far as the trace has shown it.
+//! The state of one node, as far as an imported log has shown it.
+//!
+//! [`StateChecker`](super::state_checker::StateChecker) updates an [`InferredNode`] with each of the node's lines, and
+//! checks the next line against it. The replay displays the public fields; the others are evidence for the checks.
 
 use super::detail::ActualContent;
 use super::line::{Kind, Message, ReportedState};
@@ -54,7 +57,8 @@ pub struct InferredNode {
     pub(super) prints_votes: bool,
     /// The last vote request from each candidate, with the term and index of this node's last entry when it arrived.
     pub(super) asked: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
-    /// The last request from each leader, the evidence that the log lacked its previous entry, and `agrees` before it.
+    /// The last request from each leader, the evidence that the log lacked its previous entry, and `match_bound` before
+    /// it.
     pub(super) appended: BTreeMap<u8, (Message, Option<ActualContent>, Option<u64>)>,
     /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
     pub(super) snapshots: BTreeSet<Option<u64>>,
@@ -205,8 +209,8 @@ impl InferredNode {
         let from = request.from.0;
         match (request.kind, self.appended.get_mut(&from), self.asked.get_mut(&from)) {
             _ if request.is_answer => {}
-            (Kind::Append, Some(appended), _) if request.entries.is_some() => appended.1 = lacked,
-            (Kind::Vote, _, Some(asked)) => asked.1 = end,
+            (Kind::Append, Some((_, mismatch, _)), _) if request.entries.is_some() => *mismatch = lacked,
+            (Kind::Vote, _, Some((_, own_last_entry))) => *own_last_entry = end,
             _ => {}
         }
     }

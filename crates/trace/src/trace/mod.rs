@@ -3,20 +3,33 @@
 //! An [`Importer`] streams files through the stages below and produces an [`Import`], with one [`Trace`] per test run
 //! and Raft group. A value that the log does not state stays unknown, and an unknown value never leads to a finding.
 //!
+//! # Terms
+//!
+//! - A *known system* is one whose log messages are built in: etcd, Kafka, hashicorp/raft or raft-rs. A *statement* is
+//!   one such message, such as `became leader at term 3`.
+//! - A *trace line* is a line in the [JSON format](wire) that any program can print.
+//! - The *recorder* is a Go file that prints every RPC of the MIT 6.5840 Raft lab as trace lines. Its output is a
+//!   *recording*, which shows the messages but not the nodes' state. The *tester* is the lab's test harness.
+//! - A [section](Section) is the part of the input that is checked together, such as one test run.
+//! - The *position* of an event is its index in a list of events. A node's *sequence* lists the positions of its own
+//!   events, in order.
+//!
+//! # Stages
+//!
 //! | stage | modules |
 //! | --- | --- |
 //! | bytes to lines | `decode` |
 //! | remove the log collector's envelope | `unwrap` |
 //! | read the time | `timestamp`, `clock` |
-//! | read the statement | `readers`, which produce a `draft` |
+//! | read the statement | `readers`, which produce a `parsed_line` |
 //! | use the times of unrelated lines | `process` |
-//! | separate test runs and Raft groups | `split`, with `tester` for the outcome of a test |
-//! | count problems that cause no election | `troubles`, which collects each `problem` |
+//! | separate test runs and Raft groups | `split`, with `test_outcome` for the outcome of a test |
+//! | count problems that cause no election | `problem_reports`, which collects each `problem` |
 //! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
 //! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
-//! | link the lines of each RPC; correct misprints | `calls`, with `numbering`; `printing` |
-//! | check | `verdict`, with `judge` and `mind` for printed state and `rpc` for messages; `evidence`, `coverage` |
+//! | link the lines of each RPC; correct print mistakes | `calls`, with `numbering`; `print_mistakes` |
+//! | check | `verdict`, with `state_checker` for printed state and `rpc` for messages; `evidence`, `coverage` |
 //! | explain | `activity` and `leaderless` for the end of the log; `elections`, `replay` |
 
 mod activity;

@@ -1,4 +1,5 @@
-//! Numbers and names the nodes of a section.
+//! Gives each node of an imported log a [`ReplicaId`] and a display name, and converts parsed lines to events that use
+//! these ids.
 
 use super::draft::Draft;
 use super::error::ReadError;
@@ -8,7 +9,7 @@ use super::servers::Servers;
 use crate::raft::{REPLICAS_MAX, ReplicaId, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The nodes of a section.
+/// The nodes of a [section](crate::trace::Section).
 pub(super) struct Nodes {
     ids: BTreeMap<String, ReplicaId>,
     pub names: Vec<String>,
@@ -16,6 +17,8 @@ pub(super) struct Nodes {
 }
 
 impl Nodes {
+    /// Collects every node that the lines mention, sorted by number or else by name. Kafka's observers, which do not
+    /// vote, are left out where they would exceed [`REPLICAS_MAX`].
     pub(super) fn new(
         format: Format,
         drafts: impl Iterator<Item = Draft>,
@@ -62,7 +65,7 @@ impl Nodes {
         self.ids.get(id).map(|id| &self.names[id.index()])
     }
 
-    /// The event of a draft; `None` if it is no event, or that of an omitted observer.
+    /// The event of a parsed line; `None` if it is no event, or that of an omitted observer.
     pub(super) fn event(&self, line: u32, draft: Draft, servers: &Servers) -> Option<Event> {
         let id = |name: &str| self.ids.get(servers.name(name, draft.time)).copied();
         let node = *self.ids.get(&draft.node).filter(|_| draft.is_event())?;

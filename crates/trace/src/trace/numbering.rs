@@ -1,21 +1,26 @@
-//! Finds missing lines from the ids of the requests.
+//! Detects lines that are missing from a log of RPCs, so that a missing line is not mistaken for a lost message.
 //!
-//! The recorder's id is the number of the request's own line within its group, so every missing line shows at the next
-//! request. Up to version 1.2 it counted calls, which shows only missing requests.
+//! The [recorder](crate::trace#terms) gives each request an id from a counter. There are two kinds of counter:
+//!
+//! - It *counts lines*: the id is the number of the request's own line within its Raft group. If the requests 10 and 15
+//!   are only four lines apart, one line between them is missing.
+//! - It *counts calls*, in recorders up to version 1.2: the ids are 1, 2, 3 and so on. A skipped id shows a missing
+//!   request, but other missing lines go unnoticed.
 
 use serde::{Deserialize, Serialize};
 
-/// The first line of a call.
+/// A line that sends a request.
 #[derive(Clone, Copy)]
 pub(super) struct Request {
     pub id: u32,
     /// The number of messages, starts and stops up to and including this one.
     pub ordinal: u32,
     pub line: u32,
-    /// Whether a node has stopped before it. In another program, a killed instance may take ids without printing.
+    /// Whether a node has stopped before it. Without the recorder, a killed node may use up ids without printing them.
     pub follows_stop: bool,
 }
 
+/// Which kind of counter the ids follow, and which lines they show to be missing.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Numbering {
     /// Whether the ids count lines. Otherwise a lost message cannot be told from a missing line.
@@ -24,7 +29,7 @@ pub(super) struct Numbering {
     pub first_call: Option<u32>,
     /// Whether lines are missing before the first request.
     pub lacks_start: bool,
-    /// The first line from which lines may be missing.
+    /// The first line from which lines may be missing. It is 0 if they may be missing anywhere.
     pub missing_from: Option<u32>,
 }
 
@@ -32,7 +37,8 @@ impl Numbering {
     pub(super) const UNKNOWN: Self =
         Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
 
-    /// For programs other than the recorder, the ids are treated as a counter only if most of them follow one.
+    /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
+    /// (`is_recorded`), the ids are treated as a counter only if most of them follow one.
     pub(super) fn new(mut requests: impl Iterator<Item = Request>, is_recorded: bool) -> Self {
         let Some(first) = requests.next() else {
             return Self { missing_from: is_recorded.then_some(0), ..Self::UNKNOWN };
@@ -51,6 +57,7 @@ impl Numbering {
         let starts_with_line = first.id > 1 && first.id == first.ordinal;
         let counts_calls = call_steps > line_steps || first.id <= 1;
         match first_gap {
+            // The ids are not a counter.
             _ if !is_recorded && 2 * line_steps.max(call_steps) <= steps => Self::UNKNOWN,
             _ if counts_calls && !skips_calls => {
                 Self { first_call: Some(first.id), lacks_start: first.id > 1, ..Self::UNKNOWN }
@@ -59,6 +66,7 @@ impl Numbering {
             Some(_) if !counts_calls && starts_with_line => {
                 Self { counts_lines: true, missing_from: first_gap, ..Self::UNKNOWN }
             }
+            // Lines are missing, but the ids do not show where.
             _ => Self { missing_from: Some(0), ..Self::UNKNOWN },
         }
     }

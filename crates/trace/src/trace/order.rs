@@ -28,9 +28,11 @@ enum Step {
     Transferred,
 }
 
+/// A node, a term, and how far the node has got in that term.
 type Milestone = (ReplicaId, u32, Step);
 
-/// Only role changes count, because a truncated log may first mention a term long after the node entered it.
+/// The milestones that an event reaches. Only role changes count, because a truncated log may first mention a term long
+/// after the node entered it.
 fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
     let steps: &[Step] = match (&event.what, event.now.role) {
         (EventKind::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
@@ -41,8 +43,10 @@ fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
     steps.iter().filter_map(|&step| Some((event.node, event.now.term?, step)))
 }
 
+/// The milestone that another node must have reached before this event. For example, a vote for a candidate follows the
+/// candidate's entry into that term.
 fn required_milestone(event: &Event) -> Option<Milestone> {
-    let milestone = match &event.what {
+    let milestone @ (node, ..) = match &event.what {
         EventKind::Note(Note::HigherTerm { from, term }) => (*from, *term, Step::Entered),
         EventKind::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, Step::Transferred),
         EventKind::Send(vote) if vote.kind == Kind::Vote && vote.ok == Some(true) => {
@@ -50,7 +54,7 @@ fn required_milestone(event: &Event) -> Option<Milestone> {
         }
         _ => (event.now.leader?, event.now.term?, Step::Won),
     };
-    (milestone.0 != event.node).then_some(milestone)
+    (node != event.node).then_some(milestone)
 }
 
 /// For each event, the event on another node that must precede it.
@@ -85,8 +89,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
         if let EventKind::Send(message) = &event.what {
             sends.entry(message_key(message)).and_modify(|sends| sends.push(place));
         }
-        for milestone in milestones(event).filter(|_| !stays_in_term[place]) {
-            victories.extend((milestone.2 == Step::Won).then_some((milestone.1, place)));
+        for milestone @ (_, term, step) in milestones(event).filter(|_| !stays_in_term[place]) {
+            victories.extend((step == Step::Won).then_some((term, place)));
             reached.entry(milestone).and_modify(|first| *first = Some(place));
         }
     }
@@ -94,10 +98,10 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     for (place, event) in all() {
         causes[place] = match &event.what {
             EventKind::Receive(message) => sends.get_mut(&message_key(message)).and_then(Vec::pop),
-            _ => required_milestone(event).and_then(|milestone| {
+            _ => required_milestone(event).and_then(|milestone @ (_, term, step)| {
                 // Without the leader's own line, its election still follows one of an earlier term at the same time.
-                let earlier = victories.range(..milestone.1).next_back().map(|(_, &place)| place);
-                let is_tied = |&earlier: &usize| milestone.2 == Step::Won && events[earlier].at_us == event.at_us;
+                let earlier = victories.range(..term).next_back().map(|(_, &place)| place);
+                let is_tied = |&earlier: &usize| step == Step::Won && events[earlier].at_us == event.at_us;
                 reached.get(&milestone)?.or(earlier.filter(is_tied))
             }),
         };
@@ -105,8 +109,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     causes
 }
 
-/// Sorts `events` and drops those in no sequence. Returns the number of events that had an earlier time than their
-/// cause.
+/// Sorts `events` by merging `sequences`, which list the indexes of each node's events, and drops those in no sequence.
+/// Returns the number of events that had an earlier time than their cause.
 pub(super) fn interleave(
     events: &mut Vec<Event>,
     calls: &mut Calls,

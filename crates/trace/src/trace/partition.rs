@@ -1,18 +1,19 @@
-//! Disjoint sets of names.
+//! A union-find structure over names. It groups the nodes of one cluster, and the addresses of one server.
 
 use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub(super) struct Partition {
     places: BTreeMap<String, usize>,
-    /// The parent of each name in its set's tree, and the size of the subtree.
-    tree: Vec<(usize, usize)>,
+    /// The parent of each name in its set's tree. A root is its own parent.
+    parents: Vec<usize>,
+    subtree_sizes: Vec<usize>,
 }
 
 impl Partition {
     fn root(&self, mut place: usize) -> usize {
-        while self.tree[place].0 != place {
-            place = self.tree[place].0;
+        while self.parents[place] != place {
+            place = self.parents[place];
         }
         place
     }
@@ -25,20 +26,21 @@ impl Partition {
     /// Returns the name's set, which is a new one if the name is new.
     pub(super) fn add(&mut self, name: &str) -> usize {
         self.set(name).unwrap_or_else(|| {
-            let place = self.tree.len();
+            let place = self.parents.len();
             self.places.insert(name.to_owned(), place);
-            self.tree.push((place, 1));
+            self.parents.push(place);
+            self.subtree_sizes.push(1);
             place
         })
     }
 
     pub(super) fn join(&mut self, one: &str, other: &str) {
         let mut roots = [self.add(one), self.add(other)];
-        roots.sort_by_key(|&root| self.tree[root].1);
+        roots.sort_by_key(|&root| self.subtree_sizes[root]);
         let [small, large] = roots;
         if small != large {
-            self.tree[small].0 = large;
-            self.tree[large].1 += self.tree[small].1;
+            self.parents[small] = large;
+            self.subtree_sizes[large] += self.subtree_sizes[small];
         }
     }
 }

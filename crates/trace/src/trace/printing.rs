@@ -1,4 +1,5 @@
-//! Corrects common mistakes in print statements, which would otherwise make a correct program look faulty.
+//! Corrects common mistakes in the print statements of a user's own Raft, which would otherwise make a correct program
+//! look faulty. For example, many programs keep a *placeholder* entry at index 0, and print a length that includes it.
 
 use super::line::{Event, EventKind, Kind, ReportedState};
 use crate::raft::{REPLICAS_MAX, RoleKind};
@@ -17,6 +18,7 @@ pub enum Misprint {
     KilledInstance,
 }
 
+/// Corrects the events in place, and returns the mistakes that it found.
 pub(super) fn correct(events: &mut [Event]) -> Vec<Misprint> {
     let corrected =
         [(remove_placeholder(events), Misprint::Placeholder), (ignore_early_roles(events), Misprint::RoleBeforeTerm)];
@@ -46,6 +48,7 @@ fn is_length_off_by_one(events: &[Event], length: fn(&ReportedState) -> Option<u
     (equal + one_more > 0).then_some(one_more > equal)
 }
 
+/// Removes the placeholder from the printed logs and last indexes. Returns whether they included it.
 fn remove_placeholder(events: &mut [Event]) -> bool {
     let logs = || events.iter().filter_map(|event| event.now.log.as_ref());
     // No real entry has term 0, and a log with a placeholder is never empty.
@@ -72,7 +75,8 @@ fn is_numbered_from_placeholder(events: &[Event]) -> bool {
     })
 }
 
-/// A node that prints "candidate" before it increments its term never wins the term that it has printed.
+/// Removes the candidate roles if the program prints them before it increments the term, and returns whether it does.
+/// Such a node never wins the term that it has printed.
 fn ignore_early_roles(events: &mut [Event]) -> bool {
     let mut campaigns = [None; REPLICAS_MAX as usize];
     let (mut is_early, mut is_timely) = (false, false);

@@ -1,8 +1,10 @@
-//! A problem that a server logs without a change of leader.
+//! A problem that a server logs without a change of leader, such as a peer that it cannot reach.
+//! [`problem_reports`](super::problem_reports) collects them, and the report shows them as hints.
 
 use super::timestamp::Stamp;
 use serde::{Deserialize, Serialize};
 
+/// The kind of a problem. It determines the meaning of `subject` and `detail` in a [`ProblemReport`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Problem {
     /// Requests to the subject fail. The detail is the last error.
@@ -17,6 +19,7 @@ pub enum Problem {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ProblemReport {
     pub problem: Problem,
+    /// The product, such as `Vault` or `Kafka`.
     pub system: String,
     /// Kafka's node id, or else the line's prefix or file.
     pub node: String,
@@ -29,6 +32,7 @@ pub struct ProblemReport {
 }
 
 impl ProblemReport {
+    /// Whether both are about the same problem. An unreachable peer is one problem even if its errors differ.
     pub(super) fn is_same(&self, other: &Self) -> bool {
         (self.problem, &self.node, &self.subject) == (other.problem, &other.node, &other.subject)
             && (self.problem == Problem::UnreachablePeer || self.detail == other.detail)

@@ -1,6 +1,7 @@
-//! Follows the output of each server process, including the lines that no reader understands.
+//! Follows the output of each server process in a log file: both its *statements*, which are the Raft messages that a
+//! [reader](super::readers) understands, and its unrelated lines.
 //!
-//! Those lines matter for their times alone: they date a statement without a timestamp, and they show how long a
+//! The latter matter for their times alone: they date a statement without a timestamp, and they show how long a
 //! process ran before it restarted. Most lines of a log are unrelated, so their timestamps are only compared, and are
 //! parsed when one is needed.
 
@@ -20,7 +21,7 @@ const PAUSE_LONG_MS: u64 = 5_000;
 /// The maximum number of processes that are tracked per file.
 const PROCESSES_MAX: usize = 1_000;
 
-/// A reading, and where it was found.
+/// A parsed line, and where it was found. The other fields are those of a [`Record`](super::split::Record).
 #[derive(Debug)]
 pub(super) struct Entry {
     pub line: u32,
@@ -47,7 +48,8 @@ impl Timed {
     }
 }
 
-/// The ordinal of the line's timestamp, and the offset of its statement. Other programs share a journal or a terminal.
+/// Returns `ordinal_ms` and `statement_start` for a [`TimedLine`]. Only the layouts of known loggers count, because
+/// other programs share a journal or a terminal.
 fn logger_time(line: &str) -> Option<(u64, usize)> {
     static TIME: Expression = Expression::new(
         r#"(?x) "(?:ts|@timestamp)":"\d{4}-\d\d-\d\dT[\d:.]{8,}[^"]*"      # zap, hclog
@@ -59,7 +61,7 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
     let mut number = |length| {
         digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, it| sum * 10 + u64::from(it - b'0'))
     };
-    // Each field is followed by a separator.
+    // From the year to the second: each field's width with its separator, and how many make the next larger unit.
     let seconds = [(5, 0), (3, 12), (3, 31), (3, 24), (3, 60), (3, 60)]
         .into_iter()
         .fold(0, |sum, (length, base)| sum * base + number(length));
@@ -83,6 +85,7 @@ fn program(line: &str) -> &str {
     tag.filter(|(_, pid)| pid.parse::<u32>().is_ok()).and_then(|(name, _)| name.rsplit(' ').next()).unwrap_or_default()
 }
 
+/// What the lines so far show about one server process.
 #[derive(Debug, Default)]
 struct Process {
     /// The system and group of its latest Raft statement.
@@ -122,6 +125,7 @@ enum Phase {
 }
 
 impl Process {
+    /// Records the timestamp of any line. If the line begins a restart, emits the pause before it as the downtime.
     fn advance(&mut self, line: u32, text: &str, origin: &str, is_start: bool, out: &mut Vec<Entry>) {
         if self.phase == Phase::Running && (is_start || is_banner(text)) {
             self.phase = Phase::Announced;
@@ -131,12 +135,12 @@ impl Process {
             self.date(timestamp::of_line(text, statement), out);
         }
         if let Some(last) = self.last.as_mut().filter(|_| self.phase != Phase::Starting) {
-            let longest_ms = self.pause.as_ref().map_or(0, |it| it.1).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
+            let longest_ms = self.pause.as_ref().map_or(0, |&(_, ms)| ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
             match ordinal_ms.checked_sub(last.ordinal_ms) {
                 Some(ms) if ms >= longest_ms => {
-                    let pause = self.pause.get_or_insert_default();
-                    std::mem::swap(&mut pause.0, last);
-                    pause.1 = ms;
+                    let (before_pause, pause_ms) = self.pause.get_or_insert_default();
+                    std::mem::swap(before_pause, last);
+                    *pause_ms = ms;
                 }
                 // Another file begins here, or the newest line comes first.
                 None if last.ordinal_ms - ordinal_ms > PAUSE_LONG_MS => self.pause = None,
@@ -152,6 +156,7 @@ impl Process {
         }
     }
 
+    /// Converts the recorded pause to a [`Note::Pause`] on the last line before it.
     fn pause_entry(&mut self, origin: &str) -> Option<Entry> {
         let ((before, ms), (format, group)) = (self.pause.take()?, self.system.clone()?);
         let time = before.stamp()?;
@@ -169,7 +174,8 @@ impl Process {
         })
     }
 
-    /// Consul does not log that it has found its leader again, but its next successful write shows it.
+    /// Returns a [`Note::Follows`] for Consul's first successful write after "No cluster leader". Consul does not log
+    /// that it has found its leader again.
     fn recovery(&mut self, line: u32, text: &str, origin: &str) -> Option<Entry> {
         let statement = self.lacks_leader.then(|| text.find("Synced "))??;
         self.lacks_leader = false;
@@ -186,6 +192,7 @@ impl Process {
         out.push(entry);
     }
 
+    /// Emits a statement, unless it is redundant or must wait for a timestamp.
     fn add(&mut self, mut entry: Entry, out: &mut Vec<Entry>) {
         let Reading { format, group, draft } = &mut entry.reading;
         if !draft.is_event() {
@@ -229,9 +236,10 @@ impl Process {
     }
 }
 
-/// The processes of one file. Each method appends the entries that are ready to `out`.
+/// The processes of one file. Each method appends the readings that are complete to `ready`.
 #[derive(Debug, Default)]
 pub(super) struct Processes {
+    /// By the host or container in the line's prefix, and then by [`program`].
     by_origin: BTreeMap<String, BTreeMap<String, Process>>,
     count: usize,
 }

@@ -1,4 +1,5 @@
-//! Runs files through the import pipeline.
+//! The entry point of the log checker. An [`Importer`] passes each line of each file through the [stages](super#stages)
+//! of the import, and finally merges the files into an [`Import`].
 
 use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
@@ -15,9 +16,9 @@ use std::io::Read;
 
 /// The maximum number of rejected lines that are listed, and likewise of unrelated lines.
 const UNREAD_MAX: usize = 100;
-/// The maximum number of recorder notes that are kept.
+/// The maximum number of diagnostics from the [recorder](crate::trace#terms) that are kept.
 const NOTES_MAX: usize = 20;
-/// Enough for the starts of all nodes.
+/// The most lines in `Importer::preamble`. It is enough for the starts of all nodes.
 const PREAMBLE_MAX: usize = 1_000;
 
 /// The counts of an import when a test run began.
@@ -116,7 +117,7 @@ impl Importer {
         Ok(())
     }
 
-    /// Each entry counts as a line, so that it can be cited.
+    /// Adds the entries of a log search tool's export. Each counts as a line, so that it can be cited.
     fn add_batch(&mut self, start: u32, entries: Vec<String>) -> Result<(), FileProblem> {
         for (entry, number) in entries.into_iter().zip(start..) {
             self.line = self.line.max(number);
@@ -125,6 +126,7 @@ impl Importer {
         Ok(())
     }
 
+    /// Passes the readings in `ready` to the splitter, which assigns them to test runs and Raft groups.
     fn split_ready(&mut self) -> Result<(), FileProblem> {
         self.events += self.ready.len();
         Limit::Events.check(self.events)?;
@@ -141,7 +143,8 @@ impl Importer {
         self.preamble.clear();
     }
 
-    /// The events in a line. In a run with the recorder, the tested program's own output has none.
+    /// Parses the events in a line. Once the recorder's first call appears in a test run, only its lines count, and the
+    /// tested program's own output is ignored.
     fn read(&mut self, number: u32, text: &str) -> Result<Vec<Reading>, String> {
         let readings = self.readers.read(text);
         let first = readings.iter().flatten().next();
@@ -191,6 +194,8 @@ impl Importer {
         }
     }
 
+    /// Handles a line without events. It is invalid for the reason `why`, or else unrelated to Raft; it may then be a
+    /// test's header or a diagnostic from the recorder.
     fn add_unread(&mut self, number: u32, text: &str, why: Option<String>) {
         let count = if why.is_none() { &mut self.unrelated } else { &mut self.import.rejected };
         *count += 1;

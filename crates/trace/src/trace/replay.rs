@@ -50,11 +50,14 @@ pub struct RoleTransition {
 pub struct Replay {
     pub trace: Trace,
     pub faults: Vec<Fault>,
+    /// Every message of the trace, in the order of sending.
     pub flying: Vec<MessageInFlight>,
+    /// Every change of a node's role or term, in order.
     pub turns: Vec<RoleTransition>,
     pub elections: Vec<Election>,
     /// For each node, the events that it logged, and those of them that state the end of its log.
-    own_events: Vec<(Vec<usize>, Vec<usize>)>,
+    own_events: Vec<Vec<usize>>,
+    log_end_events: Vec<Vec<usize>>,
     /// For each node, the position from which it is part of the cluster.
     joins: Vec<usize>,
     shows_replication: bool,
@@ -84,10 +87,11 @@ impl Replay {
         let mut tracker = Tracker::new(&trace, &calls);
         let (mut turns, mut changes) = (Vec::new(), Vec::new());
         let (mut moments, mut kept) = (Vec::new(), Vec::new());
-        let mut own_events = vec![(Vec::new(), Vec::new()); trace.names.len()];
+        let mut own_events = vec![Vec::new(); trace.names.len()];
+        let mut log_end_events = own_events.clone();
         for (place, event) in trace.events.iter().enumerate() {
-            own_events[event.node.index()].0.push(place);
-            own_events[event.node.index()].1.extend(event.now.last.map(|_| place));
+            own_events[event.node.index()].push(place);
+            log_end_events[event.node.index()].extend(event.now.last.map(|_| place));
             if place % CHECKPOINT_INTERVAL == 0 {
                 kept.push(tracker.checkpoint());
             }
@@ -95,16 +99,16 @@ impl Replay {
                 |mind: &InferredNode| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
             let voters = |mind: &InferredNode| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
             let mind = &tracker.minds()[event.node.index()];
-            let (before, voted) = (shown(mind), voters(mind));
+            let (before @ (old_role, old_term, _), voted) = (shown(mind), voters(mind));
             tracker.advance(&trace.events, &calls, place);
             let mind = &tracker.minds()[event.node.index()];
-            let after = shown(mind);
+            let after @ (role, term, _) = shown(mind);
             let has_changed = voted.zip(voters(mind)).is_some_and(|(before, after)| before != after);
             if has_changed {
                 changes.push(place);
             }
-            if (before.0, before.1) != (after.0, after.1) {
-                turns.push(RoleTransition { event: place, node: event.node, role: after.0, term: after.1 });
+            if (old_role, old_term) != (role, term) {
+                turns.push(RoleTransition { event: place, node: event.node, role, term });
             }
             let votes = matches!(&event.what, EventKind::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
             moments.push(before != after || votes || has_changed);
@@ -127,6 +131,7 @@ impl Replay {
             turns,
             elections,
             own_events,
+            log_end_events,
             joins,
             shows_replication,
             changes,
@@ -173,13 +178,13 @@ impl Replay {
         let deposed = next.or(latest).map(|it| it.cause_event.unwrap_or(it.event));
         let shares_term = latest.is_some_and(|it| it.term == mind.term && it.leader != Some(id));
         let is_deposed = mind.role == Some(RoleKind::Leader) && !shares_term;
-        mind.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()].0) < deposed
+        mind.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed
     }
 
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
     #[must_use]
     pub fn knows_log(&self, id: ReplicaId) -> bool {
-        let stated = self.latest(&self.own_events[id.index()].1);
+        let stated = self.latest(&self.log_end_events[id.index()]);
         let just_won = self.leadership().filter(|it| it.event + 1 == self.position);
         let since = self.outage().or(just_won).and_then(|it| it.cause_event);
         let is_current = self.leadership() == just_won && stated >= since;
@@ -287,7 +292,8 @@ impl Replay {
     }
 }
 
-/// A node joins when it is first mentioned, if a configuration without it was in force at an election before that.
+/// The position from which each node is shown. It is 0, unless a configuration without the node was in force at an
+/// earlier election; the node then joins when it is first mentioned.
 fn joins(trace: &Trace, elections: &[Election]) -> Vec<usize> {
     let (mut joins, mut seen) = (vec![0; trace.names.len()], ReplicaSet::default());
     let mut knows_voters = false;

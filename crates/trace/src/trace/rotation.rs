@@ -13,7 +13,7 @@ const CONTINUOUS_US: u64 = 2 * SECOND_US;
 /// How many events with the same time are searched for a duplicate.
 const DUPLICATE_WINDOW: usize = 256;
 
-/// An event in a block: a stretch of one file in which time does not run backwards.
+/// An event with the indexes of its file and its *block*: consecutive lines in which time does not run backwards.
 #[derive(Clone, Copy)]
 struct Entry {
     event: usize,
@@ -21,7 +21,8 @@ struct Entry {
     file: usize,
 }
 
-/// Joins the events that a node has in each file. Adds a [`Note::Gap`] wherever lines may be missing.
+/// Joins the events that a node has in each file into one sequence. `files` and the result hold indexes into `events`.
+/// Adds a [`Note::Gap`] wherever lines may be missing.
 pub(super) fn join(
     events: &mut Vec<Event>,
     mut files: Vec<Vec<usize>>,
@@ -30,6 +31,7 @@ pub(super) fn join(
 ) -> Vec<usize> {
     let tick_us = if clock.is_some_and(Clock::is_coarse) { SECOND_US } else { 1 };
     let time = |event: usize| events[event].at_us / tick_us * tick_us;
+    // Files and blocks are ordered by their first and last time, and then by their first and last term.
     let rank = |stretch: &[usize]| {
         let terms = || stretch.iter().filter_map(|&event| events[event].now.term);
         (time(stretch[0]), time(stretch[stretch.len() - 1]), terms().next(), terms().next_back())
@@ -51,6 +53,7 @@ pub(super) fn join(
             ranks.push(rank(block));
         }
     }
+    // Sort by time if that makes terms decrease less often, or equally often in rotated or overlapping files.
     let mut is_reordered = false;
     if let Some(clock) = clock.filter(|_| ranks.len() > 1) {
         let jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
@@ -72,7 +75,7 @@ pub(super) fn join(
         let previous = entries[place.saturating_sub(1)];
         let Event { line, at_us, node, .. } = events[entry.event];
         if previous.file != entry.file || is_reordered && previous.block != entry.block {
-            let is_instant = |block: usize| ranks[block].0 == ranks[block].1;
+            let is_instant = |block: usize| matches!(ranks[block], (first_us, last_us, ..) if first_us == last_us);
             let is_continuous = format.is_known_system()
                 && at_us.abs_diff(events[previous.event].at_us) <= CONTINUOUS_US
                 && !(is_instant(previous.block) && is_instant(entry.block));

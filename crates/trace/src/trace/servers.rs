@@ -56,6 +56,8 @@ fn time_us(time: Option<Stamp>) -> i64 {
 }
 
 impl Servers {
+    /// Collects the addresses that each [source](super::sources), such as a pod or a file, claims over time. A source
+    /// is one server only if all its changes of address are plausible.
     pub(super) fn new(parts: &[Part], sources: &Sources) -> Self {
         let (mut claims, mut ids) = (BTreeMap::<_, Vec<Claim>>::new(), BTreeMap::<String, BTreeSet<String>>::new());
         let (mut named, mut has_leader_addresses) = (BTreeMap::new(), false);
@@ -94,8 +96,10 @@ impl Servers {
         Self { named, has_leader_addresses, ..Self::from_claims(&claims, &ids) }
     }
 
-    /// `claims` has the successive addresses of each source that is one server, and `ids` the IDs of each address.
+    /// Groups the addresses into servers, and names each server. `claims` has the successive addresses of each source
+    /// that is one server, keyed by its name and whether that is a line prefix. `ids` has the IDs of each address.
     fn from_claims(claims: &BTreeMap<(&str, bool), Vec<Claim>>, ids: &BTreeMap<String, BTreeSet<String>>) -> Self {
+        // For each address: when it was claimed, by which source, and whether that source has had other addresses.
         let mut claimants = BTreeMap::<&str, Vec<(i64, &str, bool)>>::new();
         for (&(source, _), claims) in claims {
             let has_moved =
@@ -103,7 +107,8 @@ impl Servers {
             claims.iter().for_each(|it| claimants.entry(&it.address).or_default().push((it.at_us, source, has_moved)));
         }
         let is_reused = |address: &str| {
-            claimants.get(address).is_some_and(|all| all.iter().any(|it| it.1 != all[0].1) && all.iter().any(|it| it.2))
+            let Some(all @ [(_, first, _), ..]) = claimants.get(address).map(Vec::as_slice) else { return false };
+            all.iter().any(|(_, source, _)| source != first) && all.iter().any(|&(.., has_moved)| has_moved)
         };
         // Sources are marked with a space, which no address or ID contains.
         let (mut sets, key) = (Partition::default(), |source: &str| format!(" {source}"));

@@ -1,4 +1,7 @@
-//! Names the sources of a section's lines: the processes in their prefixes, or else their files.
+//! Gives a short name to each *source* of log lines: the pod or host in their [prefix](super::unwrap::origin), or else
+//! their file. For example, `logs/n1/raft.log` and `logs/n2/raft.log.1` become `n1` and `n2`.
+//!
+//! A node that never names itself in its lines is shown under the name of its source.
 
 use super::split::Part;
 use std::collections::{BTreeMap, BTreeSet};

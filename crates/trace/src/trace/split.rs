@@ -1,4 +1,7 @@
 //! Separates test runs, Raft groups and systems, each of which has its own terms and must be checked on its own.
+//!
+//! The [`Splitter`] receives the lines of each file in order, and watches for headers such as `=== RUN`. It collects
+//! the lines of each future [section](crate::trace::Section) in one [`SectionPart`] per file.
 
 use super::draft::Draft;
 use super::error::{FileProblem, Limit};
@@ -32,10 +35,12 @@ pub(super) struct Part {
     repetition: usize,
     is_test_output: bool,
     pub test: Outcome,
-    /// Whether the recorder has printed it, and the first line of its run that is damaged or marks a loss.
+    /// Whether the [recorder](crate::trace#terms) has printed it, and the first line of its run that is damaged or
+    /// marks a loss.
     pub is_recorded: bool,
     pub lost_line: Option<u32>,
     latest_us: i64,
+    /// The nodes that wrote its lines.
     nodes: BTreeSet<String>,
     /// If all records are JSON lines, which name their own node: those that name any node for the first time.
     pub introductions: Option<Vec<Draft>>,
@@ -48,7 +53,8 @@ pub(super) struct Part {
 }
 
 impl Part {
-    /// Saves two passes over the records, which take most of the time of a long recording.
+    /// Adds a line to `first_mentions` if it names a new node. This saves two passes over the records, which take most
+    /// of the time of a long recording.
     fn note_names(&mut self, format: Format, draft: &Draft) {
         self.introductions.take_if(|_| format != Format::Lines || self.named.len() > usize::from(REPLICAS_MAX));
         let Some(introductions) = &mut self.introductions else { return };
@@ -70,11 +76,12 @@ impl Part {
     }
 }
 
+/// How far the output of the current test has got.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Phase {
     #[default]
     NoHeader,
-    /// After `=== RUN`. The course's own header may follow, within the same run.
+    /// After `=== RUN`. The MIT lab's own header may follow, within the same run.
     Setup,
     Running,
     Passed,
@@ -88,8 +95,9 @@ struct Run {
     is_announced: bool,
     is_recorded: bool,
     lost_line: Option<u32>,
-    /// Whether the recorder has printed a start, and whether the same test had another network before.
+    /// Whether the recorder has printed the start of a node.
     has_start: bool,
+    /// Whether the same test has already used another simulated network. Each network counts as a run.
     follows_network: bool,
 }
 
@@ -221,7 +229,7 @@ impl Splitter {
         }
     }
 
-    /// At a test's first start: earlier lines with later times are from the previous test's network.
+    /// Drops the lines before a test's first start if they have later times: the previous test's network printed them.
     fn drop_late_lines(&mut self, start_us: Option<i64>) {
         let parts = || self.file.open.values().map(|&part| &self.parts[part]);
         let lines: usize = parts().map(|part| part.statements).sum();
@@ -247,6 +255,7 @@ impl Splitter {
         self.file.phase == Phase::Passed
     }
 
+    /// Appends a record to the part for its run, system and group, which is created if necessary.
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
         let key = (self.separates_systems.then_some(format), group);
         let at_us = record.draft.time.map(|time| time.local_us);

@@ -6,13 +6,14 @@ use serde::{Deserialize, Serialize};
 /// The maximum number of characters that are kept of a message.
 const MESSAGE_MAX: usize = 500;
 
-/// The cause of a test's end. A later variant is more informative.
+/// How a test failed. If its output shows several kinds, the later variant is more informative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Ending {
     /// A remark of Go's testing package, such as that of the race detector.
     Framework,
     Assertion,
     Fatal,
+    /// The lab's tester rejected an entry that a node applied.
     ApplyError,
     Timeout,
     Panic,
@@ -30,7 +31,7 @@ pub struct Outcome {
     /// `None` if the log does not say.
     pub has_passed: Option<bool>,
     pub failure: Option<Failure>,
-    /// Why the recorder stopped before the end of the test.
+    /// Why the [recorder](crate::trace#terms) stopped before the end of the test.
     pub halt: Option<String>,
     /// How long a failed test kept running after the last line of its recording.
     pub silence_us: u64,
@@ -53,6 +54,7 @@ enum Stack {
     Function(String),
 }
 
+/// Builds a [`TestOutcome`] from the lines of one test run.
 #[derive(Debug, Default)]
 pub(super) struct Tester {
     outcome: Outcome,

@@ -1,4 +1,4 @@
-//! Finds the time in a log line.
+//! Finds and parses the timestamp in a log line: ISO 8601, syslog, glog, a bare time of day, or a number.
 
 use super::expression::Expression;
 use jiff::civil::{Date, Time};
@@ -22,6 +22,7 @@ pub(super) enum Scale {
     Date,
 }
 
+/// A timestamp as one line states it. [`align`](super::clock::align) makes those of different files comparable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Stamp {
     pub scale: Scale,
@@ -56,6 +57,7 @@ static STAMP: Expression = Expression::new(
     (?: (Z|\sUTC) | \s?([+-])(\d\d):?(\d\d) )?                              # 13-16",
 );
 
+/// Converts a match of [`STAMP`], whose comments give the numbers of the groups.
 fn stamp(found: &Captures<'_>) -> Option<Stamp> {
     let text = |group| found.get(group).map(|part| part.as_str());
     let number = |group| text(group)?.parse::<i8>().ok();

@@ -1,4 +1,4 @@
-//! The state of the nodes during a replay, from their own lines or, for a recording, from their messages.
+//! Tracks the state of the nodes while a [`Replay`](super::Replay) steps through an imported log.
 
 use super::calls::Calls;
 use super::import::Trace;
@@ -10,7 +10,10 @@ use crate::raft::ReplicaId;
 
 #[derive(Clone, Debug)]
 pub(super) enum Tracker {
+    /// The nodes print their own state.
     Printed(StateChecker),
+    /// The log is a [recording](crate::trace#terms) of messages. The observer infers the state, which is copied to the
+    /// nodes for display.
     Recorded(Observer, Vec<InferredNode>),
 }
 
@@ -39,6 +42,7 @@ impl Tracker {
         }
     }
 
+    /// Applies the event with this index.
     pub(super) fn advance(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let event = &events[position];
         match self {

@@ -1,4 +1,7 @@
-//! Collects the problems that a server logs without a change of leader. They are counted, and are not events.
+//! Collects the problems that a server logs without a change of leader, such as "failed to heartbeat to" a peer.
+//!
+//! Such a line may repeat thousands of times, so the repetitions are counted in one [`ProblemReport`]. After all files
+//! are read, each report gets the final names of its nodes, and is attached to a [`Section`].
 
 use super::authors::Authors;
 use super::draft::Draft;
@@ -17,12 +20,13 @@ use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
 pub(super) struct ProblemReports {
-    /// Each problem, with the place of its first line until its node has the name that the election table uses.
+    /// Each report, with the source of its first line until its node has the name that the election table uses.
     all: Vec<(ProblemReport, Option<Place>)>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
 }
 
+/// The file of a line, and the host or pod in its prefix.
 #[derive(Debug)]
 struct Place {
     file: String,
@@ -37,7 +41,7 @@ impl Place {
 
 /// The maximum number of problems that are kept. Each may name another node.
 const TROUBLES_MAX: usize = REPLICAS_MAX as usize;
-/// The number of lines from which a problem has outlasted an election.
+/// In a log with several elections, a problem is reported only if it has this many lines.
 const LASTING_MIN: u32 = 50;
 
 const fn format(trouble: &ProblemReport) -> Format {
@@ -50,22 +54,24 @@ fn product(line: &str) -> Option<&'static str> {
     markers.into_iter().find(|(marker, _)| line.contains(marker)).map(|(_, product)| product)
 }
 
+/// A provisional name for the node that wrote a line: its prefix, or else its file.
 fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
     let name = file.rsplit(['/', '\\']).next().map(|name| name.split_once(".log").map_or(name, |(stem, _)| stem));
     [origin(line), name.unwrap_or_default()].into_iter().find(|name| !name.is_empty()).unwrap_or("?")
 }
 
 impl ProblemReports {
-    /// Returns whether the line states a problem.
+    /// Counts the problem that a line states. Returns whether there is one.
     pub(super) fn read(&mut self, file: &str, number: u32, line: &str) -> bool {
+        // The first letter of "failed" and "rejecting" is left out, since it may be a capital.
         static STATEMENT: Expression = Expression::new(
             "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)|ejecting (?:pre-)?vote request|sent a voter key",
         );
         let Some(statement) = STATEMENT.find(line) else { return false };
         let rest = &line[statement.end()..];
-        let found = match statement.as_str().as_bytes()[0] {
-            b'a' => self.unreachable_peer(rest),
-            b'e' => rejected_candidate(rest),
+        let found = match statement.as_str() {
+            text if text.starts_with("ailed") => self.unreachable_peer(rest),
+            text if text.starts_with("ejecting") => rejected_candidate(rest),
             _ => wrong_voter_key(rest),
         };
         let Some((problem, subject, detail)) = found else { return false };
@@ -82,6 +88,8 @@ impl ProblemReports {
         true
     }
 
+    /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's
+    /// address.
     fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
         static SERVER: Expression = Expression::new(
             r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID": ?"([^"]+)", ?"Address": ?"([^"]+)""#,

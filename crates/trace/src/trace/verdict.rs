@@ -1,4 +1,7 @@
-//! Runs all checks that a section allows, and merges their results.
+//! Runs all checks on one [`Section`] of an imported log, and merges their results.
+//!
+//! [`StateChecker`] checks the state that the nodes print, and [`rpc`] checks their messages. A violation that both
+//! find is listed once.
 
 use super::activity::{Activity, activities};
 use super::calls::{Calls, stage};
@@ -15,6 +18,7 @@ use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
+/// The result of checking one section.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Verdict {
     /// The first violations, in order, and the total number.
@@ -28,6 +32,7 @@ pub struct Verdict {
     pub activities: Vec<Activity>,
 }
 
+/// A mistake in the program's print statements that could make a correct program show this violation.
 fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
     let event = &events[fault.event];
     let mut own = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
@@ -44,7 +49,8 @@ fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
     }
 }
 
-/// Adds the hints that need a complete recording, without those that a more specific one explains.
+/// Adds the hints that need a complete [recording](crate::trace#terms), without those that a more specific one
+/// explains.
 fn add_stalls(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
     let (nodes, events) = (trace.names.len(), &trace.events);
     let strict = rpc::strict_voters(nodes, events, calls);

@@ -1,4 +1,5 @@
-//! The results of the checks: violations with the values that prove them, and hints.
+//! The results of checking an imported log. A [`Violation`] is a proven breach of a Raft rule. A [`Hint`] is a
+//! suspicious pattern that a correct node could also show.
 
 use super::detail::{Detail, Entry};
 use super::judge::{Fault, FaultKind};
@@ -6,6 +7,7 @@ use super::line::Kind;
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 
+/// A [`Fault`] with everything that the report needs to explain it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Violation {
     pub fault: Fault,
@@ -114,6 +116,7 @@ impl Stall {
     }
 }
 
+/// An occurrence of a suspicious pattern on one node.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Hint {
     pub node: ReplicaId,

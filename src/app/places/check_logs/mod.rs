@@ -1,4 +1,5 @@
-//! *Check logs*: the report on a real cluster's logs, and their replay.
+//! The *Check logs* screen. The user imports the logs of a real Raft cluster, reads a report on its elections and rule
+//! violations, and can replay the logs in the cluster view.
 //!
 //! A separate worker, which is loaded on demand and also decodes mail, imports the logs. The `trace` module lists the
 //! stages of the check. `shell/model/source/log.rs` puts the replay on the stage.

@@ -1,4 +1,5 @@
-//! Computes lower and upper bounds on the length of an outage, which hold wherever the files were truncated.
+//! Computes lower and upper bounds on the length of an *outage*, the time without a leader before an election in an
+//! imported log. They hold wherever the files were truncated. The [parent module](super) defines the terms.
 //!
 //! The shortest runs from a line that proves the end of the old leadership to one that proves that the new one has not
 //! begun, and only if no other leader can have come between. One node without a leader proves nothing: it may be
@@ -38,6 +39,7 @@ struct Absence {
 }
 
 impl Absence {
+    /// Updates the facts from the node's next event.
     fn read(&mut self, history: &History<'_>, signs: &ElectionEvidence, place: usize) {
         let event = &history.events[place];
         let Event { what, now, .. } = event;
@@ -101,10 +103,10 @@ impl Absence {
         node: ReplicaId,
         place: usize,
     ) -> bool {
-        let mut now = history.events_from(node, place).take_while(|it| history.elapsed_us(place, it.0) == 0);
+        let mut now = history.events_from(node, place).take_while(|&(at, _)| history.elapsed_us(place, at) == 0);
         !self.is_final
             && self.searching.is_none()
-            && signs.leader.is_some_and(|leader| now.any(|it| it.1.what == EventKind::Note(Note::Reachable(leader))))
+            && signs.leader.is_some_and(|leader| now.any(|(_, it)| it.what == EventKind::Note(Note::Reachable(leader))))
     }
 
     fn record_lost_leader(&mut self, place: usize) {
@@ -186,6 +188,7 @@ impl<'a> Outage<'a> {
             && self.history.covers(*node, self.signs.start, victory.event)
     }
 
+    /// Whether a leader whose election is not in the log may have been in office since the previous row.
     pub(super) fn may_follow_unlisted(&self) -> bool {
         let has_room = match self.signs.elected.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
             Some(Some((old, new))) => new.saturating_sub(old) > 1,
@@ -214,6 +217,7 @@ impl<'a> Outage<'a> {
             && (!history.is_near(sign, search) || falls_silent())
     }
 
+    /// The lower bound: an interval in which the cluster certainly had no leader.
     pub(super) fn shortest(&self) -> Option<Interval> {
         let Some(victory) = self.victory else { return self.shortest_at_end() };
         self.explanation.first_sign?;
@@ -237,7 +241,7 @@ impl<'a> Outage<'a> {
         let mut all: Vec<_> = self.voters().filter_map(|(_, it)| Some((it.last_event, it.searching?))).collect();
         all.sort();
         let latest = &all[all.len().checked_sub(self.signs.electorate.blocking)?..];
-        let (from, to) = (latest.iter().map(|it| it.1).max()?, latest[0].0);
+        let (from, (to, _)) = (latest.iter().map(|&(_, since)| since).max()?, latest[0]);
         (from < to).then_some(Interval { from, to })
     }
 
@@ -250,7 +254,7 @@ impl<'a> Outage<'a> {
             EventKind::Note(Note::Pause { .. }) => true,
             _ => step_down_cause(event).is_some(),
         };
-        own.take_while(|it| it.0 < self.explanation.event).find(|it| has_left(it.1)).map(|it| it.0)
+        own.take_while(|&(at, _)| at < self.explanation.event).find(|(_, event)| has_left(event)).map(|(at, _)| at)
     }
 
     /// The event from which enough voters to block a majority no longer supported the old leader.
@@ -287,6 +291,7 @@ impl<'a> Outage<'a> {
             .min()
     }
 
+    /// The upper bound: an interval that contains the whole outage.
     pub(super) fn longest(&self) -> Option<Interval> {
         let (to, sign) = (self.victory?.event, self.explanation.first_sign);
         let from = self.decision().or_else(|| self.last_seen_as_leader(sign.unwrap_or(to)))?;
@@ -336,10 +341,11 @@ impl<'a> Outage<'a> {
     /// The interval from the step-down to the election or to the end of the log. A line that only names the winner
     /// does not date its election, which may even precede the step-down.
     pub(super) fn since_step_down(&self) -> Option<Interval> {
-        let (from, _) = self.signs.abdication.filter(|it| matches!(it.1, Cause::QuorumLost | Cause::HigherTerm(_)))?;
+        let (from, _) = self.signs.abdication.filter(|(_, cause)| matches!(cause, Cause::QuorumLost | Cause::HigherTerm(_)))?;
         self.victory.is_none_or(|it| it.is_exact).then_some(Interval { from, to: self.explanation.event })
     }
 
+    /// The longest interval in which one node's own lines show that it had no leader.
     pub(super) fn on_one_node(&self) -> Option<Interval> {
         let is_same_outage = self.explanation.cause != Cause::Unknown || self.is_next_term();
         let sign = self.explanation.first_sign.filter(|_| is_same_outage)?;

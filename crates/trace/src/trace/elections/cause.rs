@@ -1,6 +1,7 @@
-//! Chooses the cause of an election: the earliest sign of the incident that ended the previous leadership.
+//! Chooses the cause that the [election table](super) shows for an election, such as a timeout or a shutdown.
 //!
-//! Signs that only an isolated minority saw long before do not count.
+//! The cause is the earliest *sign*, or line of [evidence](ElectionEvidence), of the incident that ended the previous
+//! leadership. Signs that only an isolated minority saw long before do not count.
 
 use super::election::Cause;
 use super::history::{History, INCIDENT_US, TIMEOUT_MAX_US};
@@ -11,6 +12,7 @@ use crate::trace::import::Format;
 use crate::trace::line::{EventKind, Note};
 use std::collections::BTreeSet;
 
+/// The most likely cause of one election. Each `usize` is an index into the trace's events.
 #[derive(Clone, Copy)]
 pub(super) struct Explanation {
     /// The victory, or the last event of the log.
@@ -19,11 +21,14 @@ pub(super) struct Explanation {
     pub first_sign: Option<usize>,
     /// Whether the first sign is the leader's own decision to shut down or to transfer leadership.
     pub is_voluntary: bool,
+    /// The first event in which a follower gave up on the previous leader.
     pub detection: Option<usize>,
+    /// The unreachable voters, if they were too many for a quorum.
     pub missing_quorum: Option<ReplicaSet>,
 }
 
-/// `None` if the log ends and the cluster may have a leader.
+/// Explains a victory, or the end of the log if there is none. Returns `None` if the log ends and the cluster may have
+/// a leader.
 pub(super) fn explain(
     history: &History<'_>,
     signs: &ElectionEvidence,
@@ -34,7 +39,7 @@ pub(super) fn explain(
     let is_settled = |node: ReplicaId| victory.is_none() && signs.quiet.contains(node);
     let witnesses = || {
         let all = (0..).map(ReplicaId).zip(&signs.witnesses);
-        all.filter(|&(node, it)| !is_settled(node) && (!it.has_restarted || signs.leader.is_none())).map(|it| it.1)
+        all.filter(|&(node, it)| !is_settled(node) && (!it.has_restarted || signs.leader.is_none())).map(|(_, it)| it)
     };
     let first_signs: BTreeSet<usize> = witnesses().filter_map(Witness::first_sign).collect();
     let abdication = signs.abdication.filter(|&(_, cause)| cause != Cause::Restart).map(|(place, _)| place);
@@ -44,7 +49,7 @@ pub(super) fn explain(
     let over = if signs.leader.is_none() { 0 } else { over };
     let transfer = transfer(history, signs, victory).filter(|&place| history.is_near(place, over));
     // A leader that steps down while a majority still follows it was the leader until then.
-    let gave_way = signs.abdication.filter(|it| matches!(it.1, Cause::Shutdown | Cause::HigherTerm(_))).map(|it| it.0);
+    let gave_way = signs.abdication.filter(|(_, cause)| matches!(cause, Cause::Shutdown | Cause::HigherTerm(_))).map(|(at, _)| at);
     let gave_way = gave_way.into_iter().chain(transfer).min().filter(|&it| by_majority.is_none_or(|lost| it < lost));
     let is_recent = |sign: usize| history.is_near(sign, over) && Some(sign) >= gave_way;
     let recent = || witnesses().filter(|it| it.first_sign().is_some_and(is_recent));
@@ -53,6 +58,7 @@ pub(super) fn explain(
     let has_left = signs.abdication.is_some_and(|(_, cause)| {
         matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !signs.leader.is_some_and(is_settled)
     });
+    // If the leader has not clearly left by the end of the log, enough followers must have given up on it.
     if victory.is_none() && !has_left {
         let followers = signs.leader.map_or(history.authors, |it| history.authors.without(ReplicaSet::only(it)));
         let is_unanimous = followers == history.authors && first_signs.len() >= followers.len() as usize;
@@ -121,7 +127,7 @@ fn transfer(history: &History<'_>, signs: &ElectionEvidence, victory: Option<Vic
     let is_confirmed = signs.is_transferred
         || signs.leader.is_some_and(|leader| {
             let later =
-                history.events_from(leader, victory.event).take_while(|it| history.is_near(victory.event, it.0));
+                history.events_from(leader, victory.event).take_while(|&(at, _)| history.is_near(victory.event, at));
             let mut later = later.take_while(|(_, event)| event.what != EventKind::Note(Note::Gap)).take(4);
             later.any(|(_, event)| event.what == EventKind::Note(Note::Transferred))
         });

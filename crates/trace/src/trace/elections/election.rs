@@ -1,4 +1,5 @@
-//! A row of the election table.
+//! A row of the [election table](super) in the report on an imported log: who was elected, why, and after how long
+//! without a leader.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::line::Event;

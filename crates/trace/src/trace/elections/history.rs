@@ -1,10 +1,11 @@
-//! Records which periods each node's log covers, and which facts its system logs.
+//! Indexes the events of a trace by node, and tells which periods each node's log covers. The [election table](super)
+//! needs that to decide whether the absence of a line proves anything.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, EventKind, Note};
 
-/// Signs that are further apart than this belong to different incidents.
+/// Events that are further apart than this belong to different incidents.
 pub(super) const INCIDENT_US: u64 = 10_000_000;
 /// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
 pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
@@ -21,6 +22,7 @@ pub(super) struct Electorate {
 }
 
 impl Electorate {
+    /// Whether the log names enough voters to account for `blocking_size`, so that none seems to be missing.
     pub(super) fn is_fully_named(self) -> bool {
         self.voters.len() as usize + 1 >= 2 * self.blocking
     }
@@ -38,6 +40,7 @@ pub(super) const fn is_start(event: &Event) -> bool {
     )
 }
 
+/// A trace with lookups by node. Each `usize` is an index into `events`.
 pub(super) struct History<'a> {
     pub events: &'a [Event],
     pub format: Format,
@@ -78,9 +81,9 @@ impl<'a> History<'a> {
         self.elapsed_us(earlier, later) <= INCIDENT_US
     }
 
-    /// The node's events from `place` on.
+    /// The node's events from `position` on.
     pub(super) fn events_from(&self, node: ReplicaId, place: usize) -> impl Iterator<Item = (usize, &Event)> {
-        let all = &self.own[node.index()].0;
+        let (all, _) = &self.own[node.index()];
         all[all.partition_point(|&event| event < place)..].iter().map(|&event| (event, &self.events[event]))
     }
 
@@ -93,7 +96,7 @@ impl<'a> History<'a> {
             && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
     }
 
-    /// Whether the node's next event from `place` on is a start.
+    /// Whether the node's next event from `position` on is a start.
     pub(super) fn starts_next(&self, node: ReplicaId, place: usize) -> bool {
         let is_preliminary = |event: &Event| match event.what {
             EventKind::State => event.now.role.is_none() && event.now.term.is_none(),

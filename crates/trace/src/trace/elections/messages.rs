@@ -3,21 +3,22 @@
 
 use super::election::{Cause, Election, Interval};
 use super::support;
-use crate::raft::ReplicaId;
+use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::calls::{Calls, Stage, stage};
 use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, EventKind, Kind};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+/// Whether the trace is of this kind: JSON lines, none of which states a role or a leader.
 pub(super) fn applies(trace: &Trace) -> bool {
     trace.format == Format::Lines && trace.events.iter().all(|it| it.now.role.is_none() && it.now.leader.is_none())
 }
 
 /// The term of a request that the event sends as a leader, or as a candidate.
-fn request_term(event: &Event, is_leader: bool) -> Option<u32> {
+fn request_term(event: &Event, role: RoleKind) -> Option<u32> {
     let (Stage::Request, request) = stage(event)? else { return None };
-    request.term.filter(|_| request.kind != Kind::PreVote && is_leader == (request.kind != Kind::Vote))
+    request.term.filter(|_| request.kind != Kind::PreVote && (role == RoleKind::Leader) == (request.kind != Kind::Vote))
 }
 
 /// The last event at which a majority still followed a leader: the start of a handler that accepted its request.
@@ -40,6 +41,7 @@ fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Ra
     followed[nodes - (nodes / 2).max(1)]
 }
 
+/// A row without a leader, a cause or any bounds.
 const fn unexplained(event: usize) -> Election {
     Election {
         leader: None,
@@ -77,8 +79,8 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
         return row;
     }
     let stop = find(&|it| it.node == old_leader && it.what == EventKind::Stop);
-    let campaign = find(&|it| row.leader == Some(it.node) && request_term(it, false) == term);
-    let detection = find(&|it| row.leader == Some(it.node) && request_term(it, false) > Some(old_term));
+    let campaign = find(&|it| row.leader == Some(it.node) && request_term(it, RoleKind::Candidate) == term);
+    let detection = find(&|it| row.leader == Some(it.node) && request_term(it, RoleKind::Candidate) > Some(old_term));
     let first = [stop.map(|it| (it, Cause::Shutdown)), detection.map(|it| (it, Cause::Timeout))];
     let first = first.into_iter().flatten().min_by_key(|&(position, _)| position);
     // The winner is elected after its first vote request, and before its first request as leader.
@@ -99,7 +101,7 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
 fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
     let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
     let campaign =
-        |from: usize| (from..=end).find(|&it| request_term(&events[it], false) > latest.and_then(|row| row.term));
+        |from: usize| (from..=end).find(|&it| request_term(&events[it], RoleKind::Candidate) > latest.and_then(|row| row.term));
     let (from, cause) = match latest {
         Some(row) => support::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
         None => {
@@ -124,7 +126,7 @@ fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<E
 pub(super) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let (mut rows, mut seen) = (Vec::<Election>::new(), BTreeSet::new());
     for (position, event) in trace.events.iter().enumerate() {
-        if let Some(term) = request_term(event, true).filter(|&term| seen.insert((term, event.node))) {
+        if let Some(term) = request_term(event, RoleKind::Leader).filter(|&term| seen.insert((term, event.node))) {
             rows.push(row(trace, rows.last(), (event.node, term), position));
         }
     }

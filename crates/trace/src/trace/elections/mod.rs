@@ -5,11 +5,18 @@
 //!
 //! | question | modules |
 //! | --- | --- |
-//! | What most likely happened? | `signs` collects what the nodes logged, and `cause` chooses among it |
-//! | How long was it for certain? | `bounds`, which uses only what the lines prove |
+//! | What most likely happened? | `evidence` collects what the nodes logged, and `cause` chooses among it |
+//! | How long was it for certain? | `outage`, which uses only what the lines prove |
 //!
-//! Both examine the events between two `victories`, and ask `history` which nodes' logs cover them. A trace without
-//! roles is read by `messages` and `support` instead. `waiting` adds a last row if no node starts an election.
+//! Both examine the events between two `victories`, and ask `trace_index` which nodes' logs cover them. A trace without
+//! roles is read by `messages` and `leadership_end` instead. `waiting` adds a last row if no node starts an election.
+//!
+//! # Terms
+//!
+//! - A *sign* is a line which suggests that a leadership has ended, such as a follower's timeout.
+//! - An *unlisted* leader has no row, because its election is not in the imported lines.
+//! - A node *searches* while it has no leader.
+//! - A *quiet* follower belongs to a system that does not log whether it has found a leader.
 
 mod bounds;
 mod cause;
@@ -31,6 +38,7 @@ use history::History;
 use signs::{ElectionEvidence, Observer};
 use victories::{Victory, victories};
 
+/// Builds the row for a victory, or for the end of a log without a leader if `victory` is `None`.
 fn row(
     history: &History<'_>,
     signs: &ElectionEvidence,

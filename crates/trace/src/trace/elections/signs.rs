@@ -1,4 +1,8 @@
-//! Collects the signs that a leadership ended. Signs that a later line revokes are forgotten.
+//! Collects the evidence for why a leadership ended, from the log lines between two elections.
+//!
+//! Each such line is a *sign*: for example, a follower times out, or the leader shuts down. Signs that a later line
+//! revokes are forgotten. [`cause`](super::cause) chooses among the rest, and the [parent module](super) defines the
+//! terms. Each `usize` is an index into the trace's events.
 
 use super::election::Cause;
 use super::history::{Electorate, History, TIMEOUT_MAX_US, blocking, is_start};
@@ -14,7 +18,9 @@ const CAMPAIGN_EVENTS: usize = 100;
 /// The signs that one follower logged since it last had the leader.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Witness {
+    /// The event in which it lost its connection to the leader.
     pub disconnected: Option<usize>,
+    /// The first event in which it timed out, campaigned or reported the loss of its leader.
     pub gave_up: Option<usize>,
     pub timeouts: u32,
     campaigns: u32,
@@ -34,6 +40,7 @@ impl Witness {
         self.disconnected.into_iter().chain(self.gave_up).min()
     }
 
+    /// The number of elections that it has attempted, by whichever count its system logs.
     pub(super) fn rounds(&self) -> u32 {
         self.timeouts.max(self.campaigns).max(self.candidacies)
     }
@@ -52,6 +59,7 @@ pub(super) struct ElectionEvidence {
     /// If so, the first sign that the leader of the previous row was out of office.
     pub listed_end: Option<usize>,
     pub electorate: Electorate,
+    /// Indexed by node.
     pub witnesses: Vec<Witness>,
     /// The nodes that became followers, in a system where they then do not log whether they find a leader.
     pub quiet: ReplicaSet,
@@ -65,6 +73,7 @@ pub(super) struct ElectionEvidence {
     /// The start of a transfer that is not known to have failed.
     pub transfer: Option<usize>,
     pub is_transferred: bool,
+    /// The first start with a configuration that an operator has forced.
     pub forced: Option<usize>,
     pub missing_quorum: Option<ReplicaSet>,
     pub has_startup: bool,
@@ -100,6 +109,7 @@ impl Peers {
     }
 }
 
+/// Reads a trace from election to election, and produces the [`ElectionEvidence`] for each period.
 pub(super) struct Observer<'a> {
     history: &'a History<'a>,
     peers: Vec<Peers>,
@@ -147,6 +157,7 @@ impl<'a> Observer<'a> {
         ElectionEvidence { start, witnesses: vec![Witness::default(); self.peers.len()], ..ElectionEvidence::default() }
     }
 
+    /// The voters at a victory: the winner's configuration, or else the largest logged one, or else all nodes.
     fn electorate(&self, victory: Option<Victory>) -> Electorate {
         let History { format, nodes, events, .. } = *self.history;
         let winner = victory.map(|it| &self.peers[it.leader.index()]);
@@ -282,7 +293,7 @@ impl<'a> Observer<'a> {
         };
         if is_another && self.may_have_unlisted_leader(signs, named, place, next) {
             let first_signs = signs.witnesses.iter().filter_map(Witness::first_sign);
-            let end = first_signs.chain(signs.abdication.map(|it| it.0)).min().unwrap_or(place);
+            let end = first_signs.chain(signs.abdication.map(|(at, _)| at)).min().unwrap_or(place);
             let listed_end = signs.listed_end.or(Some(end));
             let transfer = Some(place).filter(|_| is_prompted);
             *signs = ElectionEvidence {
@@ -327,6 +338,7 @@ impl<'a> Observer<'a> {
         !is_next_term && !is_excluded
     }
 
+    /// Adds one event to the evidence.
     fn read(&mut self, signs: &mut ElectionEvidence, place: usize) {
         let history = self.history;
         let event = &history.events[place];
@@ -378,6 +390,7 @@ impl<'a> Observer<'a> {
         (Some(term) == lost.now.term && !has_won).then_some((first, Cause::HigherTerm(from)))
     }
 
+    /// Records what a line of the leader shows: a transfer, a pause, a step-down or a restart.
     fn read_leader(&self, signs: &mut ElectionEvidence, place: usize) {
         let event = &self.history.events[place];
         let is_in_office = signs.abdication.is_none();
@@ -416,6 +429,7 @@ impl<'a> Observer<'a> {
         }
     }
 
+    /// Records whether a follower loses the leader, gives up on it, returns to it or restarts.
     fn read_follower(&mut self, signs: &mut ElectionEvidence, place: usize) {
         let history = self.history;
         let event = &history.events[place];

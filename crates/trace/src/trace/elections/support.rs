@@ -1,4 +1,5 @@
-//! Finds the message that ends the leadership of the last leader in a recording.
+//! Decides from a [recording](crate::trace#terms) of messages whether its last leader is still in office at the end. If
+//! not, the [election table](super) gets a last row without a leader.
 
 use super::election::Cause;
 use crate::raft::ReplicaId;
@@ -52,16 +53,17 @@ pub(super) fn leadership_end(
             {
                 // A faulty leader may ignore a later term.
                 own_end
-                    .take_if(|it| matches!(it.1, Cause::HigherTerm(_)) && events[it.0].at_us + LOST_US < event.at_us);
+                    .take_if(|(at, cause)| matches!(cause, Cause::HigherTerm(_)) && events[*at].at_us + LOST_US < event.at_us);
                 if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
-                    nodes[request.to.index()][0].get_or_insert((position, Cause::QuorumLost));
+                    let [unreached, _] = &mut nodes[request.to.index()];
+                    unreached.get_or_insert((position, Cause::QuorumLost));
                 }
             }
             _ => {}
         }
     }
-    let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|it| it.0)).collect();
-    lost.sort_by_key(|it| it.0);
+    let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|(at, _)| *at)).collect();
+    lost.sort_by_key(|(at, _)| *at);
     let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&it| it);
     // A tester that stops all nodes may begin with the followers.
     let stops_too = |event: usize| {
@@ -69,7 +71,7 @@ pub(super) fn leadership_end(
             events.get(event..=stop).is_some_and(|all| all.iter().all(|it| stage(it).is_none()))
         })
     };
-    let by_followers = by_followers.filter(|it| !stops_too(it.0));
-    let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|it| it.0)?;
+    let by_followers = by_followers.filter(|&(at, _)| !stops_too(at));
+    let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|&(at, _)| at)?;
     Some((position.max(elected), cause))
 }

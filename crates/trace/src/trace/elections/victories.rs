@@ -1,4 +1,4 @@
-//! Finds the leaderships that a trace shows.
+//! Finds the elections that were won in an imported log. Each becomes a row of the [election table](super).
 
 use super::history::History;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -6,6 +6,7 @@ use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, EventKind, Note};
 use std::collections::BTreeSet;
 
+/// A won election. `event` is the index of the first event that shows the winner as leader.
 #[derive(Clone, Copy)]
 pub(super) struct Victory {
     pub leader: ReplicaId,
@@ -21,6 +22,7 @@ pub(super) struct Victory {
 pub(super) fn victories(trace: &Trace, history: &History<'_>) -> Vec<Victory> {
     let logs_roles: ReplicaSet = trace.events.iter().filter(|it| it.now.role.is_some()).map(|it| it.node).collect();
     let (mut all, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
+    // `informed` pairs the event of a victory with each server to which Consul has announced it.
     let (mut highest, mut informed) = (None, BTreeSet::new());
     for (event, Event { node, now, what, .. }) in trace.events.iter().enumerate() {
         let (claims, led) = (now.role == Some(RoleKind::Leader), leading.contains(*node));

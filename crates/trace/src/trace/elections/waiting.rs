@@ -1,4 +1,5 @@
-//! Builds the last row for servers that log that they have no leader, but start no election.
+//! Explains the end of a log whose servers keep reporting that they have no leader, but start no election. The result
+//! is the last row of the [election table](super).
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};

@@ -1,4 +1,5 @@
-//! The log of etcd 3.1 to 3.6, and of other users of its Raft library.
+//! Parses the log of etcd 3.1 to 3.6, and of other users of its Raft library. Each [`Statement`] pairs the pattern of a
+//! log message with its meaning; `<name>` captures a word, and `#name#` a number.
 
 use super::statement::{Match, Statement, System, field, numbers};
 use crate::raft::RoleKind;
@@ -107,6 +108,7 @@ fn vote(found: &Match<'_>) -> Option<Message<String>> {
     Some(found.vote(found.get("peer")?, found.text("pre").is_some(), found.text("no").is_none()))
 }
 
+/// Parses "peer became active" and "peer became inactive".
 fn connection(found: &Match<'_>) -> Option<Draft> {
     // These errors mean that this node closed the connection, or was itself removed.
     if ["context canceled", "permanently removed"].iter().any(|error| found.rest().contains(error)) {

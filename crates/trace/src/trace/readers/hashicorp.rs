@@ -1,4 +1,5 @@
-//! The log of hashicorp/raft in Consul, Vault and Nomad: hclog's text and JSON layouts, and the older plain sentences.
+//! Parses the log of hashicorp/raft in Consul, Vault and Nomad: hclog's text and JSON layouts, and the older plain
+//! sentences. Each [`Statement`] pairs the pattern of a log message with its meaning.
 //!
 //! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
 
@@ -85,7 +86,7 @@ fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
     Some(address.filter(|address| !is_wildcard(address)).unwrap_or_default())
 }
 
-/// The products often share a host and its journal.
+/// Treats Vault and Nomad as Raft groups of their own, because the products often share a host and its journal.
 fn group(line: &str) -> Option<String> {
     static VAULT: Expression = Expression::new(r#"storage\.raft|Vault shutdown|\] +core: |"@module":"core""#);
     static NOMAD: Expression =
@@ -109,6 +110,7 @@ fn pre_vote_result(found: &Match<'_>) -> Option<Draft> {
     Some(Draft { quorum: found.field("votesNeeded"), ..found.note(Note::PreVoteTally(found.field("tally")?))? })
 }
 
+/// Parses the "initial configuration" that a starting server logs. Index 0 means that it has no data.
 fn start(found: &Match<'_>) -> Option<Draft> {
     static VOTER: Expression = Expression::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
     let voters = VOTER.captures_iter(found.line).map(|voter| voter[1].to_owned()).collect();

@@ -1,10 +1,11 @@
-//! The IDs in a line that tell servers, their data directories and their clusters apart.
+//! Extracts the IDs that identify a server across restarts: hashicorp/raft's pairs of ID and address, and the ID of
+//! Kafka's data directory.
 
 use crate::trace::draft::Identity;
 use crate::trace::expression::Expression;
 use crate::trace::import::Format;
 
-/// The identity that a line mentions beside its statement.
+/// The IDs that appear anywhere in a log line.
 pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
     match format {
         Format::Hashicorp => addresses(line),

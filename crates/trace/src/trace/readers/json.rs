@@ -1,4 +1,5 @@
-//! Reads JSON lines tolerantly. `line::wire` defines the canonical form.
+//! Reads the JSON lines that a user's own Raft prints, such as `{"node": 1, "role": "leader", "term": 3}`.
+//! [`wire`](crate::trace::wire) defines the canonical form.
 //!
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 
@@ -22,7 +23,8 @@ const ALIASES: [(&str, [&str; 2]); 4] = [
     ("time", ["ts", "timestamp"]),
 ];
 
-/// The group and draft of each event in a line. There are several in an array, or if threads printed at once.
+/// The Raft group and the content of each event in a line. There are several in an array, or if threads printed at
+/// once.
 pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
     static NODE: Expression = Expression::new(r#"["']node["']\s*:"#);
     static OBJECT: Expression = Expression::new(r#"\{\s*["']"#);
@@ -103,6 +105,7 @@ fn time(value: &Value) -> Option<Stamp> {
     value.as_f64().map_or_else(|| timestamp::parse(value.as_str()?, 1e6), |number| Stamp::from_number(number, 1e6))
 }
 
+/// The RPC that a `type` names, and whether it is the response.
 fn message_type(value: &Value) -> Option<(Kind, bool)> {
     let name = keyword(value)?;
     let request = ["answer", "reply", "response"].iter().find_map(|suffix| name.strip_suffix(suffix));
@@ -151,10 +154,12 @@ impl Object<'_> {
         self.required(key, "a node's number or name", |value| name(value).filter(|name| !name.is_empty()))
     }
 
+    /// Reads `vote` or `leader`. The result is `None` if the field is absent or null, and `Some(None)` for "no node".
     fn choice(&self, key: &str) -> Result<Option<Option<String>>, String> {
         Ok(self.optional(key, "a node's number or name, or -1 for none", name)?.map(|name| node_or_none(&name)))
     }
 
+    /// Converts the object. Returns `None` if it is some other program's structured log line.
     fn draft(&self) -> Result<Option<Draft>, String> {
         if !self.fields.contains_key("node") {
             return Ok(None);
@@ -188,7 +193,7 @@ impl Object<'_> {
         }))
     }
 
-    /// An `id` that is not a number belongs to the program, like any other extra field.
+    /// The id of the message's call. An `id` that is not a number belongs to the program, like any other extra field.
     fn tag(&self) -> Option<Tag> {
         let id = integer(self.get("message")?.get("id")?)?;
         Some(Tag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))

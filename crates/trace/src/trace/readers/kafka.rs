@@ -1,4 +1,5 @@
-//! The log of Kafka 3.3 to 4.x, from controllers and brokers.
+//! Parses the log of Kafka 3.3 to 4.x, from controllers and brokers. Each [`Statement`] pairs the pattern of a log
+//! message with its meaning.
 
 use super::statement::{Match, Statement, System, numbers};
 use crate::raft::RoleKind;

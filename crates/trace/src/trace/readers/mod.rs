@@ -1,4 +1,7 @@
-//! One reader per system. A reader sees a single line and keeps no state.
+//! Parses single log lines. There is one *reader* for each format, and it keeps no state between lines.
+//!
+//! The user's own patterns are tried first, then the JSON formats, and then the log messages of Kafka, raft-rs, etcd
+//! and hashicorp/raft.
 
 mod etcd;
 mod etcd_state;
@@ -23,6 +26,7 @@ use std::sync::LazyLock;
 static CATALOGUE: LazyLock<Catalogue> =
     LazyLock::new(|| Catalogue::new(&[&kafka::SYSTEM, &raft_rs::SYSTEM, &etcd::SYSTEM, &hashicorp::SYSTEM]));
 
+/// A parsed line, with the format and the Raft group that it belongs to.
 #[derive(Debug)]
 pub(super) struct Reading {
     pub format: Format,

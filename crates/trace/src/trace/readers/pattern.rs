@@ -37,7 +37,7 @@ const PLACEHOLDERS: [(&str, &str); 13] = [
     ("role", r"(?i-u:follower|(?:pre[_-]?)?candidate|leader)"),
 ];
 
-/// Each meaning, and the placeholder that it requires.
+/// Each meaning that can follow `=>`, and the placeholder that it requires.
 const MEANINGS: [(&str, &str); 10] = [
     ("follower", "node"),
     ("candidate", "node"),
@@ -91,7 +91,7 @@ impl Pattern {
         }
         let (text, meaning) = line.rsplit_once("=>").map_or((line, "state"), |(text, it)| (text.trim_end(), it.trim()));
         let (meaning, required) = MEANINGS.into_iter().find(|(known, _)| *known == meaning).ok_or_else(|| {
-            format!("“{meaning}” means nothing; a line can mean {}", MEANINGS.map(|it| it.0).join(", "))
+            format!("“{meaning}” means nothing; a line can mean {}", MEANINGS.map(|(known, _)| known).join(", "))
         })?;
         let (mut source, mut used, mut time_unit_us) = (String::new(), Vec::new(), 1e3);
         for token in TOKEN.captures_iter(text) {
@@ -109,7 +109,7 @@ impl Pattern {
                 continue;
             };
             let (name, value) = PLACEHOLDERS.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
-                format!("{{{name}}} is unknown; there are {}", PLACEHOLDERS.map(|it| it.0).join(", "))
+                format!("{{{name}}} is unknown; there are {}", PLACEHOLDERS.map(|(known, _)| known).join(", "))
             })?;
             // The first occurrence supplies the value. Numbers may be padded.
             let group = if used.contains(&name) { ":".into() } else { format!("<{name}>") };

@@ -1,4 +1,5 @@
-//! The log of raft-rs, in TiKV's layouts and slog's. The node is the field `raft_id`, and the group is `region_id`.
+//! Parses the log of raft-rs, in TiKV's layouts and slog's. Each [`Statement`] pairs the pattern of a log message with
+//! its meaning. The node is the field `raft_id`, and the Raft group is `region_id`.
 
 use super::statement::{Match, Statement, System, field, numbers};
 use crate::raft::RoleKind;

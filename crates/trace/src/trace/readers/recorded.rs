@@ -1,5 +1,6 @@
-//! The lines that the recorder prints. A long test has a million of them, so they are decoded directly into their
-//! fields. Any other line, however similar, is left to the tolerant reader in `json`.
+//! Parses the lines that the [recorder](crate::trace#terms) prints for the RPCs of the MIT Raft lab. A long test has a
+//! million of them, so they are decoded directly into their fields. Any other line, however similar, is left to the
+//! tolerant reader in `json`.
 
 use crate::trace::calls::Tag;
 use crate::trace::draft::Draft;
@@ -16,6 +17,7 @@ struct Line<'a> {
     group: Option<&'a str>,
     event: wire::Event,
     message: Message,
+    /// Whether the request is sent on a disabled network link.
     #[serde(default)]
     cut: bool,
 }
@@ -53,7 +55,7 @@ pub(in crate::trace) fn is_fragment(text: &str) -> bool {
     has_layout(text) || FRAGMENT.is_match(text)
 }
 
-/// The group and the draft of a line.
+/// The Raft group and the content of a line; `None` unless it is a message in exactly the recorder's format.
 pub(super) fn read(text: &str) -> Option<(String, Draft)> {
     let is_candidate = text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
     let Line { time, node, group, event, message, cut } =

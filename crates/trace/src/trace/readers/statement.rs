@@ -1,4 +1,7 @@
-//! Matches a line against the log statements of all known systems in one pass.
+//! Recognises the log messages of etcd, Kafka, hashicorp/raft and raft-rs.
+//!
+//! Each system has a [`LogGrammar`], which lists its [statements](Statement), such as `<node> lost leader <peer> at
+//! term #term#`. The [`Catalogue`] matches a line against all of them in one pass.
 
 use crate::raft::RoleKind;
 use crate::trace::draft::{Alias, Draft};
@@ -9,22 +12,27 @@ use regex::{Captures, Regex, RegexSet};
 use std::str::FromStr;
 use std::sync::OnceLock;
 
-/// A regular expression, in which `<name>` captures a word and `#name#` a number, and the reader of its matches.
+/// One kind of log message: a regular expression, in which `<name>` captures a word and `#name#` a number, and the
+/// function that converts a match.
 pub(super) type Statement = (&'static str, fn(&Match<'_>) -> Option<Draft>);
 
+/// Describes the log of one system.
 pub(super) struct System {
     pub format: Format,
     pub statements: &'static [Statement],
     /// The node that wrote a line: empty if the line does not say, and `None` if the line is from another system.
     pub node: for<'a> fn(&Match<'a>) -> Option<&'a str>,
+    /// The Raft group that a line names, where several groups share a log.
     pub group: fn(&str) -> Option<String>,
 }
 
+/// The statements of all systems. A statement's own `Regex`, which finds its captures, is compiled on its first match.
 pub(super) struct Catalogue {
     set: RegexSet,
     entries: Vec<(&'static System, &'static Statement, OnceLock<Regex>)>,
 }
 
+/// Replaces `<name>` and `#name#` with named capture groups.
 fn expand(source: &str) -> String {
     static WORD: Expression = Expression::new(r"(^|[^?])<(\w+)>");
     static NUMBER: Expression = Expression::new(r"#(\w+)#");
@@ -41,7 +49,7 @@ impl Catalogue {
         Self { set: set.expect("built-in statements are valid"), entries }
     }
 
-    /// The line's system, the offset of its statement, and its meaning.
+    /// The grammar that matches a line, the byte offset of the match, and the line's content.
     pub(super) fn read(&self, line: &str) -> Option<(&'static System, usize, Draft)> {
         if !self.set.is_match(line) {
             return None;
@@ -81,6 +89,7 @@ impl<'a> Match<'a> {
         &self.line[self.captures.get(0).map_or(0, |found| found.end())..]
     }
 
+    /// A parsed line that only reports the captured state of its node.
     pub(super) fn state(&self) -> Draft {
         Draft {
             node: self.node.to_owned(),
@@ -102,6 +111,7 @@ impl<'a> Match<'a> {
         Some(self.state().with_note(note))
     }
 
+    /// A parsed line that gives its node the captured `name`. A banner is printed before the process logs its ID.
     pub(super) fn alias(&self, is_banner: bool) -> Option<Draft> {
         let name = self.text("name")?.chars().take(100).collect();
         Some(Draft { alias: Some(Alias { name, is_banner }), ..self.state() })

@@ -1,4 +1,5 @@
-//! Upper bounds on the terms of the nodes, for rejections whose response leaves its term unset.
+//! Computes an upper bound on each node's term from its messages. If a node rejects a request without stating its own
+//! term, the bound can prove that a stale term was not the reason.
 //!
 //! A node may increment its term long before its vote request appears, so the bounds use the whole trace.
 
@@ -41,8 +42,8 @@ impl TermUpperBound {
         all
     }
 
-    /// Whether the node's term was at most `term` at an event. `heard` is the highest term that it had received by
-    /// then, if the trace has all messages.
+    /// Whether the node's term was at most `term` at an event. `received_term` is the highest term that it had received
+    /// by then, if the trace has all messages.
     pub(super) fn is_at_most(&self, term: u32, event: usize, heard: Option<u32>) -> bool {
         self.accepted.get(&term).is_some_and(|&start| start > event)
             || heard.is_some_and(|heard| heard.max(self.possible) <= term) && !self.has_crashed

@@ -1,4 +1,7 @@
-//! Checks the rules whose violation can be proved from messages alone.
+//! Checks the Raft rules whose violation can be proved from logged messages alone.
+//!
+//! Each event is compared with what the [`Observer`] has inferred from the earlier ones. Events are identified by their
+//! index in the trace, and each violation lists those that prove it.
 
 use super::ceiling::TermUpperBound;
 use super::hints::accepts_heartbeats;
@@ -53,6 +56,7 @@ struct Checker<'a> {
     events: &'a [Event],
     calls: &'a Calls,
     observer: Observer,
+    /// The index of the event that is being checked.
     position: usize,
     /// The first leader of each term, and the first candidate of each voter and term, with their events.
     leaders: BTreeMap<u32, (ReplicaId, usize)>,
@@ -127,6 +131,7 @@ fn sends_own_entry(request: &Message, index: u64) -> bool {
 }
 
 impl Checker<'_> {
+    /// The node of the current event.
     fn id(&self) -> ReplicaId {
         self.events[self.position].node
     }
@@ -199,6 +204,7 @@ impl Checker<'_> {
         self.attributed_violation(term, wrong, detail, None, evidence);
     }
 
+    /// Reports a violation in the current event, once per rule, node and term. `suspect` is its likely cause.
     fn attributed_violation(
         &mut self,
         term: u32,
@@ -226,6 +232,7 @@ impl Checker<'_> {
         Some(self.calls.request(self.events, response?)?.0)
     }
 
+    /// Records the node's vote, and checks that it has voted for no other candidate in the term.
     fn check_vote(&mut self, term: u32, second: ReplicaId) {
         let (first, event) = *self.votes.entry((self.id(), term)).or_insert((second, self.position));
         if first != second {
@@ -256,6 +263,7 @@ impl Checker<'_> {
         self.observer.nodes[id.index()].log.forget_from(0);
     }
 
+    /// Checks that a vote request shows no loss of the candidate's term, vote or entries.
     fn check_campaign(&mut self, request: &Message, term: u32) {
         // A disconnected request may come from an instance that has been killed and can no longer persist its vote.
         if !self.calls.is_cut(self.position) {
@@ -273,6 +281,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Checks a response against the node's term and log when its handler started.
     fn check_handler(&mut self, start: usize, request: &Message, term: u32, response: &Message) {
         if request.kind == Kind::Vote && response.ok == Some(true) {
             self.check_vote(term, request.from);
@@ -312,7 +321,7 @@ impl Checker<'_> {
             }
             (Kind::Append, Some(false)) => {
                 let states_term = response.term == Some(term);
-                // Some implementations reject the first request of a term. Without a term, that raises no floor.
+                // Some implementations reject the first request of a term. Without a term, `min_term` stays low.
                 let earlier = self.responses.get(&(self.id(), term)).filter(|&&it| it < start && !states_term).copied();
                 let has_adopted =
                     handler.floor.term == term || earlier.is_some() && self.restart_since(earlier).is_none();
@@ -372,6 +381,7 @@ impl Checker<'_> {
         Some((Suspect::DeposedLeader(node), candidacy.first_heard.filter(|_| self.observer.is_complete)?))
     }
 
+    /// Checks that the sender of an append or a snapshot is the only leader of its term, and was elected.
     fn check_leader(&mut self, request: &Message, term: u32) {
         let (first, event) = *self.leaders.entry(term).or_insert((request.from, self.position));
         if first != request.from {
@@ -380,11 +390,12 @@ impl Checker<'_> {
             let (wrong, detail) = (FaultKind::SecondLeader { term, first }, Detail::Request(request.kind));
             self.attributed_violation(term, wrong, detail, suspect, &[Some(event), adoption]);
         }
-        if self.observer.is_complete && term > self.node().leadership.0 {
+        if self.observer.is_complete && term > self.node().led_term {
             self.check_majority(request, term);
         }
     }
 
+    /// Checks that a new leader has received the votes of a majority, unless unknown responses could complete it.
     fn check_majority(&mut self, request: &Message, term: u32) {
         let (id, none) = (request.from, Candidacy::default());
         let Candidacy { campaign, grants, undecided, .. } = self.candidacies.get(&(id, term)).unwrap_or(&none);
@@ -410,16 +421,17 @@ impl Checker<'_> {
         u32::try_from(self.observer.nodes.len() / 2 + 1).unwrap_or(u32::MAX)
     }
 
+    /// Checks that the followers' acknowledgements justify the request's `leaderCommit` (§5.3, §5.4.2).
     fn check_commit(&mut self, request: &Message, term: u32) {
         let node = self.node();
-        let is_checkable = self.observer.is_complete && term >= node.leadership.0;
+        let is_checkable = self.observer.is_complete && term >= node.led_term;
         let Some(index) = request.commit.filter(|_| is_checkable) else { return };
         let is_too_high = index > node.allowed_commit;
         if !is_too_high && !node.commits_earlier_term(request, index, self.observer.nodes.len()) {
             return;
         }
-        let acknowledgements = if is_too_high { &node.leadership.1 } else { &node.delivered };
-        let acknowledged = || acknowledgements.iter().filter(|_| node.leadership.0 == term);
+        let acknowledgements = if is_too_high { &node.acknowledgements } else { &node.delivered };
+        let acknowledged = || acknowledgements.iter().filter(|_| node.led_term == term);
         let have = acknowledged().filter(|(_, it)| it.index >= index).fold(1, |count, _| count + 1);
         let wrong = match self.majority() {
             need if have < need && is_too_high => FaultKind::CommittedWithoutMajority { index, have, need },
@@ -430,7 +442,7 @@ impl Checker<'_> {
             entry_term: node.log.term_at(index).filter(|_| node.floor.term == term),
         };
         // Before its first append as leader, it can only have got the commit index as a follower.
-        let inherited = node.last_success.filter(|_| term > node.leadership.0 && !sends_own_entry(request, index));
+        let inherited = node.last_success.filter(|_| term > node.led_term && !sends_own_entry(request, index));
         let evidence = acknowledged().map(|(_, it)| Some(it.event)).chain([self.request_of(inherited), inherited]);
         let evidence: Vec<_> = evidence.collect();
         self.attributed_violation(term, wrong, detail, inherited.map(|_| Suspect::FollowerCommit), &evidence);

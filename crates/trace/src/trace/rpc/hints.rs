@@ -1,4 +1,6 @@
-//! Patterns that often explain a test that stalls. They are not violations: a correct node can show them too.
+//! Finds two patterns in logged messages that often explain a stalled test: a follower keeps rejecting appends, or a
+//! node rejects candidates term after term but never campaigns itself. They are not violations: a correct node can show
+//! them too.
 
 use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::calls::{Calls, Stage, stage};
@@ -33,6 +35,7 @@ impl Streak {
     }
 }
 
+/// The streaks of one node. Rejected votes count once per term.
 #[derive(Clone, Copy, Default)]
 struct HintDetector {
     appends: Option<Streak>,
@@ -69,7 +72,7 @@ impl HintDetector {
     }
 }
 
-/// False for an implementation that leaves `Success` unset in its responses to heartbeats.
+/// Whether any heartbeat succeeds. Some implementations leave `Success` unset in their responses to heartbeats.
 pub(super) fn accepts_heartbeats(events: &[Event], calls: &Calls) -> bool {
     events.iter().enumerate().any(|(position, event)| {
         matches!(stage(event), Some((_, Message { kind: Kind::Append, ok: Some(true), .. })))

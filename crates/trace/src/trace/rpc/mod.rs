@@ -1,4 +1,4 @@
-//! Checks a Raft implementation from its messages alone.
+//! Checks a Raft implementation from its messages alone, as a [recording](crate::trace#terms) shows them.
 //!
 //! A message is not a statement of its sender's current state. A request may leave long after it was built, so it
 //! proves only an earlier state. A handler acts at some moment between its two lines, and handlers overlap. `node` and

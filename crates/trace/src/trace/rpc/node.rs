@@ -1,4 +1,8 @@
-//! Tracks the facts that the messages so far prove about one node.
+//! Tracks the facts that the logged messages so far prove about one node: bounds on its term, log and commit index.
+//!
+//! A *handler* is the node's processing of one request, which has a line for its start and one for its end. Handlers
+//! can overlap, so the log is checked only while no other *writer*, an append or snapshot handler, is running. Events
+//! are identified by their index in the trace.
 
 use super::log::{Conflict, KnownLog, Slice};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -71,12 +75,14 @@ pub(super) struct Node {
     pub last_success: Option<usize>,
     /// The accepted request that ends furthest before the end of its log: its response, and its last entry.
     shortest_append: Option<(usize, Entry)>,
-    /// Its last restart, and its durable floor then.
+    /// Its last restart, and its `durable_term` then.
     pub restart: Option<(usize, TermLowerBound)>,
-    /// The voters whose votes it has received in its latest election.
-    election: (u32, ReplicaSet),
+    /// The term of its latest election, and the voters whose votes it has received in it.
+    election_term: u32,
+    votes: ReplicaSet,
     /// Its latest term as leader, and each follower's highest acknowledgement in it.
-    pub leadership: (u32, BTreeMap<ReplicaId, Acknowledgement>),
+    pub led_term: u32,
+    pub acknowledgements: BTreeMap<ReplicaId, Acknowledgement>,
     /// The same, without those that are only assumed because their lines may be missing.
     pub delivered: BTreeMap<ReplicaId, Acknowledgement>,
     /// The part of `allowed_commit` that needs no acknowledgement in that term.
@@ -118,8 +124,10 @@ impl Node {
             last_success: None,
             shortest_append: None,
             restart: None,
-            election: (0, ReplicaSet::default()),
-            leadership: (0, BTreeMap::new()),
+            election_term: 0,
+            votes: ReplicaSet::default(),
+            led_term: 0,
+            acknowledgements: BTreeMap::new(),
             delivered: BTreeMap::new(),
             inherited_commit: 0,
             has_unbounded_acknowledgement: false,
@@ -128,7 +136,8 @@ impl Node {
         }
     }
 
-    /// Its response to an append after which a follower that always truncates would have no later entry than this one.
+    /// Its response to an append that would explain why its log ends at or before `last`, if it wrongly deletes all
+    /// entries after those in a request.
     pub(super) fn truncation(&self, last: Entry) -> Option<usize> {
         let (event, end) = self.shortest_append?;
         (Some(event) > self.log.extended_by && end <= last).then_some(event)
@@ -186,6 +195,7 @@ impl Node {
         }
     }
 
+    /// Keeps only what must survive a crash. Each unfinished handler may or may not have changed the log.
     pub(super) fn crash(&mut self, events: &[Event]) {
         let requests = std::mem::take(&mut self.handlers).into_keys().filter_map(|start| stage(&events[start]));
         let mut finished = 0;
@@ -203,6 +213,7 @@ impl Node {
             DisplayedState { is_down: true, stored_term, voted: self.shown.voted, ..DisplayedState::default() };
     }
 
+    /// Records what a request proves about its sender. `is_complete` says that the trace has all messages so far.
     pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
         self.raise_floor(term, event);
         let is_current = term == self.floor.term && !self.shown.is_down;
@@ -220,8 +231,8 @@ impl Node {
             return;
         }
         self.record_possible_leadership(term);
-        if term > self.leadership.0 {
-            self.leadership = (term, BTreeMap::new());
+        if term > self.led_term {
+            (self.led_term, self.acknowledgements) = (term, BTreeMap::new());
             (self.delivered, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
         }
         let is_own_log = term == self.log_term && !self.shown.is_down && request.kind == Kind::Append;
@@ -270,6 +281,7 @@ impl Node {
         }
     }
 
+    /// Records what the node's response proves about its term and log. `request` includes the handler's first event.
     pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
         let handler = request.and_then(|(start, _)| self.handlers.remove(&start));
         self.raise_floor(response.term.unwrap_or(0), event);
@@ -326,12 +338,12 @@ impl Node {
     pub(super) fn receive_response(&mut self, response: &Message, request: &Message, event: usize, nodes: usize) {
         let Some(term) = request.term.filter(|_| response.ok != Some(false)) else { return };
         if request.kind == Kind::Vote {
-            if term > self.election.0 {
-                self.election = (term, ReplicaSet::only(request.from));
+            if term > self.election_term {
+                (self.election_term, self.votes) = (term, ReplicaSet::only(request.from));
             }
-            if term == self.election.0 {
-                self.election.1.insert(response.from);
-                if self.election.1.len() as usize > nodes / 2 && term > self.log_term {
+            if term == self.election_term {
+                self.votes.insert(response.from);
+                if self.votes.len() as usize > nodes / 2 && term > self.log_term {
                     self.record_possible_leadership(term);
                     self.log.bounded_by = Some(event);
                 }
@@ -349,8 +361,10 @@ impl Node {
         }
     }
 
+    /// Records that a follower has the entries of a request, and raises `allowed_commit`. Without a `response`, the
+    /// success is only assumed.
     fn acknowledge(&mut self, request: &Message, response: Option<&Message>, event: usize, nodes: usize) {
-        let Some(term) = request.term.filter(|&term| term == self.leadership.0) else { return };
+        let Some(term) = request.term.filter(|&term| term == self.led_term) else { return };
         // A request whose extent is not printed may have carried any entries.
         let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
         let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
@@ -367,15 +381,15 @@ impl Node {
         if response.is_some() {
             raise(&mut self.delivered);
         }
-        if raise(&mut self.leadership.1) {
-            self.allowed_commit = self.allowed_commit.max(committable(&self.leadership.1, term, nodes));
+        if raise(&mut self.acknowledgements) {
+            self.allowed_commit = self.allowed_commit.max(committable(&self.acknowledgements, term, nodes));
         }
     }
 
     /// Whether a request commits up to an entry of an earlier term, which no delivered response allows. A response
     /// whose line is missing cannot explain that, since it would have moved the index to an entry of the leader's term.
     pub(super) fn commits_earlier_term(&self, request: &Message, index: u64, nodes: usize) -> bool {
-        let (term, assumed) = (self.leadership.0, &self.leadership.1);
+        let (term, assumed) = (self.led_term, &self.acknowledgements);
         // Some leaders send no higher commit index than the follower can use.
         let may_be_capped = || {
             Slice::of(request).is_none_or(|slice| slice.last().index == index)
@@ -400,7 +414,7 @@ impl Node {
         let DisplayedState { is_down, stored_term, role, voted, leader, commit } = self.shown;
         (mind.is_down, mind.role, mind.voted, mind.leader, mind.commit) = (is_down, role, voted, leader, commit);
         mind.term = Some(self.floor.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
-        mind.granted = if self.election.0 == self.floor.term { self.election.1 } else { ReplicaSet::default() };
+        mind.granted = if self.election_term == self.floor.term { self.votes } else { ReplicaSet::default() };
     }
 
     /// Copies the end of its known log for display.

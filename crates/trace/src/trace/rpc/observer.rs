@@ -1,4 +1,7 @@
-//! Follows all nodes through a trace, and establishes how much of the traffic the trace shows.
+//! Infers the state of all nodes from their logged messages, by passing each event to its [`ObservedNode`].
+//!
+//! It also establishes how much of the traffic the trace shows. Where lines may be missing, a node's log counts as
+//! unknown, so that no violation is reported on incomplete evidence.
 
 use super::log::KnownLog;
 use super::node::Node;
@@ -75,6 +78,7 @@ impl Observer {
         Self { nodes: vec![Node::new(log); nodes], visible_from, intact, last_counted, is_complete }
     }
 
+    /// Applies the event with this index. Events must be observed in order.
     pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
         self.read(events, calls, position);
         if Some(position) == self.last_counted {
@@ -89,6 +93,7 @@ impl Observer {
         }
     }
 
+    /// Assumes that the requests still in flight at `end` may have been handled in lines that are missing.
     fn allow_unseen_handlers(&mut self, events: &[Event], calls: &Calls, end: usize) {
         let recent = (0..=end).rev().take_while(|&it| events[it].at_us + IN_FLIGHT_US >= events[end].at_us);
         for position in recent.filter(|&it| !calls.is_continued(it) && !calls.is_cut(it)) {

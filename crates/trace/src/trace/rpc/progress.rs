@@ -1,4 +1,8 @@
-//! Produces hints about expected messages that are never sent. They need a complete recording with real times.
+//! Finds reasons why a tested cluster makes no progress: a handler never returns, a leader sends no heartbeats or does
+//! not advance its commit index, or elections produce no leader.
+//!
+//! These hints rest on messages that are never sent, so they need a complete [recording](crate::trace#terms) with real
+//! times.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::calls::{Calls, Stage, stage};
@@ -57,12 +61,14 @@ impl Series {
     }
 }
 
+/// Reads the events in order. Each `usize` is an index into `events`.
 struct ProgressMonitor<'a> {
     events: &'a [Event],
     calls: &'a Calls,
     leader: Option<Leader>,
     highest_leader_term: u32,
     elections: Vec<Election>,
+    /// The elections in which a majority responded, and those in which it granted its votes.
     answered: Option<Series>,
     won: Option<Series>,
     /// For each node, its first handler since its start that never returns.
@@ -151,7 +157,8 @@ impl ProgressMonitor<'_> {
         }
     }
 
-    /// A vote request arrives. If it reaches the leader, the leader could have reached the candidate too.
+    /// Checks whether a candidate timed out because the leader sent it nothing. If its vote request reaches the leader,
+    /// the leader could have reached the candidate too.
     fn check_silent_leader(&mut self, request: &Message, position: usize) {
         let is_deposed = |leader: &&Leader| leader.node == request.to && Some(leader.term) < request.term;
         let Some(leader) = self.leader.as_ref().filter(is_deposed) else { return };
@@ -159,10 +166,10 @@ impl ProgressMonitor<'_> {
         let campaign = self.calls.previous(position).unwrap_or(position);
         if is_answered && elapsed_us(self.events, [since, campaign]) >= SILENCE_US {
             self.silent_leaders += 1;
-            let last = leader.followers.iter().filter_map(|it| it.request).max().unwrap_or((since, true));
+            let (sent, has_response) = leader.followers.iter().filter_map(|it| it.request).max().unwrap_or((since, true));
             let (term, follower, count) = (leader.term, request.from, self.silent_leaders);
-            let stall = Stall::SilentLeader { term, follower, count, is_waiting: !last.1 };
-            self.silence = Some(Hint { node: leader.node, events: [last.0.min(campaign), campaign], stall });
+            let stall = Stall::SilentLeader { term, follower, count, is_waiting: !has_response };
+            self.silence = Some(Hint { node: leader.node, events: [sent.min(campaign), campaign], stall });
         }
     }
 

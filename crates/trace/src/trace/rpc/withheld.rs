@@ -1,4 +1,6 @@
-//! Finds a voter whose comparison of logs is stricter than that of §5.4.1. It needs a complete recording.
+//! Finds a voter whose comparison of logs is stricter than that of §5.4.1: it rejects up-to-date candidates although it
+//! has not voted. The voter's log is known from its own vote requests, so this needs a complete
+//! [recording](crate::trace#terms).
 
 use crate::raft::ReplicaId;
 use crate::trace::calls::{Calls, Stage, stage};
@@ -7,7 +9,8 @@ use crate::trace::line::{Event, EventKind, Kind};
 use crate::trace::violation::{Hint, Stall};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One rejection may have another reason, such as a vote for itself that a crash kept from being sent.
+/// A hint needs rejections in this many terms. One rejection may have another reason, such as a vote for itself that a
+/// crash kept from being sent.
 const TERMS_MIN: usize = 2;
 
 #[derive(Clone, Default)]
@@ -23,8 +26,10 @@ struct Voter {
     rejections: BTreeMap<u32, Rejection>,
 }
 
+/// A rejected candidate whose last entry (`offered`) is at least as up-to-date as the voter's (`own`).
 #[derive(Clone, Copy)]
 struct Rejection {
+    /// The voter's own vote request, which shows its last entry, and its rejection.
     events: [usize; 2],
     candidate: ReplicaId,
     offered: Entry,

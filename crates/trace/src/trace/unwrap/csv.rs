@@ -65,7 +65,7 @@ fn header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
 }
 
 impl Table {
-    /// `None` unless the line is in a table.
+    /// Converts a row to a log line. Returns `None` until a header has been found, and for a row with too many cells.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         let Some((delimiter, names)) = &self.header else {
             self.lines_before_header += 1;

@@ -1,4 +1,5 @@
-//! Collects JSON documents that are indented over many lines.
+//! Reads log exports that are JSON documents indented over many lines. The lines are buffered until the document is
+//! complete, and its records then become one line each.
 
 use super::envelope::{Unwrapped, of_export};
 use serde_json::Value;

@@ -94,6 +94,7 @@ impl<'a> Fields<'a> {
         })
     }
 
+    /// Formats a message as `host | time message`.
     fn line(&self, message: &str) -> String {
         let message = clean(message.trim_end());
         // A program's own time is more exact than the collector's.
@@ -102,6 +103,7 @@ impl<'a> Fields<'a> {
     }
 }
 
+/// Whether a message field holds a program's complete line, rather than only the text that a collector parsed from it.
 fn is_whole_line(message: &str) -> bool {
     message.starts_with('{') || message.contains("==>") || timestamp::find(message).is_some()
 }

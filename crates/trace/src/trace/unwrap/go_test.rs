@@ -14,11 +14,12 @@ struct Record {
     output: String,
 }
 
-/// The start of a line. A long one is divided among several records.
+/// Buffers the current line of output, since Go divides a long one among several records.
 #[derive(Default)]
 pub(super) struct Output(String);
 
 impl Output {
+    /// Adds the output in a record. Returns `None` if the line is not from `go test -json`.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         let is_record = ["{\"Time\":", "{\"Action\":", "{\"ImportPath\":"].iter().any(|start| line.starts_with(start));
         let Record { output, .. } = is_record.then(|| serde_json::from_str(line).ok())??;

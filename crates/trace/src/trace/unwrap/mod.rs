@@ -14,7 +14,8 @@ pub(super) use prefix::origin;
 
 /// Unwraps the lines of one file.
 pub(super) struct Unwrapper {
-    /// False if there are patterns, which may describe the very fields of an export.
+    /// Whether the exports of log search tools are unwrapped. The user's own line patterns disable this, since they may
+    /// describe the very fields of an export.
     reads_exports: bool,
     document: document::Document,
     table: csv::Table,

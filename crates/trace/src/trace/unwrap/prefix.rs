@@ -1,4 +1,4 @@
-//! Finds the process that a line's prefix names.
+//! Finds the *origin* of a log line: the process that a collector's prefix names, such as `etcd-1` in `etcd-1 | ...`.
 
 use crate::trace::expression::Expression;
 

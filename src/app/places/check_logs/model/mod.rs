@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state of *Check logs*: the imported logs, the messages that change them, and their conversion to a simulation.
 
 pub mod panels;
 pub mod simulate;

@@ -1,4 +1,5 @@
-//! The panels of an imported log, which has only the table and the sequence diagram.
+//! Chooses and fills the panels beside the replay of an imported log. Unlike a simulation, a log has only two: the node
+//! table ([`Pane::State`]) and the sequence diagram.
 
 use super::state::ImportedLogs;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
@@ -10,6 +11,8 @@ use crate::app::stage::run::model::panes::Pane;
 use std::rc::Rc;
 
 impl ImportedLogs {
+    /// The layout of the panels. The simple view has at most the table. The protocol view adds the diagram, in a
+    /// workspace if the screen is large enough and the table is not the selected pane, and in a tab otherwise.
     pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
         if !view.look.is_close {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))
@@ -20,6 +23,7 @@ impl ImportedLogs {
         }
     }
 
+    /// Builds the content of the visible panels at the replay's position.
     pub(crate) fn contents(&self, view: RunContext<'_>, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
         let Ok(replay) = &self.read else { return Contents::default() };
         let table = || log_table(replay, &self.state, view.look.is_close, view.protocol.first_entry, widths.table);

@@ -1,4 +1,7 @@
-//! Starts a simulation from a moment of an imported log. Entries that the log does not show are filled in consistently.
+//! Starts a simulation from a moment of an imported log, so that the user can try out what could happen next.
+//!
+//! The nodes' known state is written into a [`Table`] of the state editor, which validates it and builds the run.
+//! Entries that the log does not show are filled in consistently.
 
 use crate::app::panels::state_editor::view::finding;
 use crate::app::places::check_logs::view::replay::voters;
@@ -14,7 +17,8 @@ const ENTRIES: u64 = 100;
 /// Higher terms are lowered to this one, which leaves room below the limit for scenarios.
 const TERM_MAX: u32 = 999_000_000;
 
-/// The terms of a node's entries after `first`. The result satisfies Log Matching with all logs in `others`.
+/// The terms of a node's entries, without the first `skipped`. The result satisfies Log Matching with all logs in
+/// `others`, of which the first is the most up-to-date.
 fn fill(mind: &InferredNode, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
     let mut log: Vec<u32> = Vec::new();
     for index in first + 1..=mind.last.unwrap_or(0) {
@@ -44,7 +48,8 @@ fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
     ids.into_iter().zip(logs).collect()
 }
 
-/// A run with the voters of the current moment, in their current state. Silent nodes are down.
+/// A run with the voters of the current moment, in their current state. Nodes that have [stopped
+/// logging](Replay::is_silent) are down.
 pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
     let ids: Vec<ReplicaId> = voters(replay).iter().collect();
     let leadership = replay.leadership();

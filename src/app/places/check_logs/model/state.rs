@@ -1,4 +1,7 @@
-//! Imported logs on the page: the report, and the replay of the selected test run or Raft group.
+//! The state of the *Check logs* screen after an import.
+//!
+//! The logs consist of one [section](crate::trace::Section) for each test run or Raft group. For the selected one, the
+//! screen shows either the report or a replay of its events. A web worker reads the files.
 
 use super::simulate::simulate;
 use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
@@ -21,8 +24,9 @@ use crate::session::Session;
 use crate::trace::{Clock, Excerpts, Import, ReadError, Replay, Trace, Verdict, main_section};
 use std::rc::Rc;
 
-/// How long playback shows an event, in milliseconds: a significant event, and any other.
-const EVENT_DISPLAY_MS: [f64; 2] = [450.0, 30.0];
+/// How long playback shows an event, in milliseconds: a notable one, such as a vote or a change of role, and any other.
+const NOTABLE_EVENT_MS: f64 = 450.0;
+const OTHER_EVENT_MS: f64 = 30.0;
 /// The most search results that are listed.
 pub const SEARCH_RESULTS_MAX: usize = 30;
 /// The most violations that are listed.
@@ -70,7 +74,7 @@ pub enum TraceMsg {
 pub struct ImportedLogs {
     /// The input, unless the browser holds it.
     text: Option<String>,
-    /// The events of the selected section are moved to `read`.
+    /// All sections. The events of the selected one are moved out, into the replay in `read`.
     import: Import,
     excerpts: Excerpts,
     verdicts: Vec<Verdict>,
@@ -82,19 +86,22 @@ pub struct ImportedLogs {
     pub needs_patterns: bool,
     /// The search text.
     pub wanted: String,
-    /// The selected section.
+    /// The replay of the selected section, or the reason why nothing could be read.
     pub read: Result<Box<Replay>, ReadError>,
     pub findings: Vec<Finding>,
     /// The proof of the first finding.
     proof: Option<Proof>,
-    /// The timeline, and its labels.
+    /// The timeline of leaders, and the labels of its axis.
     pub reigns: Rc<LeaderTimeline>,
     pub axis: Rc<Axis>,
+    /// The nodes' variables at the replay's position.
     pub state: Rc<StateTable>,
+    /// The first row on the current page of the election table.
     pub first_row: usize,
     /// Whether the report is shown instead of the replay.
     pub shows_report: bool,
     is_going: bool,
+    /// How long playback has shown the current event.
     looked_ms: f64,
 }
 
@@ -131,6 +138,7 @@ impl ImportedLogs {
         traced
     }
 
+    /// Replaces the logs, and shows the report on their most relevant section.
     pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts, is_test_output }: Imported) {
         self.is_test_output = is_test_output;
         self.show_report();
@@ -143,6 +151,7 @@ impl ImportedLogs {
         self.select(main_section(&self.import.sections, &self.verdicts));
     }
 
+    /// Builds the replay, the timeline and the findings of a section.
     pub(crate) fn select(&mut self, section: usize) {
         if section >= self.import.sections.len() {
             return;
@@ -285,6 +294,7 @@ impl ImportedLogs {
         [vec![report::summary(&self.import)], notes].concat().join(" ")
     }
 
+    /// A sentence for each check that the log has too little information for.
     #[must_use]
     pub fn unchecked(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
@@ -292,6 +302,7 @@ impl ImportedLogs {
         unchecked.into_iter().map(|check| check.text).collect()
     }
 
+    /// The first invalid lines, each with its location and the reason.
     #[must_use]
     pub fn rejections(&self) -> Vec<String> {
         self.import.rejections().map(|unread| format!("{}: {}", self.place(unread.line), unread.why)).collect()
@@ -347,6 +358,7 @@ impl ImportedLogs {
         self.read.as_deref().is_ok_and(crate::app::places::check_logs::view::table::has_logs)
     }
 
+    /// Seeks the replay. It stops one event earlier first, so that the table can mark what the last event changed.
     fn go_to(&mut self, position: usize) {
         let Ok(replay) = &mut self.read else { return };
         replay.go_to(position.min(replay.trace.events.len()).saturating_sub(1));
@@ -391,7 +403,7 @@ impl ImportedLogs {
         }
         self.looked_ms += elapsed_ms;
         let here = replay.position();
-        if self.looked_ms < EVENT_DISPLAY_MS[usize::from(!replay.is_moment())] {
+        if self.looked_ms < if replay.is_moment() { NOTABLE_EVENT_MS } else { OTHER_EVENT_MS } {
             return false;
         }
         self.looked_ms = 0.0;

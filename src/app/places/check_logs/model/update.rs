@@ -1,4 +1,4 @@
-//! Handles the messages of an open log.
+//! Applies the user's actions on the *Check logs* screen to the imported logs, and words the errors of an import.
 
 use super::state::{ImportedLogs, TraceMsg};
 use crate::app::common::model::environment::PageEnvironment;
@@ -7,7 +7,7 @@ use crate::label;
 use crate::raft::REPLICAS_MAX;
 use crate::trace::{FileProblem, Limit, ReadError};
 
-/// The message for an error that patterns cannot remedy.
+/// The message for an error that ends the import. `None` if the user can remedy it with patterns for the log's lines.
 pub fn fatal_error_message(error: &ReadError) -> Option<String> {
     let (name, problem) = match error {
         ReadError::Nothing | ReadError::Pattern { .. } | ReadError::Rejected { .. } => return None,
@@ -34,7 +34,7 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
 }
 
 impl ImportedLogs {
-    /// Ignores the messages that open or close a log, which are the shell's.
+    /// Applies a message. Those that open or close the logs are ignored here, because the shell handles them.
     pub(crate) fn update(&mut self, msg: TraceMsg, outside: &mut dyn PageEnvironment) {
         match msg {
             TraceMsg::Reread(imported) => self.load(*imported),

@@ -1,4 +1,4 @@
-//! References to lines of the imported files.
+//! References to lines of the imported log files, such as `n2.log:69`, with which the report backs its statements.
 
 use crate::app::common::view::wording::language;
 use crate::trace::{Import, Trace};

@@ -1,4 +1,5 @@
-//! The time without a leader, no more precisely than the log shows it.
+//! Words how long a cluster had no leader before an election, for the report on an imported log. A log usually proves
+//! only bounds, so the text may be a range, a minimum or a maximum.
 
 use super::replay::node_name;
 use crate::label;
@@ -7,7 +8,7 @@ use crate::trace::{Cause, Clock, Election, Interval, Trace};
 const MS_US: u64 = 1_000;
 const SECOND_US: u64 = 1_000_000;
 
-/// The side to which an uncertain length is moved, so that it remains a bound.
+/// Whether a length is a lower bound, which is rounded down, or an upper bound, which is rounded up.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
     Lower,
@@ -24,6 +25,7 @@ pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, side: Si
     SECOND_US * if side == Side::Lower { seconds.saturating_sub(1) } else { seconds + 1 }
 }
 
+/// Formats a length as `250 ms`, `1.5 s`, `3 min 20 s` or `2 h 5 min`.
 pub(super) fn length(us: u64, clock: Clock, side: Side) -> String {
     let unit_us = match us / SECOND_US {
         0 => MS_US,

@@ -1,4 +1,5 @@
-//! How a log ends, in words, for the page, the command and the package.
+//! Builds "How the log ends", the part of the log report that appears after a failed test or if no leader remains. For
+//! each node, it says when the node last had a leader, when it last campaigned, and how the voters responded.
 
 use super::citation::Citation;
 use super::duration::{Side, length};
@@ -39,6 +40,7 @@ pub struct NodeEnding {
     pub heading: String,
 }
 
+/// Words the [`Activity`] of each node.
 struct Writer<'a> {
     import: &'a Import,
     section: &'a Section,
@@ -46,6 +48,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
+    /// Completes the description of an event with its term, its line, and its distance from the end of the log.
     fn event(&self, code: &'static str, event: usize, what: String, term: Option<u32>) -> LastEvent {
         let us = self.section.calls.until_end_us(&self.trace.events, event);
         let what = match term {
@@ -65,6 +68,7 @@ impl Writer<'_> {
         LastEvent { code, text, at, before_end_ms, term, ..LastEvent::default() }
     }
 
+    /// Describes the last time that a node led or had a leader.
     fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
         // Nodes do not log heartbeats, so they may have heard from the leader long after naming it.
         let is_heard = matches!(&self.trace.events[event].what, EventKind::Receive(it) if Some(it.from) == leader);
@@ -144,7 +148,8 @@ impl Writer<'_> {
     }
 }
 
-/// Empty if the log ends well. The page keeps the section's trace elsewhere.
+/// Describes each node if the test failed, an election was aborted, or the election table's `last_row` has no leader.
+/// `trace` is passed separately because the page moves a section's events into its replay.
 pub(crate) fn ending(
     import: &Import,
     section: &Section,

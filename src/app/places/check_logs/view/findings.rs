@@ -1,4 +1,5 @@
-//! The wording of violations, which the page, the command and the package share.
+//! Turns a [`Violation`] in an imported log into a [`Finding`] for the report: a sentence, the broken rule, the
+//! compared values, and where to look in the user's code. The page, `raftwerk trace` and the npm package all show it.
 
 use super::citation::Citation;
 use super::proof::{Step, steps};
@@ -56,6 +57,7 @@ fn instead(instead: ActualContent) -> String {
     }
 }
 
+/// Says what the node did wrong. If the details allow nothing more specific, it is the general sentence for the fault.
 fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Violation) -> Sentence {
     macro_rules! fault {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
@@ -110,6 +112,7 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
     }
 }
 
+/// The labelled values that contradict each other, such as the candidate's and the voter's last entries.
 fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Vec<Compared> {
     let name = |id: ReplicaId| node_name(trace, id);
     let of_term = |term: u32| label!("trace-value-term", term = term);
@@ -147,9 +150,9 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
             let committed = entry_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index }));
             let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
             let acknowledged = followers.map(|id| {
-                let index = indexes.iter().find(|it| it.0 == id).map(|it| it.1).filter(|&index| index > 0);
+                let index = indexes.iter().find(|&&(follower, _)| follower == id).map(|&(_, index)| index);
                 let value = match index {
-                    None => label!("trace-value-nothing"),
+                    None | Some(0) => label!("trace-value-nothing"),
                     Some(u64::MAX) => label!("trace-unknown"),
                     Some(index) => label!("trace-value-up-to", index = index),
                 };
@@ -175,6 +178,7 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
     pairs.into_iter().map(|(name, value)| Compared { name: capital(&name), value }).collect()
 }
 
+/// The Fluent id of the advice on where to look for the bug, such as the vote handler or persistence.
 const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
     if let Some(suspect) = violation.suspect {
         return match suspect {

@@ -1,4 +1,5 @@
-//! The wording of hints, which the page, the command and the package share.
+//! Words the hints in the report on an imported log: suspicious patterns, such as a leader that sends no heartbeats,
+//! each with advice and the lines that show it. The page, `raftwerk trace` and the npm package all show them.
 
 use super::citation::Citation;
 use super::proof::Step;
@@ -41,6 +42,7 @@ fn is_pre_vote(event: &Event) -> bool {
     matches!(&event.what, EventKind::Send(response) if response.kind == Kind::PreVote)
 }
 
+/// The stable code, the sentence and the advice for a hint whose pattern lasted `elapsed_ms`.
 fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
     macro_rules! hint {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
@@ -182,7 +184,7 @@ impl HintRow {
         }
     }
 
-    /// All hints of a section. The page keeps its trace elsewhere.
+    /// All hints of a section. `trace` is passed separately because the page moves a section's events into its replay.
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
         let calls = section.calls.matching(&trace.events);
         let patterns = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));

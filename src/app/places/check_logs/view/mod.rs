@@ -1,4 +1,5 @@
-//! Projections of the run.
+//! Converts imported logs to the text and plain data of their report and replay. `raftwerk trace` and the npm package
+//! use the same report.
 
 pub mod citation;
 pub mod duration;

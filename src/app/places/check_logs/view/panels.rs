@@ -1,4 +1,5 @@
-//! The state table, sequence diagram and time axis for an imported log.
+//! Builds the state table, the sequence diagram and the time axis for the replay of an imported log, in the same types
+//! as for a simulation.
 
 use super::duration::duration;
 use super::names::heading;
@@ -53,6 +54,7 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     StateTable { nodes, variables }
 }
 
+/// The label beside an event on its node's lifeline, for a start, a timeout and the like.
 fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
     Some(match event.what {
         EventKind::Start | EventKind::Note(Note::NewServer) => label!("trace-note-start"),
@@ -74,6 +76,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
     let turns = &replay.turns[..replay.turns.partition_point(|turn| turn.event < end)];
     let lifeline = |(id, _): (ReplicaId, &InferredNode)| {
+        // Each phase is its first step, with a role and a term. They are collected backwards from the diagram's end.
         let mut phases = Vec::new();
         for turn in turns.iter().rev().filter(|turn| turn.node == id) {
             // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
@@ -126,9 +129,11 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     }
 }
 
+/// The labels of the timeline: the time at each tick, and the length of each outage that is wide enough for a label.
 #[must_use]
 pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &LeaderTimeline) -> Axis {
     const DAY_US: u64 = 86_400_000_000;
+    // `23:01:02`, or `03-04 23:01` if the timeline spans more than a day.
     let tick = |at_us: u64| {
         let time = clock?.time(at_us);
         let time = if time.contains(':') { time[..8].to_owned() } else { time };

@@ -1,6 +1,7 @@
-//! The lines that prove a violation, as the messages and events that they show.
+//! Describes the log lines that prove a violation. The page draws each as an arrow in a small sequence diagram, and
+//! `raftwerk trace` prints it as text, with fields such as `term=3 prevLogIndex=7`.
 
-use super::replay::{plain, trace_words};
+use super::replay::{plain, response_outcome, trace_words};
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaId;
@@ -10,6 +11,7 @@ use crate::trace::{Calls, Event, EventKind, FaultKind, Format, Kind, Message, Re
 /// The most terms of entries that are listed, from the end.
 const TERMS_MAX: usize = 8;
 
+/// One line of the evidence. `event` is its index in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub event: usize,
@@ -64,18 +66,9 @@ fn state_fields(term_name: &str, now: &ReportedState) -> Vec<Option<String>> {
     vec![field(term_name, now.term), field("lastLogIndex", now.last), log, field("commitIndex", now.commit)]
 }
 
-fn outcome(response: &Message) -> String {
-    match (response.ok, response.kind) {
-        (None, _) => label!("rpc-unknown"),
-        (Some(false), _) => label!("rpc-rejected"),
-        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
-        (Some(true), _) => label!("rpc-success"),
-    }
-}
-
 fn title(message: &Message) -> String {
     match message.kind {
-        kind if message.is_answer => label!("rpc-reply", rpc = rpc_name(kind), outcome = outcome(message)),
+        kind if message.is_answer => label!("rpc-reply", rpc = rpc_name(kind), outcome = response_outcome(message)),
         Kind::Append if message.entries == Some(0) => label!("trace-field-heartbeat"),
         kind => rpc_name(kind).to_owned(),
     }
@@ -88,11 +81,12 @@ pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<Step> {
 }
 
 impl Step {
+    /// Describes an event. `shows_vote` adds `votedFor`, which matters only for violations about votes.
     pub(super) fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
         let line @ Event { node, what, now, .. } = &trace.events[event];
         let mut sentence = plain(trace, &log_event::describe(language(), trace_words(trace).epoch, line));
         if let EventKind::Receive(response @ Message { is_answer: true, .. }) = what {
-            sentence = format!("{sentence} {}", outcome(response));
+            sentence = format!("{sentence} {}", response_outcome(response));
         }
         let term_name = if trace.format == Format::Kafka { "epoch" } else { "term" };
         let (ends, is_response, title, mut fields) = match what {

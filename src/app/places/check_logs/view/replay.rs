@@ -1,4 +1,5 @@
-//! The scene, narration and timeline of an imported log.
+//! Presents the replay of an imported log like a simulation: it builds the cluster view's [`Scene`], the narration and
+//! the timeline of leaders from what the lines show.
 
 use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;
@@ -38,6 +39,7 @@ fn names(trace: &Trace) -> Vec<String> {
     (0..).map(ReplicaId).take(trace.names.len()).map(|id| node_name(trace, id)).collect()
 }
 
+/// The word for a node that has logged nothing since the others lost contact with it.
 pub(crate) fn silent_label() -> &'static str {
     fluent::constant(language().code(), "trace-silent")
 }
@@ -149,18 +151,23 @@ pub fn scene(replay: &Replay) -> Scene {
     }
 }
 
+pub(super) fn response_outcome(response: &Message) -> String {
+    match (response.ok, response.kind) {
+        (None, _) => label!("rpc-unknown"),
+        (Some(false), _) => label!("rpc-rejected"),
+        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
+        (Some(true), _) => label!("rpc-success"),
+    }
+}
+
+/// The label of a message, such as `RequestVote t3`, and the outcome if it is a response.
 pub(crate) fn rpc(trace: &Trace, message: &Message) -> Rpc {
     let is_kafka = trace.format == Format::Kafka;
     let name = if is_kafka && message.kind == Kind::Vote { "Vote" } else { log_event::rpc_name(message.kind) };
     let prefix = if is_kafka { 'e' } else { 't' };
     // Systems log the node's own term with a pre-vote, not the term in the message.
     let term = message.term.filter(|_| message.kind != Kind::PreVote || !trace.format.is_known_system());
-    let outcome = message.is_answer.then(|| match (message.ok, message.kind) {
-        (None, _) => label!("rpc-unknown"),
-        (Some(false), _) => label!("rpc-rejected"),
-        (Some(true), Kind::Vote | Kind::PreVote) => label!("rpc-granted"),
-        (Some(true), _) => label!("rpc-success"),
-    });
+    let outcome = message.is_answer.then(|| response_outcome(message));
     Rpc { name: name.into(), title: term.map_or_else(|| name.into(), |term| format!("{name} {prefix}{term}")), outcome }
 }
 
@@ -170,6 +177,7 @@ pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
     label!("rpc-from-to", rpc = rpc(trace, message).line(), from = from, to = to)
 }
 
+/// A message as the cluster view animates it.
 fn flight(replay: &Replay, flying: &MessageInFlight) -> Flight {
     let message = &flying.message;
     let Rpc { title, outcome, .. } = rpc(&replay.trace, message);

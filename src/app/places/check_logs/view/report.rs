@@ -1,4 +1,7 @@
-//! The report on imported logs that the page, the command and the package share.
+//! Builds the report on imported logs, which the page, `raftwerk trace` and the npm package share.
+//!
+//! Each [`Section`], such as one test run, gets a [`SectionReport`]: its violations and hints, a table of its
+//! elections, and the checks for which the log has too little information.
 
 use super::citation::{Citation, place};
 use super::duration::{Side, bound_us, duration};
@@ -69,6 +72,7 @@ fn node_names(trace: &Trace, nodes: ReplicaSet) -> String {
     nodes.iter().map(|id| node_name(trace, id)).collect::<Vec<_>>().join(", ")
 }
 
+/// The stable code and the text of an election's cause.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
     let leader = election.previous.map_or_else(|| label!("trace-old-leader"), |id| node_name(trace, id));
@@ -116,7 +120,8 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
     }
 }
 
-/// Whether the sign of a cause is known to precede its election. Without times, only terms order separate files.
+/// Whether the line that shows a cause is known to precede its election. Without times, only terms order separate
+/// files.
 fn is_ordered_without_times(import: &Import, trace: &Trace, election: &Election) -> bool {
     let Some(sign) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
     let file = |event: &Event| import.locate(event.line).file;
@@ -193,6 +198,7 @@ pub struct Unchecked {
     pub text: String,
 }
 
+/// Lists what could not be checked: elections or nodes that are missing from the log, and rules whose values it lacks.
 #[must_use]
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
     let total = elections.iter().filter(|election| election.leader.is_some()).count();

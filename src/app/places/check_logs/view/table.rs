@@ -1,4 +1,5 @@
-//! The node table of an imported log. It shows only what the lines establish.
+//! Builds the table of the nodes' Raft logs and variables for imported log files. It appears in the replay, and beside
+//! the proof of a violation. It shows only what the lines establish.
 
 use super::replay::{joined_nodes, role_and_term, words};
 use crate::app::stage::node_table::view::columns::LogSpace;
@@ -6,12 +7,13 @@ use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
 use crate::app::stage::node_table::view::table::{NodeTable, Outline};
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
-use crate::raft::RoleKind;
+use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::{InferredNode, Replay};
 
 /// The width of the table in the report. On a narrower screen it scrolls.
 const PROOF_WIDTH_REM: f64 = 36.0;
 
+/// Supplies the table's cells from the entries that are known, and compares them with the leader's.
 struct PrintedLogs<'a> {
     /// `None` for a node whose log is unknown.
     nodes: Vec<Option<&'a InferredNode>>,
@@ -49,7 +51,8 @@ pub fn has_logs(replay: &Replay) -> bool {
     joined_nodes(replay).any(|(id, mind)| replay.knows_log(id) && mind.last.is_some_and(|last| last > 0))
 }
 
-/// `state` has the roles first, then the other variables.
+/// The table in the replay. `state` has the roles first, and then the variables that `has_variables` adds.
+/// `first_entry` is the offset to which the user has scrolled, if any.
 pub fn log_table(
     replay: &Replay,
     state: &StateTable,
@@ -70,19 +73,19 @@ pub fn log_table(
 
 /// The terms and the logs around the index that a violation concerns.
 pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> NodeTable {
-    let variables = |range: std::ops::Range<usize>| state.variables[range].iter().map(|it| ("", it.clone())).collect();
+    // These are indexes into the variables of `state_table`.
+    let (term, voted_for, last_log_index) = (1, 2, 4);
+    let column = |variable: usize| vec![("", state.variables[variable].clone())];
     let focus: Vec<u64> = index.and_then(|index| index.checked_sub(1)).into_iter().collect();
-    let trailing = if focus.is_empty() { variables(2..3) } else { variables(4..5) };
+    let trailing = column(if focus.is_empty() { voted_for } else { last_log_index });
     let outline =
-        Outline { leading: variables(1..2), trailing, is_browsing: !focus.is_empty(), focus, ..Outline::default() };
+        Outline { leading: column(term), trailing, is_browsing: !focus.is_empty(), focus, ..Outline::default() };
     NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
 }
 
+/// Completes an outline, which selects the columns, with the nodes, their roles and their logs.
 fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) -> NodeTable {
-    let known = |id| {
-        Some(&replay.minds()[crate::raft::ReplicaId::index(id)])
-            .filter(|mind| replay.knows_log(id) && mind.last.is_some())
-    };
+    let known = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
     let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))
         .filter(|((role, _), _)| *role == Some(RoleKind::Leader));

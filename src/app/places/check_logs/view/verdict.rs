@@ -1,4 +1,5 @@
-//! The top of the report: the verdict, and the first violation with its proof.
+//! Builds the top of the report on an imported log: the verdict, notes about a failed test or an incomplete
+//! [recording](crate::trace#terms), and the first violation with its proof.
 
 use super::citation::place;
 use super::findings::Finding;
@@ -25,7 +26,7 @@ pub fn headline(section: &Section, verdict: &Verdict) -> String {
     }
 }
 
-/// What was, or may be, wrong with the print statements.
+/// A sentence for each mistake that the checked program has, or may have, in its print statements.
 pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<String> {
     let text = |misprint: &Misprint| match misprint {
         Misprint::Placeholder => label!("trace-misprint-placeholder"),
@@ -65,7 +66,8 @@ pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
     halt.into_iter().chain(missing).chain(notes).collect()
 }
 
-/// The changed rule whose stored counterexample shows why the violated rule is needed for safety.
+/// Maps a violation's code to the simulator's rule change that makes the same mistake. The stored counterexample for
+/// that change shows the user why the rule is needed for safety.
 fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
     Some(match (code, after_restart) {
         ("two_votes", true) | ("lost_vote", _) => "volatile_vote",
@@ -93,13 +95,14 @@ pub struct Proof {
     /// The nodes at the violation, or just before it if it destroys the state that it contradicts.
     pub table: Rc<NodeTable>,
     pub is_before: bool,
+    /// The log index that the violation concerns, which the table highlights.
     pub index: Option<u64>,
     /// The changed rule and the link of a simulated run in which it breaks safety.
     pub counterexample: Option<(&'static str, String)>,
 }
 
 impl Proof {
-    /// Moves the replay to the violation.
+    /// Builds the drawing. This moves the replay to the violation, to read the nodes' state there.
     pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
         let is_before = !matches!(
             violation.fault.wrong,

@@ -1,4 +1,8 @@
-//! Causes, outcomes and histories. The `raftwerk` command produces the same JSON.
+//! Three analyses of the JavaScript package: the events that caused the current state (`causes`), the ways in which an
+//! election can end (`outcomes`), and a run that leads to given logs and terms (`history`).
+//!
+//! This file only validates the arguments. The results come from [`crate::reports`], so the `raftwerk` command produces
+//! the same JSON.
 
 use super::{Simulation, error, read, write};
 use crate::cause::Topic;
@@ -35,7 +39,7 @@ impl Simulation {
         let name = about.map(|about| read::<String>("about", &about)).transpose()?;
         let unknown = |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
         let topic = name.map(|name| Topic::named(&name).ok_or_else(|| unknown(&name))).transpose()?;
-        write(&crate::reports::stable_causes(&self.0, topic))
+        write(&crate::reports::stable_causes(&self.session, topic))
     }
 
     /// Lists the possible outcomes of the current or next election. The counts come from `runs` continuations, 1,000 by
@@ -48,7 +52,7 @@ impl Simulation {
         if runs > RUNS_MAX {
             return Err(error(Code::Range.name(), "runs", &format!("{runs} is not between 0 and {RUNS_MAX}")));
         }
-        write(&crate::reports::outcomes(&self.0, runs))
+        write(&crate::reports::outcomes(&self.session, runs))
     }
 }
 

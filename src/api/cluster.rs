@@ -1,4 +1,8 @@
-//! The state of the cluster as plain data, and actions that consist of many commands.
+//! The methods of the JavaScript class [`Simulation`] that read the cluster's state as plain data, or that act on many
+//! messages or links at once.
+//!
+//! JavaScript counts nodes from 1, and log entries from `first_index`: 1 in Raft and 0 in KRaft. Text comes from
+//! [`STABLE`], the wording for programs.
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
@@ -15,13 +19,13 @@ extern "C" {
     /// `Entry[]`
     #[wasm_bindgen(typescript_type = "Entry[]")]
     pub type EntriesValue;
-    /// `Heard`
+    /// `Heard`: a hypothetical request for `wouldAnswer`.
     #[wasm_bindgen(typescript_type = "Heard")]
     pub type HeardValue;
     /// `Message[]`
     #[wasm_bindgen(typescript_type = "Message[]")]
     pub type MessagesValue;
-    /// `Ends`
+    /// `Ends`: selects messages by sender and receiver.
     #[wasm_bindgen(typescript_type = "Ends")]
     pub type EndsValue;
     /// `[number, number][]`
@@ -90,13 +94,13 @@ fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
 #[wasm_bindgen]
 impl Simulation {
     fn node(&self, id: ReplicaId) -> Option<Node> {
-        let (sim, words) = (self.0.sim(), wording::words(&self.0));
+        let (sim, words) = (self.session.sim(), wording::words(&self.session));
         let (status, replica) = (sim.status(id)?, sim.replica(id));
         let log = sim.log(id).or_else(|| sim.disk_log(id))?;
         let values = replica.into_iter().flat_map(|it| it.listener().map());
         Some(Node {
             node: id.0 + 1,
-            name: wording::plain(&self.0, &STABLE.who(id).capital()),
+            name: wording::plain(&self.session, &STABLE.who(id).capital()),
             is_up: replica.is_some(),
             is_paused: sim.is_paused(id),
             role: replica.map(|_| status.role),
@@ -113,14 +117,14 @@ impl Simulation {
                 .iter()
                 .map(|it| peer(it, id, words.first))
                 .collect(),
-            fields: fields::replica_in(STABLE, &self.0, sim, id).into_iter().map(|row| (row.name, row.value)).collect(),
+            fields: fields::replica_in(STABLE, &self.session, sim, id).into_iter().map(|row| (row.name, row.value)).collect(),
             disk: self.disk(id),
         })
     }
 
     fn disk(&self, id: ReplicaId) -> NodeDisk {
-        let (sim, words) = (self.0.sim(), wording::words(&self.0));
-        let node = sim.node_work(id, self.0.playhead_us());
+        let (sim, words) = (self.session.sim(), wording::words(&self.session));
+        let node = sim.node_work(id, self.session.playhead_us());
         let work =
             |it: crate::sim::Work| Work { kind: it.kind, start_us: v1::Big(it.start_us), end_us: v1::Big(it.end_us) };
         NodeDisk {
@@ -138,7 +142,7 @@ impl Simulation {
 
     fn message(&self, sim: &Sim, (key, flight): (DeliveryKey, &Flight)) -> Message {
         let name = EventName::from((key.from, key.to, key.number, key.is_copy));
-        let rows = fields::in_flight_in(STABLE, &self.0, sim, &name).map(|message| message.rows).unwrap_or_default();
+        let rows = fields::in_flight_in(STABLE, &self.session, sim, &name).map(|message| message.rows).unwrap_or_default();
         Message {
             name: name.to_string(),
             from: v1::display_number(key.from),
@@ -157,17 +161,17 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn state(&self) -> Result<StateValue, JsValue> {
-        let sim = self.0.sim();
-        let first = wording::words(&self.0).first;
+        let sim = self.session.sim();
+        let first = wording::words(&self.session).first;
         let client = |(number, client): (u8, &crate::sim::ClientState)| Client {
             client: v1::display_number(client_id(number)),
             requests: client.requests().map(|it| request(it, first)).collect(),
         };
         write(&State {
-            protocol: wording::words(&self.0).protocol,
-            position: v1::Big(self.0.position()),
-            now_us: v1::Big(self.0.playhead_us()),
-            leader: self.0.leader().map(|(id, _)| id.0 + 1),
+            protocol: wording::words(&self.session).protocol,
+            position: v1::Big(self.session.position()),
+            now_us: v1::Big(self.session.playhead_us()),
+            leader: self.session.leader().map(|(id, _)| id.0 + 1),
             nodes: sim.ids().filter_map(|id| self.node(id)).collect(),
             messages: sim.flights().map(|flight| self.message(sim, flight)).collect(),
             clients: (0..).zip(sim.clients()).map(client).collect(),
@@ -180,7 +184,7 @@ impl Simulation {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(js_name = wouldAnswer)]
     pub fn would_answer(&self, of: u32, message: HeardValue) -> Result<MessagesValue, JsValue> {
-        let sim = self.0.sim();
+        let sim = self.session.sim();
         let to = node("node", of, sim.replicas())?;
         let (from, probe) = match read("message", &message)? {
             Heard::Vote { from, term: epoch, last_term: last_epoch, last, pre_vote: is_pre_vote } => {
@@ -194,7 +198,7 @@ impl Simulation {
             }
         };
         let from = node("message.from", from, sim.replicas())?;
-        let message = self.0.base().protocol.message(to, &probe);
+        let message = self.session.base().protocol.message(to, &probe);
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
         let then = sim.hearing(from, to, message);
@@ -207,14 +211,14 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn entries(&self, of: u32, from: Option<Whole>) -> Result<EntriesValue, JsValue> {
-        let id = node("of", of, self.0.sim().replicas())?;
-        let counts_from = wording::words(&self.0).first;
-        let first = from.map_or(Ok(0), |from| read::<super::Number>("from", &from).map(|from| from.0))?;
+        let id = node("of", of, self.session.sim().replicas())?;
+        let counts_from = wording::words(&self.session).first;
+        let first = from.map_or(Ok(0), |from| read::<super::shapes::Whole>("from", &from).map(|from| from.0))?;
         let first = first.saturating_sub(counts_from);
-        let log = self.0.sim().log(id).or_else(|| self.0.sim().disk_log(id));
+        let log = self.session.sim().log(id).or_else(|| self.session.sim().disk_log(id));
         let entry = |offset: u64| {
             let entry = log?.get(offset)?;
-            let text = wording::plain(&self.0, &STABLE.payload(entry.payload));
+            let text = wording::plain(&self.session, &STABLE.payload(entry.payload));
             Some(Entry { offset: v1::Big(offset + counts_from), epoch: entry.epoch, text })
         };
         let start = log.map_or(0, |log| log.start().end_offset).max(first);
@@ -228,7 +232,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
         let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| read("ends", &ends))?;
-        self.0.transaction(|session| deliver(session, &ends))
+        self.session.transaction(|session| deliver(session, &ends))
     }
 
     /// Delivers messages until none is in flight, without advancing time. Returns the number delivered.
@@ -238,8 +242,8 @@ impl Simulation {
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         let overloaded =
             |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|it| it.fault == Fault::TaskLoop).count();
-        let before = overloaded(self.0.sim());
-        self.0.transaction(|session| {
+        let before = overloaded(self.session.sim());
+        self.session.transaction(|session| {
             let mut delivered = 0;
             loop {
                 // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
@@ -259,21 +263,21 @@ impl Simulation {
     #[wasm_bindgen(js_name = onlyLinks)]
     pub fn only_links(&mut self, links: LinksValue) -> Result<(), JsValue> {
         let links: Vec<(u32, u32)> = read("links", &links)?;
-        let replicas = self.0.sim().replicas();
+        let replicas = self.session.sim().replicas();
         let end = |number| node("links", number, replicas);
         let kept =
             links.into_iter().map(|(from, to)| Ok((end(from)?, end(to)?))).collect::<Result<Vec<_>, JsValue>>()?;
-        let ids: Vec<ReplicaId> = self.0.sim().ids().collect();
+        let ids: Vec<ReplicaId> = self.session.sim().ids().collect();
         let mut commands = Vec::new();
         for (from, to) in
             ids.iter().flat_map(|&from| ids.iter().map(move |&to| (from, to))).filter(|(from, to)| from != to)
         {
             let is_cut = !kept.contains(&(from, to));
-            if self.0.sim().is_cut(from, to) != is_cut {
+            if self.session.sim().is_cut(from, to) != is_cut {
                 commands.push(Command::SetCut { from, to, is_cut });
             }
         }
-        self.0.forget_others();
-        self.0.act_all(&commands).map_err(|problem| act_error(&self.0, &problem))
+        self.session.forget_others();
+        self.session.act_all(&commands).map_err(|problem| act_error(&self.session, &problem))
     }
 }

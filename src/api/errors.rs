@@ -1,5 +1,5 @@
-//! The errors that the package throws. Each is an `Error` named `RaftwerkError`, with a code and the path of the
-//! invalid field.
+//! The errors that the JavaScript package throws. Each is an `Error` named `RaftwerkError`, with a code and the path of
+//! the invalid field.
 
 use crate::reports::wording;
 use crate::scenario::link::LinkError;

@@ -1,10 +1,10 @@
-//! Runs experiments incrementally, so that the caller can cancel them. `package/hunt.js` wraps this in a promise.
+//! Lets JavaScript run an [experiment](crate::experiment): many simulations (*trials*) that compare cluster settings.
+//! It runs in slices, so that the caller can cancel it. `package/hunt.js` wraps this in a promise.
 
 use super::{Simulation, input_error, read};
 use crate::experiment::{Design, Report, Study};
 use crate::raft::Family;
 use crate::scenario::{Run, from_current, v1};
-use crate::session::Session;
 use wasm_bindgen::prelude::*;
 
 /// An experiment in progress. Use `experiment` instead.
@@ -63,11 +63,6 @@ impl Experimenter {
     /// # Errors
     /// A `RaftwerkError` if there is no such trial.
     pub fn open(&self, setting: usize, trial: u32) -> Result<Simulation, JsValue> {
-        self.0
-            .study()
-            .trial_run(setting, trial)
-            .and_then(Session::from_run)
-            .map(Simulation)
-            .map_err(|error| input_error(&error))
+        Simulation::from_run(self.0.study().trial_run(setting, trial).map_err(|error| input_error(&error))?)
     }
 }

@@ -1,5 +1,5 @@
-//! Searches for runs and shrinks them incrementally, so that the caller can cancel. `package/hunt.js` wraps each
-//! operation in a promise.
+//! Lets JavaScript search random runs for a safety violation or a condition, and shrink such a run to its essential
+//! actions. Both work in slices, so that the caller can cancel. `package/hunt.js` wraps each in a promise.
 
 use super::shapes::{Need, Wanted};
 use super::{Simulation, error, input_error, read, write, zero_index_error};
@@ -8,7 +8,7 @@ use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchFinding};
 use crate::raft::{Family, ProtocolSettings};
 use crate::reports::{action_explanations, wording::language};
 use crate::scenario::{Code, from_current, v1};
-use crate::session::{Condition, Session};
+use crate::session::Condition;
 use wasm_bindgen::prelude::*;
 
 /// An upper bound on the number of nodes in the clusters that a search generates.
@@ -28,7 +28,7 @@ extern "C" {
 }
 
 fn simulation(found: &FoundRun) -> Result<Simulation, JsValue> {
-    Session::from_run(found.run.clone()).map(Simulation).map_err(|error| input_error(&error))
+    Simulation::from_run(found.run.clone())
 }
 
 fn validate_condition(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
@@ -108,9 +108,9 @@ impl Shrinker {
             condition.map(|condition| run.condition(read("condition", &condition)?)).transpose()?;
         let found = match condition {
             Some(condition) => {
-                run.0.holds(condition, 0).then(|| FoundRun::new(SearchFinding::Holds(condition), run.0.run()))
+                run.session.holds(condition, 0).then(|| FoundRun::new(SearchFinding::Holds(condition), run.session.run()))
             }
-            None => FoundRun::here(&run.0),
+            None => FoundRun::here(&run.session),
         };
         let nothing = || {
             error(
@@ -149,7 +149,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn needs(&self) -> Result<NeedsValue, JsValue> {
-        let all = action_explanations(&self.0).into_iter();
+        let all = action_explanations(&self.session).into_iter();
         let all = all.map(|need| Need { at_us: v1::Big(need.at_us), act: need.act, without: need.without });
         write(&all.collect::<Vec<_>>())
     }

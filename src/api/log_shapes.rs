@@ -1,4 +1,7 @@
-//! The result of `judgeTrace`.
+//! The result of the JavaScript function `judgeTrace`, which checks the logs of a real cluster for violations of Raft.
+//!
+//! These types copy the log checker's reports into plain data. Their names and comments become the package's TypeScript
+//! declarations. `traces.md` is the reference page of the log checker.
 
 use crate::reports::{Citation, CitedInterval, ElectionRow, Finding, HintRow, LastEvent, NodeEnding, SectionReport};
 use serde::Serialize;

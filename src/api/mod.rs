@@ -2,6 +2,8 @@
 //!
 //! Arguments and results are plain data, and all input passes the shared validator. A 64-bit number is a decimal string
 //! within an object, and a `bigint` on its own. Every call either succeeds completely, or throws and changes nothing.
+//!
+//! Each `…Value` type is a JavaScript value with a TypeScript annotation. The matching Rust types are in `shapes`.
 
 mod causes;
 mod cluster;
@@ -28,7 +30,7 @@ use reasons::{notes, rejection_code};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use shapes::{
-    Asked, Costs, Differs, Digest, Done, Led, Line, Options, Pending, Reason, Said, Stopped, Violated, Whole as Number,
+    Asked, Costs, Differs, Digest, Done, Led, Line, Options, Pending, Reason, Said, Stopped, Violated,
 };
 use wasm_bindgen::prelude::*;
 
@@ -136,6 +138,7 @@ fn zero_index_error() -> JsValue {
     error(Code::Range.name(), "offset", "log indexes start at 1")
 }
 
+/// Converts a node number, counted from 1, to its id. `path` names the argument in the error.
 fn node(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
     let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok()).filter(|&id| id < replicas);
     id.map(ReplicaId).ok_or_else(|| error(Code::NoSuch.name(), path, &format!("there is no node {number}")))
@@ -143,7 +146,9 @@ fn node(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
 
 /// A simulated cluster, with its network and its virtual clock.
 #[wasm_bindgen]
-pub struct Simulation(Session);
+pub struct Simulation {
+    session: Session,
+}
 
 #[wasm_bindgen]
 impl Simulation {
@@ -161,7 +166,7 @@ impl Simulation {
             }
             None => Run::newcomer().with_unspecified_behaviour(),
         };
-        Session::from_run(record).map(Self).map_err(|error| input_error(&error))
+        Self::from_run(record)
     }
 
     /// Opens the run in a shared link, given as a full URL or as the fragment after its `#`.
@@ -172,7 +177,7 @@ impl Simulation {
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
         let record = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
         let record = record.ok_or_else(|| error("empty", "", "the URL has no fragment, so it contains no run"))?;
-        Session::from_run(record).map(Self).map_err(|error| input_error(&error))
+        Self::from_run(record)
     }
 
     /// Returns the first point at which the replay of a link differs from the run that was shared, or `null` if they
@@ -181,7 +186,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn difference(&self) -> Result<DiffersValue, JsValue> {
-        write(&self.0.difference().map(|difference| match difference {
+        write(&self.session.difference().map(|difference| match difference {
             Difference::Command(index) => Differs { command: u32::try_from(index).ok() },
             Difference::Moment => Differs { command: None },
         }))
@@ -192,7 +197,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn pending(&self) -> Result<PendingValue, JsValue> {
-        let (items, _) = pending(&self.0, LIST_MAX);
+        let (items, _) = pending(&self.session, LIST_MAX);
         let all: Vec<Pending> = items
             .into_iter()
             .map(|item| Pending {
@@ -217,8 +222,8 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if no event with that name is pending.
     pub fn step(&mut self, name: Option<String>) -> Result<bool, JsValue> {
-        let Some(name) = name else { return Ok(self.0.step()) };
-        let events = self.0.sim().pending();
+        let Some(name) = name else { return Ok(self.session.step()) };
+        let events = self.session.sim().pending();
         let event: Option<EventName> =
             events.into_iter().map(|event| event.name).find(|event| event.to_string() == name);
         let event =
@@ -230,7 +235,7 @@ impl Simulation {
     /// Goes back by one event.
     #[wasm_bindgen(js_name = stepBack)]
     pub fn step_back(&mut self) {
-        self.0.step_back();
+        self.session.step_back();
     }
 
     /// Runs until a time, an event count or a condition is reached, a safety property is violated, or no event is left.
@@ -244,25 +249,25 @@ impl Simulation {
         let until_us = options.until.map_or(NEVER, |until| until.0);
         let most = options.max_events.map_or(RUN_STEPS, u64::from);
         let condition = options.condition.map(|condition| self.condition(condition)).transpose()?;
-        let begin = self.0.position();
-        let broken = self.0.sim().violations().len();
+        let begin = self.session.position();
+        let broken = self.session.sim().violations().len();
         let reason = loop {
-            if condition.is_some_and(|condition| self.0.holds(condition, begin)) {
+            if condition.is_some_and(|condition| self.session.holds(condition, begin)) {
                 break "condition";
             }
-            if self.0.position() - begin >= most {
+            if self.session.position() - begin >= most {
                 break "events";
             }
-            if until_us != NEVER && self.0.next_due_us() > until_us {
-                self.0.set_playhead(until_us.max(self.0.playhead_us()));
+            if until_us != NEVER && self.session.next_due_us() > until_us {
+                self.session.set_playhead(until_us.max(self.session.playhead_us()));
                 break "time";
             }
             let found = match condition {
-                Some(condition) => self.0.search(condition, begin, 1),
-                None if self.0.step_unseen() => Search::Going,
+                Some(condition) => self.session.search(condition, begin, 1),
+                None if self.session.step_unseen() => Search::Going,
                 None => Search::Ended,
             };
-            if self.0.sim().violations().len() > broken {
+            if self.session.sim().violations().len() > broken {
                 break "violation";
             }
             match found {
@@ -271,8 +276,8 @@ impl Simulation {
                 Search::Going => {}
             }
         };
-        self.0.look_back();
-        write(&Stopped { reason, events: v1::Big(self.0.position() - begin) })
+        self.session.look_back();
+        write(&Stopped { reason, events: v1::Big(self.session.position() - begin) })
     }
 
     /// Applies a command at the current position, and returns its result. If a node rejects the request, the result's
@@ -283,12 +288,12 @@ impl Simulation {
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
         let command = action_from_wire(&read("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(command)?;
-        let trace = self.0.last_trace();
-        let explanation = explain_step(trace, self.0.is_open());
+        let trace = self.session.last_trace();
+        let explanation = explain_step(trace, self.session.is_open());
         write(&Done {
-            text: wording::plain(&self.0, &wording::describe(&self.0, trace, self.0.is_open())),
+            text: wording::plain(&self.session, &wording::describe(&self.session, trace, self.session.is_open())),
             refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
-            notes: notes(&self.0, trace),
+            notes: notes(&self.session, trace),
         })
     }
 
@@ -297,9 +302,9 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` with the reason if the node is not elected.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
-        let id = node("node", of, self.0.sim().replicas())?;
-        self.0.forget_others();
-        self.0.transaction(|session| {
+        let id = node("node", of, self.session.sim().replicas())?;
+        self.session.forget_others();
+        self.session.transaction(|session| {
             if session.elect(id) {
                 return Ok(());
             }
@@ -313,27 +318,27 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the position is not a non-negative integer.
     pub fn seek(&mut self, position: Whole) -> Result<(), JsValue> {
-        let step = read::<Number>("position", &position)?.0;
-        self.0.seek(step.min(self.0.length()));
+        let shapes::Whole(step) = read("position", &position)?;
+        self.session.seek(step.min(self.session.length()));
         Ok(())
     }
 
     /// The current position, which is the number of events that have run.
     #[must_use]
     pub fn position(&self) -> u64 {
-        self.0.position()
+        self.session.position()
     }
 
     /// The number of known events, including those after the current position.
     #[must_use]
     pub fn length(&self) -> u64 {
-        self.0.length()
+        self.session.length()
     }
 
     /// The current virtual time, in microseconds.
     #[must_use]
     pub fn now(&self) -> u64 {
-        self.0.playhead_us()
+        self.session.playhead_us()
     }
 
     /// Lists the steps from `from` to `to`, inclusive. A step is identified by the position after it. A negative `from`
@@ -351,16 +356,16 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if no step ends at that position.
     pub fn explain(&self, position: Whole) -> Result<SaidValue, JsValue> {
-        let step = read::<Number>("position", &position)?.0;
+        let shapes::Whole(step) = read("position", &position)?;
         let mut said = None;
-        if (1..=self.0.length()).contains(&step) {
-            self.0.visit_traces(step, step, &mut |_, trace| {
-                let sentence = wording::describe(&self.0, trace, false);
+        if (1..=self.session.length()).contains(&step) {
+            self.session.visit_traces(step, step, &mut |_, trace| {
+                let sentence = wording::describe(&self.session, trace, false);
                 said = Some(Said {
-                    text: wording::plain(&self.0, &sentence),
+                    text: wording::plain(&self.session, &sentence),
                     reference: sentence.reference,
-                    rule: wording::rule(&self.0, trace),
-                    notes: notes(&self.0, trace),
+                    rule: wording::rule(&self.session, trace),
+                    notes: notes(&self.session, trace),
                 });
             });
         }
@@ -374,7 +379,7 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn ask(&self, question: QuestionValue) -> Result<ReasonValue, JsValue> {
-        let (replicas, first) = (self.0.sim().replicas(), wording::words(&self.0).first);
+        let (replicas, first) = (self.session.sim().replicas(), wording::words(&self.session).first);
         let question = match read::<Asked>("question", &question)? {
             Asked::WhyNotCommitted { offset } => {
                 Question::WhyNotCommitted { offset: offset.0.checked_sub(first).ok_or_else(zero_index_error)? }
@@ -384,12 +389,12 @@ impl Simulation {
             }
             Asked::WhyNobodyElected => Question::WhyNobodyElected,
         };
-        let sentence = wording::answer(&self.0, question);
-        let (code, mut args) = reason(&wording::answer_code(&self.0, question));
+        let sentence = wording::answer(&self.session, question);
+        let (code, mut args) = reason(&wording::answer_code(&self.session, question));
         if let Some(start) = args.get_mut("epoch_start") {
             *start = (start.as_u64().unwrap_or(0) + first).into();
         }
-        write(&Reason { code, args, text: wording::plain(&self.0, &sentence), reference: sentence.reference })
+        write(&Reason { code, args, text: wording::plain(&self.session, &sentence), reference: sentence.reference })
     }
 
     /// Message counts and leadership times since a time in microseconds, or since the start.
@@ -397,9 +402,9 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the time is not a non-negative integer.
     pub fn costs(&self, since: Option<Whole>) -> Result<CostsValue, JsValue> {
-        let since = since.map_or(Ok(0), |since| read::<Number>("since", &since).map(|since| since.0))?;
-        let costs = costs(&self.0, since);
-        let keys = STABLE.words_of(self.0.sim()).traffic;
+        let since = since.map_or(Ok(0), |since| read::<shapes::Whole>("since", &since).map(|since| since.0))?;
+        let costs = costs(&self.session, since);
+        let keys = STABLE.words_of(self.session.sim()).traffic;
         let sent =
             keys.into_iter().zip(costs.sent.map(|(_, count)| count)).filter(|(name, _)| !name.is_empty()).collect();
         let led = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
@@ -414,9 +419,9 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn violations(&self) -> Result<ViolatedValue, JsValue> {
-        let words = wording::words(&self.0);
+        let words = wording::words(&self.session);
         let all: Vec<Violated> = self
-            .0
+            .session
             .sim()
             .violations()
             .iter()
@@ -424,7 +429,7 @@ impl Simulation {
                 property: STABLE.property(words, violation.property).0,
                 step: v1::Big(violation.step),
                 node: violation.replica.0 + 1,
-                text: wording::plain(&self.0, &wording::violation(&self.0, violation)),
+                text: wording::plain(&self.session, &wording::violation(&self.session, violation)),
             })
             .collect();
         write(&all)
@@ -435,7 +440,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn digest(&self) -> Result<DigestValue, JsValue> {
-        let digests = self.0.digests();
+        let digests = self.session.digests();
         let hex = |digest: u64| format!("{digest:016x}");
         write(&Digest { state: hex(digests.state), protocol: hex(digests.protocol), run: hex(digests.run) })
     }
@@ -445,7 +450,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn scenario(&self) -> Result<ScenarioValue, JsValue> {
-        write(&to_current(&self.0.run()))
+        write(&to_current(&self.session.run()))
     }
 
     /// Returns a URL that opens the run at the current position. `base` is the address of the page.
@@ -453,7 +458,7 @@ impl Simulation {
     pub fn link(&self, base: Option<String>) -> String {
         let base = base.unwrap_or_else(|| "https://raftwerk.example/".into());
         let base = base.split('#').next().unwrap_or_default();
-        let record: Run = self.0.run();
+        let record: Run = self.session.run();
         format!("{base}#{}", record.to_link())
     }
 
@@ -463,32 +468,36 @@ impl Simulation {
     /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {
         let (first, last) = self.span(&from, &to)?;
-        Ok(export::mermaid(&self.0, first, last))
+        Ok(export::mermaid(&self.session, first, last))
     }
 }
 
 impl Simulation {
+    fn from_run(run: Run) -> Result<Self, JsValue> {
+        Ok(Self { session: Session::from_run(run).map_err(|error| input_error(&error))? })
+    }
+
     /// Performs an action. The package has no branches or undo, so it first discards those of the session.
     fn act(&mut self, action: impl Into<Action>) -> Result<(), JsValue> {
-        self.0.forget_others();
-        self.0.perform(action.into()).map_err(|error| act_error(&self.0, &error))
+        self.session.forget_others();
+        self.session.perform(action.into()).map_err(|error| act_error(&self.session, &error))
     }
 
     /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.
     fn condition(&self, condition: Condition) -> Result<Condition, JsValue> {
-        if !condition.suits(self.0.sim().replicas()) {
+        if !condition.suits(self.session.sim().replicas()) {
             return Err(error(Code::NoSuch.name(), "condition", "there is no such node"));
         }
-        condition.counted_from(wording::words(&self.0).first).ok_or_else(zero_index_error)
+        condition.counted_from(wording::words(&self.session).first).ok_or_else(zero_index_error)
     }
 
     /// Reads the first and last step of a range. A negative start counts back from the last step.
     fn span(&self, from: &JsValue, to: &JsValue) -> Result<(u64, u64), JsValue> {
-        let last = read::<Number>("to", to)?.0;
+        let shapes::Whole(last) = read("to", to)?;
         let first = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number above 0")]
             Some(back) => last.saturating_add(1).saturating_sub(-back as u64),
-            None => read::<Number>("from", from)?.0,
+            None => read::<shapes::Whole>("from", from)?.0,
         };
         if last.saturating_sub(first) >= LIST_MAX as u64 {
             return Err(error(
@@ -502,8 +511,8 @@ impl Simulation {
 
     fn lines(&self, first: u64, last: u64) -> Vec<Line> {
         let mut kinds = Vec::new();
-        self.0.visit_traces(first, last, &mut |_, trace| kinds.push((export::step_kind(trace), notes(&self.0, trace))));
-        let lines = export::lines(&self.0, first, last);
+        self.session.visit_traces(first, last, &mut |_, trace| kinds.push((export::step_kind(trace), notes(&self.session, trace))));
+        let lines = export::lines(&self.session, first, last);
         // A run with changed rules starts with a notice, which is not a step.
         lines
             .into_iter()

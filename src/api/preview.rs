@@ -1,4 +1,5 @@
-//! The condition names of the preview release.
+//! Reads the [`Condition`] on which JavaScript's `Simulation.run` stops. Scripts written for the preview release, which
+//! preceded 1.0, use other names, such as `"two_leaders"`. Both forms are accepted.
 
 use crate::session::{Condition, Jump};
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};

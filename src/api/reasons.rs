@@ -1,4 +1,5 @@
-//! Converts reasons to codes and arguments, which stay stable when the sentences are reworded.
+//! Tells JavaScript callers why a node acted. Each *note*, a node's own report of an action or a decision, becomes a
+//! code with arguments and a sentence. The codes stay stable when the sentences are reworded.
 
 use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
@@ -9,11 +10,12 @@ use serde::Serialize;
 
 /// The reason code for a request that a node rejected.
 pub fn rejection_code(why: &RequestError) -> String {
-    match why {
-        RequestError::Append(why) => reason(why).0,
-        RequestError::Change(why) => reason(why).0,
-        other => reason(other).0,
-    }
+    let (code, _) = match why {
+        RequestError::Append(why) => reason(why),
+        RequestError::Change(why) => reason(why),
+        other => reason(other),
+    };
+    code
 }
 
 fn note_value(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::text::Sentence) -> Noted {

@@ -1,4 +1,7 @@
-//! The package's results and small arguments, as plain data. `types.d.ts` declares the types that are not generated.
+//! The results and small arguments of the JavaScript package, as plain data.
+//!
+//! The names and comments here become its TypeScript declarations, so the names cannot change. `types.d.ts` declares
+//! the types that are not generated. A [`Big`] is a 64-bit number as a decimal string.
 
 use crate::raft::RoleKind;
 use crate::scenario::v1::{self, Big};

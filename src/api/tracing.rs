@@ -1,4 +1,5 @@
-//! `judgeTrace`: imports and checks the logs of a real cluster.
+//! The JavaScript function `judgeTrace`, which reads the logs of a real cluster, and reports its elections and any
+//! violations of Raft.
 
 use super::log_shapes::{Judgement, Unread};
 use super::{error, write};
@@ -52,6 +53,7 @@ fn read_error(why: ReadError) -> JsValue {
     error(code, path, &why.to_string())
 }
 
+/// Imports one log, given as a string or as bytes. `path` names the argument in the error.
 fn add(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
     if let Some(text) = data.as_string() {
         return importer.add(name, &mut text.as_bytes()).map_err(read_error);

@@ -1,4 +1,8 @@
-//! Chooses the suspects of an effect, and runs the replays that a verdict needs, a slice at a time.
+//! Tests which [factors](Factor) of a run, such as crashes and partitions, are to blame for an [`Effect`], such as a
+//! lost write.
+//!
+//! This file chooses the suspected factors, and runs the replays without them that [`Evidence::verdict`] asks for. The
+//! replays run a slice at a time, so that the page stays responsive.
 
 use super::builder::Builder;
 use super::chain::{Blame, Effect};
@@ -13,36 +17,46 @@ use std::ops::Range;
 
 /// The most events of all replays for one chain.
 pub const REPLAYED_EVENTS_MAX: u64 = 500_000;
-/// The cost of starting a replay, in events.
+/// How many events are deducted from the budget for setting up a replay.
 const START_COST: u64 = 200;
-/// How many events earlier the replays may start, so that they omit a fault instead of ending it.
+/// How many events before [`Builder::onset`] the replays may start. A replay that starts before a fault can omit it
+/// altogether, instead of only ending it.
 const LEAD_MAX: u64 = 2_000;
 
+/// A search in progress for the causes of one effect.
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     pub episode: Episode,
+    /// The factors that are active during the episode. Bit `i` of a [`FactorSet`] stands for `factors[i]`.
     factors: Vec<Factor>,
     evidence: Evidence,
+    /// The replay in progress.
     replay: Option<(Trial, Replay)>,
+    /// How many more events may be replayed.
     budget: u64,
 }
 
 pub(super) enum Progress {
     Unfinished,
-    /// A limit was reached.
+    /// The budget ran out, or there are more factors than a [`FactorSet`] can hold.
     Abandoned,
+    /// Contains `None` if the replays established no cause.
     Finished(Option<Blame>),
 }
 
 impl Builder<'_> {
+    /// The factors that are active at some time during `steps`.
     pub fn factors(&self, steps: &Range<u64>) -> Vec<Factor> {
         factors(self.session, &self.journal.refused, &|at_us| self.journal.position_at(at_us), steps)
     }
 
+    /// Whether a significant factor would explain one of the chain's clues, as a partition explains a missing
+    /// heartbeat.
     pub fn has_observed(&self, factor: &Factor) -> bool {
         !factor.is_negligible(self.session.base()) && self.clues.iter().any(|clue| factor.fits(clue))
     }
 
+    /// Whether a factor may have caused an effect that developed between the positions `onset` and `end`.
     fn suspects(&self, factor: &Factor, effect: Effect, onset: u64, end: u64) -> bool {
         use Kind::{BlockedLinks, Crash, MessageLoss, Partition, Pause, Shutdown};
         match (effect, factor.kind) {
@@ -83,7 +97,8 @@ impl Builder<'_> {
         starts.fold(onset, u64::min).max(self.earliest_replay_start())
     }
 
-    /// `None` if there is no suspect. `end` is the position after the effect.
+    /// Prepares the search for the causes of an effect. `end` is the position after the effect. Returns `None` if there
+    /// is no suspect.
     pub fn search(&self, effect: Effect, end: u64) -> Option<Search> {
         let (session, journal) = (self.session, self.journal);
         let onset = self.onset.min(end).max(self.earliest_replay_start());
@@ -149,10 +164,10 @@ impl Search {
                         start: start.position(),
                         end_us,
                     };
-                    return Progress::Finished(verdict.filter(|it| agrees(it.0)).map(blame));
+                    return Progress::Finished(verdict.filter(|&(set, _)| agrees(set)).map(blame));
                 }
-                Err(trial) => {
-                    self.replay = Some((trial, Replay::new(&self.episode, self.select(trial.0), trial.1)));
+                Err(trial @ (omitted, continuation)) => {
+                    self.replay = Some((trial, Replay::new(&self.episode, self.select(omitted), continuation)));
                     self.budget = self.budget.saturating_sub(START_COST);
                 }
             }

@@ -1,4 +1,8 @@
-//! Collects the links of a chain.
+//! Collects the events of a [chain of causes](super::Chain), each as a [`Link`], and the [clues](Clue) to the faults
+//! behind them.
+//!
+//! This file has the [`Builder`] and its basic operations. The `explain_*` methods, which choose the events for each
+//! question, are in the neighbouring files.
 
 use super::chain::{EntryId, Event, Hop, Link, Premise};
 use super::factor::{Clue, Kind, node_of};
@@ -8,22 +12,27 @@ use crate::session::Session;
 use crate::sim::{Action, NetworkMessage, Sim, StepTrace, TraceEventKind};
 use std::ops::Range;
 
-/// The weights of links. The last link and the essential ones are always kept.
+/// The lowest weight of a link. A chain that is too long drops these links first, but never its last link.
 pub(super) const DETAIL: u8 = 0;
+/// The weight of a link that is dropped only if dropping the details was not enough.
 pub(super) const CONTEXT: u8 = 1;
+/// The weight of a link that is always kept.
 pub(super) const ESSENTIAL: u8 = 2;
 
 pub(super) struct Builder<'a> {
     pub session: &'a Session,
     pub journal: &'a Journal,
     pub links: Vec<Link>,
+    /// Clues to the factors that may have caused what the chain explains.
     pub clues: Vec<Clue>,
-    /// Clues to factors that are shown, but that concern what followed the effect.
+    /// Clues to factors that the chain mentions as circumstances, such as slow links during the election after a crash.
+    /// They do not make a factor a suspect.
     pub aftermath: Vec<Clue>,
     /// The last position before anything that the chain depends on went wrong.
     pub onset: u64,
     /// The position after the election of the leader that the chain is about.
     pub leader_since: Option<u64>,
+    /// The log entry that the chain is about.
     pub entry: Option<EntryId>,
 }
 
@@ -55,7 +64,7 @@ impl<'a> Builder<'a> {
         self.session.after_step(step).unwrap_or_else(|| self.session.sim().clone())
     }
 
-    /// The action that is the step before this position.
+    /// The user's action at a step. `None` if that step was an ordinary event.
     pub fn action(&self, step: u64) -> Option<Action> {
         let actions = self.session.actions();
         actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
@@ -79,6 +88,7 @@ impl<'a> Builder<'a> {
         self.add_with(fact, event, weight, hop);
     }
 
+    /// Adds the link of a fact, with the given messages as those that it depends on.
     pub fn add_with(&mut self, fact: &Fact, event: Event, weight: u8, hops: impl IntoIterator<Item = Hop>) {
         self.link(fact.step, Some(fact.node), event, weight).hops = hops.into_iter().collect();
     }
@@ -163,12 +173,13 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Records that factors of some kinds, at two nodes or between them, would explain a link.
+    /// Records a [`Clue`]: a factor of one of these kinds, at these nodes or between them, would explain a link.
     pub fn observe(&mut self, kinds: &'static [Kind], nodes: [ReplicaId; 2], steps: Range<u64>) {
         self.onset = self.onset.min(steps.start);
         self.clues.push(Clue { kinds, nodes: Some(nodes), steps });
     }
 
+    /// Adds a setting of the protocol at the start of the chain. `is_cause` marks it as being at fault.
     pub fn add_premise(&mut self, kind: Premise, is_cause: bool) {
         self.link(0, None, Event::Premise { kind }, ESSENTIAL).is_cause |= is_cause;
     }

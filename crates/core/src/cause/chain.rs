@@ -1,11 +1,15 @@
-//! A chain of causes. The names of its variants and fields are the codes and arguments that programs see.
+//! The answer to a question such as "Why was this write lost?": a [`Chain`] of the events that led to it. Each event is
+//! a [`Link`], which the user reads as one sentence.
+//!
+//! The names of serialised variants and fields are the codes and arguments that programs see.
 
 use super::deviation::Difference;
 use super::factor::{Factor, Kind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
 
-/// Each link is one sentence, and so is each remark. Only causes and essential links can exceed this number.
+/// The length to which a chain is shortened. Each link is one sentence, and so is each remark. Only causes and
+/// essential links can exceed this number.
 pub const SENTENCES_MAX: usize = 6;
 
 /// The subject of a chain. It is always the latest occurrence, except for the first violation.
@@ -54,6 +58,7 @@ impl Topic {
     }
 }
 
+/// Identifies a log entry across the logs of all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct EntryId {
     pub offset: u64,
@@ -285,6 +290,7 @@ pub enum Remark {
     Deviation(Difference),
 }
 
+/// One event of a [`Chain`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The position after the event.
@@ -331,6 +337,8 @@ impl Link {
     }
 }
 
+/// The events that explain a [`Topic`]. For example: the leader crashed, node 2 timed out, node 3 voted for it, and
+/// node 2 won.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chain {
     pub topic: Topic,
@@ -338,6 +346,7 @@ pub struct Chain {
     pub entry: Option<EntryId>,
     /// In the order of the run. Never empty.
     pub links: Vec<Link>,
+    /// `None` unless replays have established the causes.
     pub blame: Option<Blame>,
     /// Whether a limit left faults untested that the chain depends on.
     pub has_untested_faults: bool,
@@ -387,6 +396,7 @@ pub enum Claim {
     Sufficient,
 }
 
+/// The causes of an effect, as established by replaying the run without them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Blame {
     pub effect: Effect,

@@ -1,4 +1,7 @@
-//! Finds the first event in which the standard rules act differently from a run's changed rules.
+//! Finds the first event in which a changed rule of the protocol made a difference.
+//!
+//! The user can change rules, for example by turning off the log comparison in elections. This file replays such a run
+//! under the standard rules, and compares the *standard* and the *actual* cluster after each step.
 
 use crate::explain::stored_log;
 use crate::raft::{AnyNote, Log, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet};
@@ -30,6 +33,7 @@ impl Variable {
     }
 }
 
+/// What would have happened in an event under the standard rules.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Difference {
     /// Under the standard rules, the node makes this decision.
@@ -65,6 +69,7 @@ fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
     all
 }
 
+/// The first difference between a node's states in the two clusters.
 fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Difference> {
     let values = variables(actual, id);
     let pair = |one: Variable| Some([one, *values.iter().find(|&&other| one.differs_from(other))?]);
@@ -77,12 +82,14 @@ fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Diffe
     }
 }
 
+/// The decisions, sent messages and refusals of the last step.
 fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
     sim.last_step().iter().filter(|event| {
         matches!(event.what, TraceEventKind::Note(_) | TraceEventKind::Sent { .. } | TraceEventKind::Refused(_))
     })
 }
 
+/// The most informative difference between the last steps of the two clusters.
 fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     let answering =
         |sim| effects(sim).find(|it| matches!(it.what, TraceEventKind::Note(note) if note.answer().is_some()));
@@ -113,7 +120,8 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     }
 }
 
-/// The position after the first such event up to `end`, and how it differs.
+/// Finds the first event up to position `end` that differs under the standard rules. Returns the position after it, and
+/// the difference.
 pub(super) fn first(session: &Session, end: u64) -> Option<(u64, Difference)> {
     let mut run = session.base().at_start(session.base().seed);
     run.protocol.clear_changes();

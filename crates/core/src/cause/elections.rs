@@ -1,4 +1,5 @@
-//! The chain of a leader.
+//! Answers "Why is this node the leader?". It reconstructs an [`Election`] from the run's [journal](super::journal),
+//! and adds the campaign, the votes and the win to a [chain of causes](super::Chain).
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Hop, Response};
@@ -15,9 +16,11 @@ pub(super) struct Vote<'a> {
     pub response: Hop,
 }
 
+/// An election that a candidate won.
 pub(super) struct Election<'a> {
     pub won: &'a Fact,
     pub term: u32,
+    /// The winner's start as a candidate. `None` if the journal has none, as when the user set the role.
     pub campaign: Option<&'a Fact>,
     pub votes: Vec<Vote<'a>>,
     /// Includes the winner, if its own vote counts.
@@ -31,6 +34,7 @@ impl<'a> Election<'a> {
 }
 
 impl<'a> Builder<'a> {
+    /// The latest event up to `step` in which `node` became a candidate in `term`. `None` matches any node.
     pub fn campaign(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<&'a Fact> {
         self.journal.last(step, &|fact| {
             node.is_none_or(|id| id == fact.node)
@@ -38,7 +42,7 @@ impl<'a> Builder<'a> {
         })
     }
 
-    /// The latest election of a term up to a step, or the latest that a node won in it.
+    /// The latest election up to `step` that `node` won in `term`. `None` matches any node.
     pub fn election(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<Election<'a>> {
         let journal = self.journal;
         let won = journal.last(step, &|fact| {
@@ -68,6 +72,7 @@ impl<'a> Builder<'a> {
         self.journal.last(step, &|it| it.node == node && matches!(it.change, Change::Started)).map_or(0, |it| it.step)
     }
 
+    /// Adds the event in which a node began to seek votes or pre-votes.
     pub fn add_campaign(&mut self, fact: &Fact, weight: u8) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger }) = fact.change else { return };
         // A KRaft node that stopped as a candidate restarts as one, without a timeout.
@@ -87,6 +92,7 @@ impl<'a> Builder<'a> {
         self.add_with(fact, event, weight, request);
     }
 
+    /// Adds a granted vote, with the ends of the two logs that the voter compared.
     pub fn add_vote(&mut self, fact: &Fact, weight: u8) {
         let Change::Voted { candidate, term, log: own } = fact.change else { return };
         let Some(Fact { change: Change::Campaigned { log: theirs, .. }, .. }) =
@@ -106,7 +112,8 @@ impl<'a> Builder<'a> {
         self.add_with(fact, Event::Voted { candidate, term, own, theirs: *theirs, is_second }, weight, request);
     }
 
-    /// Adds the win, with the responses of the voters in `shown`, or else with the deciding one.
+    /// Adds the win, with the responses of the voters in `shown_voters`, or else with the deciding one. `missing_entry`
+    /// is an entry that the winner lacks, if the chain should say so.
     pub fn add_win(&mut self, election: &Election<'_>, lacks: Option<EntryId>, shown: ReplicaSet, weight: u8) {
         let mut hops: Vec<Hop> = election.votes.iter().map(|vote| vote.response).collect();
         if hops.iter().any(|hop| shown.contains(hop.from)) {
@@ -120,6 +127,8 @@ impl<'a> Builder<'a> {
         self.add_with(election.won, event, weight, hops);
     }
 
+    /// Builds the chain for the win in `fact`. If the winner replaced a leader, returns that as the effect whose causes
+    /// are to be tested.
     pub fn explain_leader(&mut self, fact: &Fact) -> Option<Effect> {
         let Change::Elected { term } = fact.change else { return None };
         let election = self.election(Some(fact.node), term, fact.step)?;

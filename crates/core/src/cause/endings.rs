@@ -1,5 +1,7 @@
-//! Adds the end of each fault that a chain shows. Without it, a crashed node would seem to vote, or a message to cross
-//! a partition.
+//! Adds the end of each fault that a [chain of causes](super::Chain) mentions, such as the restart after a crash.
+//! Without it, a crashed node would seem to vote, or a message to cross a partition.
+//!
+//! A fault is a [`Factor`], and each of its actions is a [`Part`] that can end separately.
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Link};
@@ -35,7 +37,8 @@ fn shows(link: &Link, kind: Kind, part: &Part) -> bool {
     }
 }
 
-/// Adds the end of one part of a fault on several links or nodes. Consecutive actions share a link.
+/// Adds the end of one part of a fault that covers several network links or nodes. Consecutive repairs share one link
+/// of the chain.
 fn add_repair(added: &mut Vec<Link>, kind: Kind, part: Part) {
     let event = Event::Repaired { kind };
     match added.iter_mut().rfind(|link| link.event == event && link.step + 1 >= part.until) {
@@ -71,7 +74,7 @@ impl Endings {
         self.faults.iter().flat_map(|factor| factor.parts.iter().map(move |&part| (factor, part)))
     }
 
-    /// The links that end or replace the faults in `links`, and that are not among them.
+    /// The links to add to a chain, so that it also shows where each of its faults ended or was replaced by another.
     pub fn missing_from(&self, links: &[Link]) -> Vec<Link> {
         let is_shown = |(factor, part): &(&Factor, Part)| links.iter().any(|link| shows(link, factor.kind, part));
         let (mut open, mut added): (Vec<_>, Vec<Link>) = (self.parts().filter(is_shown).collect(), Vec::new());

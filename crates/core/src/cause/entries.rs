@@ -1,4 +1,8 @@
-//! The chains of a commit, of a lost entry and of a read.
+//! Builds the [chains of causes](super::Chain) that follow one log entry: why it is committed, why it was lost, and why
+//! a read returned its value.
+//!
+//! Each `explain_*` method answers one of these questions. The `add_*` methods look up an event in the run's
+//! [journal](super::journal) and add it to the chain, with a `weight` that says how important it is.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
@@ -74,6 +78,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the event in which a node's commit index covered an entry, and returns the nodes that stored it then.
+    /// `against` is another entry that this commit contradicts.
     pub fn add_commit(&mut self, fact: &Fact, entry: EntryId, against: Option<EntryId>, weight: u8) -> ReplicaSet {
         let sim = self.state(fact.step);
         let holders = holders(&sim, entry.offset, entry.entry());
@@ -84,7 +89,7 @@ impl<'a> Builder<'a> {
         // A leader that is deposed by this very message commits as a follower.
         let term = |sim: &Sim| sim.status(fact.node).map(|it| it.epoch);
         let is_deposed =
-            term(&self.state(fact.step - 1)) < term(&sim) && sim.leader().is_none_or(|it| it.0 != fact.node);
+            term(&self.state(fact.step - 1)) < term(&sim) && sim.leader().is_none_or(|(id, _)| id != fact.node);
         let event = if matches!(fact.change, Change::Committed { is_leader: true, .. }) && !is_deposed {
             let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |it| it.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
@@ -119,6 +124,7 @@ impl<'a> Builder<'a> {
         holders
     }
 
+    /// Adds the event in which an entry left a node's log.
     pub fn add_loss(&mut self, fact: &Fact, entry: EntryId, weight: u8) {
         let how = match (self.action(fact.step), self.journal.hop(fact.step, None)) {
             (Some(Action::Command(Command::Restart { is_wiped: true, .. })), _) => Loss::Wiped,
@@ -135,6 +141,7 @@ impl<'a> Builder<'a> {
         self.add(fact, Event::Lost { entry, how }, weight);
     }
 
+    /// Explains the commit in `fact`: the leader appended the entry, and enough followers stored it.
     pub fn explain_commit(&mut self, fact: &Fact, entry: EntryId) {
         self.entry = Some(entry);
         self.add_append(entry, ESSENTIAL);
@@ -207,7 +214,8 @@ impl<'a> Builder<'a> {
         self.add_obstacles(&period, finding.into_iter().collect());
     }
 
-    /// `removal` is `None` if a node still holds the entry, although it conflicts with the committed log.
+    /// Explains why an entry was lost, usually because a leader without it was elected. `removal` is `None` if a node
+    /// still holds the entry, although it conflicts with the committed log.
     pub fn explain_loss(&mut self, entry: EntryId, removal: Option<&Fact>) {
         self.entry = Some(entry);
         let step = removal.map_or(self.session.position(), |fact| fact.step);
@@ -231,7 +239,8 @@ impl<'a> Builder<'a> {
         removal.into_iter().for_each(|fact| self.add_loss(fact, entry, ESSENTIAL));
     }
 
-    /// `misses` is a committed entry that the answer should reflect.
+    /// Explains the result of a read by the last write to its key that the node had applied. For a stale read,
+    /// `missed_entry` is the committed entry that the result should have reflected.
     pub fn explain_read(&mut self, fact: &Fact, misses: Option<EntryId>) {
         let Change::Read { key, value, applied } = fact.change else { return };
         let sim = self.state(fact.step);

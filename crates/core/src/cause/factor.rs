@@ -1,5 +1,8 @@
-//! The possible causes: the faults, requests and unusual settings of a run, with the nodes that each affects and its
-//! duration.
+//! The possible causes of something that happened in a run.
+//!
+//! A [`Factor`] is a fault (a crash), an operator's request (a leadership transfer) or an unusual setting (a slow
+//! disk). It consists of one or more actions, its [parts](Part). A factor is suspected above all if it matches a
+//! [`Clue`], and is then tested by replaying the run without it.
 
 use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
 use crate::scenario::Run;
@@ -7,6 +10,7 @@ use crate::sim::{Action, Command, EventName, Groups, PPM};
 use serde::Serialize;
 use std::ops::Range;
 
+/// The kind of a [`Factor`]. The order matters: kinds that stay in force until they are ended come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
@@ -37,6 +41,7 @@ pub enum Kind {
 }
 
 impl Kind {
+    /// Whether it stays in force, like a partition, instead of happening in an instant.
     pub(super) const fn lasts(self) -> bool {
         (self as u8) < Self::DataLoss as u8
     }
@@ -50,7 +55,8 @@ impl Kind {
         matches!(self, Self::Transfer | Self::Resignation | Self::MembershipChange)
     }
 
-    /// Whether an action is so small that it could at most tip a race. Only a lease depends on precise clocks.
+    /// Whether an action changes the timing so little that it could at most decide a close race: a clock that is off by
+    /// less than 10%, or a very short sync. Clocks always matter with leases, which depend on their precision.
     pub(super) fn is_negligible(self, run: &Run, action: Action) -> bool {
         match (self, action) {
             (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
@@ -61,7 +67,7 @@ impl Kind {
         }
     }
 
-    /// Whether simultaneous actions of this kind are one factor.
+    /// Whether simultaneous actions of this kind form one factor, such as blocking several network links at once.
     pub(super) const fn is_collective(self) -> bool {
         use Kind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
         matches!(self, BlockedLinks | MessageLoss | Latency | SyncTime | ApplyTime | SnapshotTime | SyncInterval)
@@ -74,14 +80,14 @@ pub struct Part {
     pub action: Action,
     /// The position after it.
     pub step: u64,
-    /// The first position at which it no longer acts.
+    /// The first position at which it is no longer active. `u64::MAX` if it never ends.
     pub(super) until: u64,
-    /// The position of a fault that was overwritten when its value was first set.
+    /// The position of an earlier fault that this one overwrote, as a second partition replaces the first.
     pub(super) replaces: Option<u64>,
 }
 
 impl Part {
-    /// Whether it acts at some time between two positions.
+    /// Whether it is active at some time between two positions, both inclusive.
     pub(super) const fn acts(&self, steps: &Range<u64>) -> bool {
         self.step <= steps.end && self.until > steps.start
     }
@@ -95,6 +101,7 @@ impl Part {
         }
     }
 
+    /// The sender and the receiver, if the action concerns one network link.
     #[must_use]
     pub fn link(&self) -> Option<(ReplicaId, ReplicaId)> {
         match self.action.as_command()? {
@@ -108,6 +115,7 @@ impl Part {
     }
 }
 
+/// A fault, request or unusual setting that may be a cause. A replay omits it as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Factor {
     pub kind: Kind,
@@ -136,25 +144,28 @@ impl Factor {
         self.kind.is_negligible(run, self.parts[0].action)
     }
 
-    /// The position of a fault that it has replaced, other than those in `omitted`. A replay without it has neither.
+    /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted`. A replay
+    /// without this factor does not restore the earlier fault.
     pub fn replaced(&self, omitted: &[Self]) -> Option<u64> {
         let parts = || omitted.iter().chain([self]).filter(|it| it.kind == self.kind).flat_map(|it| &it.parts);
         self.parts.iter().filter_map(|part| part.replaces).find(|&step| parts().all(|it| it.step != step))
     }
 
-    /// Whether it takes effect at random.
+    /// Whether it takes effect at random, which is true of message loss below 100%.
     pub(super) fn is_random(&self) -> bool {
         self.kind == Kind::MessageLoss
             && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. }) if conditions.loss_ppm < PPM)
     }
 
+    /// Whether it has the kind, the nodes and the time that the clue asks for.
     pub(super) fn fits(&self, clue: &Clue) -> bool {
         clue.kinds.contains(&self.kind)
             && self.parts.iter().any(|part| part.acts(&clue.steps) && clue.nodes.is_none_or(|it| part.affects(it)))
     }
 }
 
-/// Something that a chain has observed, and that factors of some kinds would explain.
+/// Describes the factors that would explain an event. For example, lost heartbeats point to message loss between the
+/// leader and that follower, during the steps before its timeout.
 #[derive(Clone, Debug)]
 pub(super) struct Clue {
     pub kinds: &'static [Kind],
@@ -185,9 +196,9 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
     run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000 / 4)
 }
 
-/// The factors that an action introduces.
+/// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
 pub(super) fn kinds(run: &Run, action: Action) -> Vec<Kind> {
-    let those = |all: &[(Kind, bool)]| all.iter().filter(|it| it.1).map(|it| it.0).collect();
+    let those = |all: &[(Kind, bool)]| all.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect();
     vec![match action {
         Action::SetDurations { durations: it, .. } => {
             let (sync, apply, snapshot) = (it.sync_us > 0, it.apply_us > 0, it.snapshot_us > 0);

@@ -1,10 +1,14 @@
-//! The questions that a moment raises, and the chain that answers each.
+//! Finds the questions that the user can ask about a moment of a run, and starts to answer one of them.
+//!
+//! A question is a [`Topic`], such as "Why did the leader step down?", and its answer is a [chain of
+//! causes](super::Chain). The topic of the moment's [`Headline`], the one-line summary that the page shows, is
+//! preferred.
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
 use super::deviation;
 use super::investigation::Investigation;
-use super::journal::{Change, EVENTS_MAX, Fact, Journal};
+use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
 use super::succession::is_timeout;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Headline, headline, is_superseded, stored_log};
@@ -12,7 +16,8 @@ use crate::raft::{NoteCategory, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// In a longer run, a changed rule is assumed to have acted.
+/// The longest run that is replayed under the standard rules just to see whether a changed rule made a difference. In a
+/// longer run, it is assumed to have made one.
 const COMPARED_EVENTS_MAX: u64 = 5_000;
 
 /// The subject of a moment's headline, apart from a violation or a stall.
@@ -38,7 +43,7 @@ fn notable(entries: &[EntryId]) -> Option<EntryId> {
     entries.iter().find(|entry| entry.is_write()).or(entries.first()).copied()
 }
 
-/// The topics that have an urgency, the highest first. Ties keep the order of [`Topic::ALL`].
+/// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::ALL`].
 fn ranked(urgency: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
     let mut all: Vec<(u64, usize)> =
         Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - urgency(topic)?, topic as usize))).collect();
@@ -60,6 +65,7 @@ impl Inquiry {
         &self.session
     }
 
+    /// Why the cluster makes no progress, if it makes none.
     pub fn stall(&self) -> Option<Stall> {
         let run = &self.session;
         if matches!(headline(run.sim(), None), Headline::TooFew { .. }) {
@@ -73,6 +79,7 @@ impl Inquiry {
         self.focus.topic != topic || self.focus.offset.is_none_or(|offset| offset == entry.offset)
     }
 
+    /// The first uncommitted write in the leader's log, or the one that the headline names.
     fn uncommitted(&self) -> Option<EntryId> {
         let sim = self.session.sim();
         let (leader, _) = sim.leader()?;
@@ -89,6 +96,7 @@ impl Inquiry {
             .is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
     }
 
+    /// Whether the run has begun, and has neither a leader nor a node that seeks votes.
     fn is_vacant(&self) -> bool {
         let sim = self.session.sim();
         self.session.position() > 0 && sim.leader().is_none() && !sim.ids().any(|id| self.seeks_votes(id))
@@ -105,7 +113,7 @@ impl Inquiry {
         })
     }
 
-    /// The latest first commit of a write.
+    /// The latest committed write, or the one that the headline names, with the event that first committed it.
     fn commit(&self) -> Option<(&Fact, EntryId)> {
         let committed = self.session.sim().committed_log();
         let mut entries = (0..committed.end_offset()).rev().map_while(|at| Some(EntryId::new(at, committed.get(at)?)));
@@ -120,16 +128,16 @@ impl Inquiry {
         }
         if topic == Topic::Election {
             let is_meant = |id| self.focus.node.is_none_or(|it| it == id) && self.seeks_votes(id);
-            return self.journal.last(u64::MAX, &|fact| is_timeout(fact) && is_meant(fact.node));
+            return self.journal.last(ANY_STEP, &|fact| is_timeout(fact) && is_meant(fact.node));
         }
         if topic == Topic::Leader && self.focus.topic == topic {
             let leader = self.session.sim().leader();
             return self.journal.last(
-                u64::MAX,
+                ANY_STEP,
                 &|it| matches!(it.change, Change::Elected { term } if leader == Some((it.node, term))),
             );
         }
-        self.journal.last(u64::MAX, &|fact| {
+        self.journal.last(ANY_STEP, &|fact| {
             matches!(
                 (topic, &fact.change),
                 (Topic::Loss, Change::Lost(_))

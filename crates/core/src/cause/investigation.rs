@@ -1,4 +1,8 @@
-//! A chain whose events are known at once, and whose causes are added when the replays have decided.
+//! Completes a [`Chain`] of causes for display: adds the faults and other [factors](Factor) to its events, and shortens
+//! it to a few sentences.
+//!
+//! The events are known at once. Finding out which factors are causes takes many replays, so the caller shows a
+//! provisional chain and calls [`Investigation::advance`] until it is finished.
 
 use super::blame::{Progress, REPLAYED_EVENTS_MAX, Search};
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
@@ -8,8 +12,10 @@ use super::factor::{Factor, Kind};
 use super::replay::Replay;
 use crate::session::Session;
 
+/// A chain, with the search for its causes.
 #[derive(Clone, Debug)]
 pub struct Investigation {
+    /// The chain to show. It is provisional until the investigation is finished.
     pub chain: Chain,
     /// The links without factors, before the chain was shortened.
     links: Vec<Link>,
@@ -53,8 +59,8 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     &mut links[index]
 }
 
-/// The links in order and with the ends of their faults, without the least important ones that exceed the limit of
-/// sentences.
+/// Sorts the links by step, drops the least important ones until they fit [`SENTENCES_MAX`], and adds the ends of the
+/// faults that remain.
 fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     // Sorting keys instead of links keeps the page's code small.
     let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
@@ -84,7 +90,8 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
 }
 
 impl Investigation {
-    /// `end` is the position after the effect.
+    /// Builds the provisional chain, and prepares the search for the causes of `effect`. `end` is the position after
+    /// the effect.
     pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
         let search = effect.and_then(|effect| builder.search(effect, end));
         // Until causes are established, the chain shows the factors whose effects it has observed, and claims nothing.
@@ -127,6 +134,7 @@ impl Investigation {
         self.is_finished
     }
 
+    /// Replaces the provisional chain with one that shows the established causes.
     fn mark_causes(&mut self, blame: Blame) {
         let mut links = std::mem::take(&mut self.links);
         links.retain(|link| link.factor.as_ref().is_none_or(|it| !blame.causes.contains(it)));

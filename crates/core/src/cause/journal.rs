@@ -1,4 +1,7 @@
-//! Replays a run, and records each change of a role, a vote, a log or a commit index with the message that caused it.
+//! Records the history of a run in a form that can be searched backwards for causes.
+//!
+//! The run is replayed once. Each change of a node's role, vote, log or commit index becomes a [`Fact`] in the
+//! [`Journal`], and each message that a node handled becomes a [`Hop`].
 
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same, stored_log};
@@ -13,6 +16,8 @@ use std::ops::Range;
 
 /// A chain is found among at most this many of the latest events.
 pub const EVENTS_MAX: u64 = 100_000;
+/// As the last step of a search, includes the whole journal.
+pub(super) const ANY_STEP: u64 = u64::MAX;
 
 /// The last time that a node heard from its leader.
 #[derive(Clone, Copy, Debug)]
@@ -30,11 +35,13 @@ pub(super) struct Trigger {
     pub contact: Option<Contact>,
     /// The last contact through a replication message, even an empty one. Other messages do not reset a fetch timer.
     pub replication: Option<Contact>,
+    /// Whether the user made the timer fire.
     pub is_forced: bool,
     /// A TimeoutNow or EndQuorumEpoch request.
     pub told_by: Option<Hop>,
 }
 
+/// What happened to a node.
 #[derive(Clone, Debug)]
 pub(super) enum Change {
     Campaigned {
@@ -52,6 +59,7 @@ pub(super) enum Change {
         term: u32,
         log: LogEnd,
     },
+    /// The candidate counted a vote in its favour.
     Counted {
         voter: ReplicaId,
     },
@@ -63,6 +71,7 @@ pub(super) enum Change {
         later_term: u32,
         note: AnyNote,
     },
+    /// These entries were added to its log.
     Gained(Vec<EntryId>),
     Lost(Vec<EntryId>),
     /// The commit index rose from `start` to `end`, both exclusive.
@@ -78,6 +87,7 @@ pub(super) enum Change {
     },
 }
 
+/// A change of one node. `step` is the position after the event that made it.
 #[derive(Clone, Debug)]
 pub(super) struct Fact {
     pub step: u64,
@@ -86,6 +96,7 @@ pub(super) struct Fact {
     pub change: Change,
 }
 
+/// The facts and the handled messages of a run, in order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Journal {
     /// The position at which it begins.
@@ -97,8 +108,15 @@ pub(super) struct Journal {
     pub first_leader: Option<(ReplicaId, u32)>,
     /// The positions after the actions that a node refused.
     pub refused: Vec<u64>,
-    /// For each position, its time and the number of events so far at that instant.
-    instants: Vec<(u64, u32)>,
+    /// One for each position from `start`.
+    instants: Vec<Instant>,
+}
+
+/// A time, and the number of events that have happened at exactly that time so far.
+#[derive(Clone, Copy, Debug, Default)]
+struct Instant {
+    at_us: u64,
+    events: u32,
 }
 
 /// The state of a node that is kept from one step to the next.
@@ -116,15 +134,16 @@ struct Node {
     answered: u64,
 }
 
+/// Builds a journal from the successive states of a cluster.
 #[derive(Default)]
 struct Recorder {
     journal: Journal,
     nodes: Vec<Node>,
+    /// The step that sent each message, by sender, receiver and message number.
     sent: BTreeMap<(ReplicaId, ReplicaId, u32), u64>,
     /// The keys that clients have read, the latest last.
     keys: Vec<u16>,
-    /// The current instant, and the number of its events.
-    instant: (u64, u32),
+    instant: Instant,
 }
 
 fn log_end(log: &[Entry]) -> LogEnd {
@@ -149,16 +168,17 @@ impl Recorder {
         self.journal.facts.push(Fact { step: sim.steps(), at_us: sim.now_us(), node, change });
     }
 
+    /// Records the step that `sim` has just taken. The first call only establishes the initial state.
     fn observe(&mut self, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_trace());
         let is_action =
             trace.action().is_some() || trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), Node::default());
-        if self.instant.0 != sim.now_us() {
-            self.instant = (sim.now_us(), 0);
+        if self.instant.at_us != sim.now_us() {
+            self.instant = Instant { at_us: sim.now_us(), events: 0 };
         }
-        self.instant.1 += u32::from(!is_action && step > 0);
+        self.instant.events += u32::from(!is_action && step > 0);
         self.journal.instants.push(self.instant);
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
         if is_action
@@ -225,6 +245,7 @@ impl Recorder {
         }
     }
 
+    /// Records the change of role or the vote that a node's note reports.
     fn note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
         let node = &mut self.nodes[id.index()];
         let (log, term) = (log_end(&node.log), node.term);
@@ -306,7 +327,8 @@ impl Recorder {
         }
     }
 
-    /// An answer does not name its request. It is a read unless it is the result of the last applied entry.
+    /// Records a response to a client if it answers a read. A response does not name its request, so it counts as a
+    /// read unless it is the result of the last applied entry. The key is inferred from the value.
     fn answer(&mut self, sim: &Sim, id: ReplicaId, applied: u64, value: Option<u64>) {
         let node = &mut self.nodes[id.index()];
         let log = node.log.get(..usize::try_from(applied).unwrap_or(usize::MAX)).unwrap_or(&node.log);
@@ -324,6 +346,7 @@ impl Recorder {
     }
 }
 
+/// Whether an entry changes the value of a key.
 pub(super) const fn writes(payload: Payload, wanted: u16) -> bool {
     matches!(payload, Payload::Set { key, .. } | Payload::Add { key, .. } if key == wanted)
 }
@@ -360,30 +383,30 @@ impl Journal {
         test: &dyn Fn(MessageSummary<AnyKind>) -> bool,
     ) -> ReplicaSet {
         let hops = self.hops.iter().filter(|(step, hop)| *step > steps.start && *step <= steps.end && hop.to == to);
-        hops.filter(|(_, hop)| test(hop.summary)).map(|it| it.1.from).collect()
+        hops.filter(|(_, hop)| test(hop.summary)).map(|(_, hop)| hop.from).collect()
     }
 
-    /// The position at which the last message was sent that a node handled up to a step.
+    /// Finds the last message that `node` handled up to `step`, and returns the position at which it was sent.
     pub fn last_contact(&self, node: ReplicaId, step: u64) -> Option<u64> {
         self.hops.iter().rfind(|(handled, hop)| *handled <= step && hop.to == node).map(|(_, hop)| hop.sent)
     }
 
-    fn instant(&self, step: u64) -> (u64, u32) {
+    fn instant(&self, step: u64) -> Instant {
         let index = usize::try_from(step.saturating_sub(self.start)).unwrap_or(usize::MAX);
         self.instants.get(index).or(self.instants.last()).copied().unwrap_or_default()
     }
 
     pub fn time_us(&self, step: u64) -> u64 {
-        self.instant(step).0
+        self.instant(step).at_us
     }
 
     /// The number of events up to a position that happened at its instant. Actions do not count.
     pub fn events_at(&self, step: u64) -> u32 {
-        self.instant(step).1
+        self.instant(step).events
     }
 
     /// The last position before a time, or else the first.
     pub fn position_at(&self, at_us: u64) -> u64 {
-        self.start + self.instants.partition_point(|it| it.0 < at_us).saturating_sub(1) as u64
+        self.start + self.instants.partition_point(|instant| instant.at_us < at_us).saturating_sub(1) as u64
     }
 }

@@ -1,4 +1,8 @@
-//! Finds the factors of a run: where each begins, what it replaces, which actions repeat it, and where it ends.
+//! Turns a run's settings and actions into [factors](Factor): the faults and other possible causes, each with the steps
+//! during which it is active.
+//!
+//! For example, a crash lasts until that node restarts, a second partition replaces the first, and setting the same
+//! latency again continues the existing factor.
 
 use super::factor::{Factor, Kind, Part, kinds};
 use crate::raft::ReplicaId;
@@ -16,6 +20,7 @@ struct Timed {
 }
 
 impl Timed {
+    /// When it ends by itself. Only a disk stall does.
     fn expiry_us(self) -> Option<u64> {
         let Action::StallDisk { duration_us, .. } = self.action else { return None };
         Some(self.at_us? + u64::from(duration_us))
@@ -49,7 +54,7 @@ fn ends(fault: Action, later: Action) -> bool {
     }
 }
 
-/// An action without its node or link.
+/// An action with its node or link blanked out, so that the same setting for different targets compares equal.
 fn value(mut action: Action) -> Action {
     match &mut action {
         Action::SetDurations { replica, .. } | Action::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
@@ -96,8 +101,8 @@ fn overwritten(earlier: &[Timed], action: Action) -> Vec<usize> {
     found
 }
 
-/// The indexes of an action and of the earlier ones whose value it only repeats, the latest first, and the position
-/// of the fault that the earliest has replaced.
+/// Traces the setting at `index` back through the actions that set the same value. Returns their indexes, the latest
+/// first, and the position of the fault that the earliest of them replaced.
 fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize>, Option<u64>) {
     let mut indexes = vec![index];
     while kind.lasts() {
@@ -118,6 +123,7 @@ fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize
     (indexes, None)
 }
 
+/// The initial disk and network settings as actions, followed by the run's actions that were not refused.
 fn timeline(session: &Session, refused: &[u64]) -> Vec<Timed> {
     let (run, disk) = (session.base(), session.base().extensions.disk);
     let disks = session.sim().ids().flat_map(|replica| {
@@ -149,6 +155,7 @@ pub(super) fn factors(
             || actions[index + 1..].iter().find(|it| ends(action, it.action)).map_or(expiry, |it| expiry.min(it.step));
         Part { action, step, until: if kind.lasts() { end() } else { step }, replaces }
     };
+    // Each factor is paired with the time of its first action.
     let mut all: Vec<(Option<u64>, Factor)> = Vec::new();
     for (index, timed) in actions.iter().enumerate().take_while(|(_, it)| it.step <= steps.end) {
         for kind in kinds(run, timed.action).into_iter().filter(|&kind| part(index, kind, None).acts(steps)) {
@@ -161,11 +168,11 @@ pub(super) fn factors(
                     && (kind == Kind::DroppedMessages || is_alike && (kind.is_collective() || it.step() == first.step))
             };
             let place = all.iter().rposition(is_joined).unwrap_or_else(|| {
-                let place = all.iter().rposition(|it| it.1.step() <= first.step).map_or(0, |it| it + 1);
+                let place = all.iter().rposition(|(_, factor)| factor.step() <= first.step).map_or(0, |it| it + 1);
                 all.insert(place, (first.at_us, Factor { kind, parts: Vec::new() }));
                 place
             });
-            let parts = &mut all[place].1.parts;
+            let (_, Factor { parts, .. }) = &mut all[place];
             for new in indexes.into_iter().map(|it| part(it, kind, replaces)) {
                 let end = parts.partition_point(|it| it.step <= new.step);
                 if parts[..end].iter().rev().take_while(|it| it.step == new.step).any(|it| *it == new) {

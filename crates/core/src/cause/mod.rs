@@ -1,4 +1,10 @@
-//! Finds the chain of events that produced something in a run.
+//! Answers a question such as "Why was this write lost?" with a [`Chain`] of the few events that led to it.
+//!
+//! An [`Inquiry`] first follows the run's history backwards to find those events. An [`Investigation`] then replays the
+//! run without each suspected [`Factor`], such as a crash, to test which of them are really causes.
+//!
+//! In this module, a `step` is a position in the run: the number of steps taken so far. The step of an event is the
+//! position right after it.
 //!
 //! | File | Job |
 //! |---|---|

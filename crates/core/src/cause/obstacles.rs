@@ -1,4 +1,8 @@
-//! Finds out why the messages that a node was waiting for did not arrive.
+//! Finds out why the messages that a node was waiting for did not arrive: for example, the sender was down, or a
+//! partition dropped them.
+//!
+//! [`Builder::period`] collects what happened during the wait, [`Period::main_obstacle`] picks the best explanation for
+//! one peer, and [`Builder::add_obstacles`] adds the results to the [chain of causes](super::Chain).
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
@@ -9,6 +13,8 @@ use std::ops::Range;
 
 /// Only this many of the latest events are examined.
 const EVENTS_MAX: u64 = 5_000;
+/// The most frequent kind of message loss is chosen from this many of the first lost messages.
+const LOSSES_MAX: usize = 32;
 
 /// The kind of message that a node was waiting for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,7 +36,7 @@ pub fn awaits_sync(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
     sim.sync_interval_us(id) == 0 && sim.first_unsynced(id, sim.now_us()).is_some_and(|first| first <= offset)
 }
 
-/// A state in which a node sends nothing.
+/// A state in which a node sends nothing, with the step at which it was first seen and its total duration in a period.
 struct Outage {
     node: ReplicaId,
     obstacle: Obstacle,
@@ -38,6 +44,7 @@ struct Outage {
     total_us: u64,
 }
 
+/// An obstacle, with where and when it was found.
 #[derive(Clone, Copy)]
 pub(super) struct Finding {
     pub obstacle: Obstacle,
@@ -58,6 +65,7 @@ pub(super) struct Period {
     last: Sim,
 }
 
+/// What keeps a node from sending now.
 fn outage(sim: &Sim, id: ReplicaId) -> Option<Obstacle> {
     if sim.replica(id).is_none() {
         return Some(Obstacle::Down);
@@ -74,6 +82,7 @@ fn outage(sim: &Sim, id: ReplicaId) -> Option<Obstacle> {
     })
 }
 
+/// The partition or blocked link that stops messages in one direction.
 fn barrier(sim: &Sim, [from, to]: [ReplicaId; 2]) -> Option<Obstacle> {
     let kind = if sim.groups().are_apart(from, to) { Obstacle::Partitioned } else { Obstacle::Blocked };
     (from != to && sim.is_blocked(from, to)).then_some(kind)
@@ -130,9 +139,9 @@ impl Period {
         let lost = || {
             let is_relevant = |hop: &Hop| directions.contains(&[hop.from, hop.to]);
             let same = |(obstacle, hop): &&(Obstacle, Hop)| {
-                self.lost.iter().filter(|it| (it.0, it.1.from, it.1.to) == (*obstacle, hop.from, hop.to)).count()
+                self.lost.iter().filter(|(kind, other)| (*kind, other.from, other.to) == (*obstacle, hop.from, hop.to)).count()
             };
-            let (obstacle, hop) = *self.lost.iter().filter(|it| is_relevant(&it.1)).take(32).max_by_key(same)?;
+            let (obstacle, hop) = *self.lost.iter().filter(|(_, hop)| is_relevant(hop)).take(LOSSES_MAX).max_by_key(same)?;
             Some(Finding { obstacle, ends: [hop.from, hop.to], step: hop.delivered })
         };
         let blocked = || directions.iter().find_map(|&ends| Some(at_end(ends, barrier(&self.last, ends)?)));
@@ -159,9 +168,10 @@ impl Period {
             let own = || state(leader).filter(|it| it.obstacle != Obstacle::Unsynced);
             return stopped.or_else(blocked).or_else(|| state(peer)).or_else(own).or_else(lost).or_else(in_flight);
         }
-        // Slow work explains nothing on a link that was blocked all along.
+        // A busy disk or state machine explains nothing on a link that was blocked all along.
         let is_cut_off =
             directions.iter().any(|&ends| barrier(&self.first, ends).and(barrier(&self.last, ends)).is_some());
+        // The longest outage that covers at least `1 / divisor` of the period.
         let outage = |share: u64| {
             let is_relevant = |it: &&Outage| {
                 (it.node == peer || it.node == leader)
@@ -184,6 +194,8 @@ impl Builder<'_> {
         if self.session.base().protocol.family() == Family::PAPER { Awaited::Heartbeat } else { Awaited::Exchange }
     }
 
+    /// Replays `steps`, and collects the nodes' outages and the sent and lost messages. `leader` may also be a
+    /// candidate.
     pub fn period(&self, leader: ReplicaId, steps: Range<u64>) -> Period {
         let journal = self.journal;
         let steps = steps.start.max(steps.end.saturating_sub(EVENTS_MAX)).max(journal.start).min(steps.end)..steps.end;
@@ -230,7 +242,8 @@ impl Builder<'_> {
         }
     }
 
-    /// Adds one link for each group of similar findings.
+    /// Adds the findings to the chain. Those with the same obstacle and direction share one sentence, such as "Nodes 2
+    /// and 3 are down".
     pub fn add_obstacles(&mut self, period: &Period, mut findings: Vec<Finding>) {
         let group = |it: &Finding| (it.obstacle, it.ends[0] == period.leader && it.ends[1] != period.leader);
         while let Some(&first) = findings.first() {
@@ -241,7 +254,7 @@ impl Builder<'_> {
                 .lost
                 .iter()
                 .filter(|(it, hop)| *it == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
-            let mut lost: Vec<Hop> = lost.map(|it| it.1).collect();
+            let mut lost: Vec<Hop> = lost.map(|&(_, hop)| hop).collect();
             // A count would also name links that have not dropped anything yet.
             if similar.iter().any(|it| lost.iter().all(|hop| [hop.from, hop.to] != it.ends))
                 && similar.iter().all(|it| barrier(&period.last, it.ends) == Some(obstacle))
@@ -253,7 +266,8 @@ impl Builder<'_> {
                 if obstacle == Obstacle::Down {
                     self.add_fatal_error(it.ends[0], it.step);
                 }
-                // A slow link explains a message in flight, but a short disturbance long before the end does not.
+                // An obstacle found at the end of the period points only to faults that are active then. A message in
+                // flight is the exception: it may have been delayed at any time in the period.
                 let start = if it.step == period.steps.end && obstacle != Obstacle::InFlight {
                     it.step
                 } else {

@@ -1,10 +1,14 @@
-//! The actions that take a factor out of a run.
+//! Takes a fault or another [factor](super::Factor) out of a replay, to test whether it is a cause.
+//!
+//! If the fault's action still lies ahead, [`harmless_replacement`] neutralises it. If the fault is already active when
+//! the replay starts, [`ending_actions`] ends it, for example by restarting a crashed node.
 
 use super::factor::{Kind, high_latency_us};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
 
+/// A link's conditions without its message loss or without its high latency, depending on `kind`.
 fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
     let high_us = high_latency_us(run);
     let (latency_min_us, latency_max_us) = match [run.links, LinkConditions::default()] {
@@ -15,8 +19,8 @@ fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
     LinkConditions { latency_min_us, latency_max_us, ..link }
 }
 
-/// The replacement for an action when one of its factors is omitted. The action may have replaced an earlier fault of
-/// its kind, which must still end.
+/// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
+/// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
 pub(super) fn without(run: &Session, kind: Kind, mut action: Action) -> Option<Action> {
     let (sim, id) = (run.sim(), action.place());
     match (&mut action, kind) {

@@ -1,4 +1,7 @@
-//! Replays the part of a run that led to an effect, without some factors and with other random numbers.
+//! Answers "Would this still have happened without that fault?". A [`Replay`] repeats the part of a run that led to an
+//! [`Effect`], omits some [factors](Factor), and checks whether the effect occurs again.
+//!
+//! The user's actions are repeated at their original times, because the steps of a replay differ from those of the run.
 
 use super::chain::{Effect, EntryId};
 use super::factor::{Factor, Kind, kinds};
@@ -14,6 +17,7 @@ const EXTRA_TIMEOUTS: u64 = 3;
 /// The maximum number of events per node in that time. A scripted run can have timeouts of an hour.
 const EXTRA_EVENTS_PER_NODE: u64 = 600;
 
+/// An action of the original run that the replays repeat.
 #[derive(Clone, Copy, Debug)]
 struct Scripted {
     action: Action,
@@ -24,7 +28,7 @@ struct Scripted {
     events: u32,
 }
 
-/// The data that all replays for one effect share.
+/// The part of a run that led to an effect. All replays for that effect share it.
 #[derive(Clone, Debug)]
 pub(super) struct Episode {
     pub effect: Effect,
@@ -33,6 +37,7 @@ pub(super) struct Episode {
     /// The number of events at the instant of `start`.
     events: u32,
     script: Vec<Scripted>,
+    /// When the effect occurred in the original run.
     effect_us: u64,
     pub end_us: u64,
 }
@@ -83,15 +88,15 @@ impl Episode {
                 !holds(sim.committed_log(), entry) && !leader_log.is_some_and(|log| holds(log, entry))
             }
             Effect::Election { node, term } => {
-                sim.leader() != Some((node, term)) || roles.any(|it| it.1 == RoleKind::Leader && it.2 > term)
+                sim.leader() != Some((node, term)) || roles.any(|(_, role, epoch)| role == RoleKind::Leader && epoch > term)
             }
             Effect::Timeout { node, term } => {
                 sim.status(node).is_some_and(|it| it.epoch > term)
-                    || roles.any(|it| it.0 == node && matches!(it.1, RoleKind::Prospective | RoleKind::Candidate))
+                    || roles.any(|(id, role, _)| id == node && matches!(role, RoleKind::Prospective | RoleKind::Candidate))
             }
             Effect::StepDown { node, term } => {
                 // A leader that has been replaced steps down as soon as it learns of that.
-                roles.any(|it| it.0 == node || it.1 == RoleKind::Leader && it.2 > term)
+                roles.any(|(id, role, epoch)| id == node || role == RoleKind::Leader && epoch > term)
             }
         }
     }
@@ -111,7 +116,8 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    /// An omitted factor that began before the episode ends at its start. Continuation 0 has the run's random numbers.
+    /// Starts a replay. An omitted factor that began before the episode ends at its start. `continuation` selects the
+    /// random numbers: 0 keeps the run's own, and each other value gives another seed.
     pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
         let (mut run, start) = (episode.start.clone(), episode.start.position());
         if continuation > 0 {
@@ -125,8 +131,7 @@ impl Replay {
         Self { run, omitted, actions: 0, events: episode.events, limit: None }
     }
 
-    /// Runs the events that precede an instant, and the first `events` of that instant. `None` if the budget ends
-    /// first.
+    /// Runs the events before `at_us`, and the first `events_at_instant` at that time. `None` if the budget ends first.
     fn run_to(&mut self, at_us: u64, events: u32, budget: &mut u64) -> Option<()> {
         loop {
             let (due_us, now_us) = (self.run.next_due_us(), self.run.sim().now_us());
@@ -147,7 +152,7 @@ impl Replay {
         Some(())
     }
 
-    /// An action that has become impossible is left out.
+    /// Repeats an action without its omitted factors. An action that has become impossible is left out.
     fn perform(&mut self, Scripted { action, step, .. }: Scripted) {
         let mut omitted = self.omitted.iter().filter(|it| it.parts.iter().any(|part| part.step == step));
         let Some(action) = omitted.try_fold(action, |action, it| repair::without(&self.run, it.kind, action)) else {
@@ -162,6 +167,7 @@ impl Replay {
         }
     }
 
+    /// Runs all events and scripted actions up to and including `end_us`. `None` if the budget ends first.
     fn play_to(&mut self, episode: &Episode, end_us: u64, budget: &mut u64) -> Option<()> {
         while let Some(&next) = episode.script.get(self.actions).filter(|it| it.at_us <= end_us) {
             self.run_to(next.at_us, next.events, budget)?;

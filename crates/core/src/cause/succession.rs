@@ -1,4 +1,9 @@
-//! Why a leadership ended: the chains of a timeout and of a step-down.
+//! Explains why a leader lost its role: why a follower timed out and started an election, or why the leader stepped
+//! down.
+//!
+//! The methods look up the events in the run's [journal](super::journal), and add them to a [chain of
+//! causes](super::Chain). They also record [clues](super::factor::Clue), which point to the faults that may be behind
+//! those events.
 
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Event, Obstacle, Premise};
@@ -6,6 +11,9 @@ use super::factor::{Kind, kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::Awaited;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
+
+/// As the highest term of a search, includes every term.
+pub(super) const ANY_TERM: u32 = u32::MAX;
 
 /// A node's time as the leader.
 #[derive(Clone, Copy)]
@@ -16,6 +24,7 @@ pub(super) struct Leadership {
     pub since: u64,
 }
 
+/// Whether a node began to seek votes or pre-votes.
 pub(super) const fn is_timeout(fact: &Fact) -> bool {
     matches!(fact.change, Change::Campaigned { .. } | Change::RequestedPreVotes { .. })
 }
@@ -41,7 +50,8 @@ impl<'a> Builder<'a> {
         })
     }
 
-    /// Observes the last accepted action of some kinds, up to a step.
+    /// Records a clue that points to the last accepted action of one of these kinds, up to `step`. With a `node`, only
+    /// actions on that node count.
     pub fn observe_last(&mut self, wanted: &'static [Kind], node: Option<ReplicaId>, step: u64) {
         let found = self.session.actions().iter().rfind(|it| {
             it.step < step

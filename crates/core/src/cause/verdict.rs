@@ -1,7 +1,10 @@
-//! Decides from the results of replays which factors are causes, and what can be claimed about them.
+//! Decides which [factors](super::Factor), such as crashes, caused an [effect](super::Effect), such as a lost write.
 //!
-//! The decision is a pure function of the results so far. It fails with the first replay that it still needs, so the
-//! caller can spread the replays over time.
+//! The evidence comes from replays that omit some factors. To rule out luck, each is repeated with several sequences of
+//! random numbers, called *continuations*. Continuation 0 has the run's own numbers.
+//!
+//! The decision is a pure function of the results so far. Any method that lacks a result returns that [`Trial`] as its
+//! `Err`. The caller runs it and asks again, and so can spread the replays over time.
 
 use super::chain::Claim;
 use std::collections::BTreeMap;
@@ -21,10 +24,12 @@ const RELIABLE: u32 = 7;
 /// "Any k of these suffice" is tested only for sets up to this size.
 const COMBINED_MAX: u32 = 9;
 
+/// Each factor of a set, as a set of one.
 pub(super) fn members(set: Set) -> impl DoubleEndedIterator<Item = Set> {
     (0..Set::BITS).map(|index| 1 << index).filter(move |bit| set & bit != 0)
 }
 
+/// Like [`Iterator::all`], for a test that may need another replay.
 fn every(sets: impl Iterator<Item = Set>, test: &dyn Fn(Set) -> Result<bool, Trial>) -> Result<bool, Trial> {
     sets.map(test).find(|result| *result != Ok(true)).unwrap_or(Ok(true))
 }
@@ -56,7 +61,7 @@ impl Evidence {
         (0..continuations).map(|it| self.occurs(omitted, it).map(u32::from)).sum()
     }
 
-    /// How often in a sample the effect occurs with only these of the suspects.
+    /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept` are omitted.
     fn frequency(&self, kept: Set) -> Result<u32, Trial> {
         let omitted = self.suspects & !kept;
         let first = if self.is_exact {
@@ -73,6 +78,7 @@ impl Evidence {
         }
     }
 
+    /// Whether the effect occurs in every continuation (`expected` is true) or in none (false).
     fn is_always(&self, omitted: Set, expected: bool) -> Result<bool, Trial> {
         let continuations = self.continuations * if self.random & !omitted == 0 { 1 } else { 2 };
         let mut results = (0..continuations).map(|it| self.occurs(omitted, it));
@@ -83,11 +89,13 @@ impl Evidence {
         self.is_always(omitted, false)
     }
 
+    /// Whether these factors always produce the effect when all others are omitted.
     fn suffices(&self, kept: Set) -> Result<bool, Trial> {
         Ok(kept & self.random == 0 && self.is_always(self.all & !kept, true)?)
     }
 
-    /// A part of `kept` that still has the effect, and in which each member makes a large difference.
+    /// A subset of `kept` that still has the effect, and in which each member makes a large difference. Empty if the
+    /// effect occurs in less than half of a sample.
     fn minimal(&self, mut kept: Set) -> Result<Set, Trial> {
         if self.frequency(kept & self.observed)? >= RELIABLE {
             kept &= self.observed;
@@ -107,7 +115,8 @@ impl Evidence {
         }
     }
 
-    /// A minimal set, the factors that could replace one of its members, and other minimal sets.
+    /// Extends a minimal set to all causes: the factors that could replace one of its members, and other minimal sets.
+    /// For example, if any two of three crashes stop the cluster, all three are causes.
     fn causes(&self, first: Set) -> Result<Set, Trial> {
         let (mut causes, mut core) = (0, first);
         while core != 0 {

@@ -1,4 +1,8 @@
-//! The chain of a violated safety property.
+//! Explains how a safety property came to be violated, as a [chain of causes](super::Chain). For example, two leaders
+//! share a term because a node voted, lost its disk, and voted again.
+//!
+//! The main properties each have a method that adds the relevant events from the run's [journal](super::journal). Such
+//! a method stops with `None` when it cannot find an event, and keeps what it has added.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event};
@@ -12,6 +16,8 @@ use crate::sim::{Property, Violation};
 const DATA_LOSS_KINDS: &[Kind] = &[Kind::DataLoss, Kind::SyncInterval];
 
 impl Builder<'_> {
+    /// Builds the chain of a violation. If the property's own method does not reach the violating step, that step is
+    /// added with the message that it handled.
     pub fn explain_violation(&mut self, violation: Violation) {
         let Violation { property, step, replica, other, epoch, offset } = violation;
         let _ = match (property, offset, other) {
@@ -76,7 +82,7 @@ impl Builder<'_> {
         self.state(step).ever_committed(offset).map(|entry| EntryId::new(offset, entry))
     }
 
-    /// Follows the node that voted for both leaders, if there is one.
+    /// Explains two leaders in one term by their elections, and by the node that voted for both, if there is one.
     fn explain_two_leaders(&mut self, leaders: [ReplicaId; 2], term: u32, step: u64) -> Option<()> {
         let elections = [self.election(Some(leaders[0]), term, step)?, self.election(Some(leaders[1]), term, step)?];
         let both = elections[0].voters.intersection(elections[1].voters).iter().next();
@@ -111,7 +117,8 @@ impl Builder<'_> {
         Some(())
     }
 
-    /// Follows a node that stored the committed entry and yet voted for the leader.
+    /// Explains how a leader was elected without a committed entry. It looks for a *witness*: a node that had stored
+    /// the entry, and yet voted for that leader.
     fn explain_incomplete_leader(&mut self, leader: ReplicaId, term: u32, last: u64, step: u64) -> Option<()> {
         let election = self.election(Some(leader), term, step)?;
         let sim = self.state(step);
@@ -156,7 +163,7 @@ impl Builder<'_> {
         Some(())
     }
 
-    /// A committed entry is on too few voters, because a node lost it or because the leader miscounted.
+    /// Explains why a committed entry is on too few voters: a node lost it, or the leader miscounted.
     fn explain_minority(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
         let entry = self.committed(offset, step)?;
         self.entry = Some(entry);
@@ -174,6 +181,7 @@ impl Builder<'_> {
         Some(())
     }
 
+    /// Explains how `node` came to commit another entry than the one that was first committed at `offset`.
     fn explain_two_commits(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
         let (first, own) = (self.committed(offset, step)?, self.entry_of(node, offset, step)?);
         let second =
@@ -201,6 +209,7 @@ impl Builder<'_> {
         self.journal.last(step, &|fact| contact(fact).is_some()).and_then(contact).map_or(0, |it| it.sent)
     }
 
+    /// Explains why `node` answered a read without the committed entry at `offset`.
     fn explain_stale_read(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
         let read = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Read { .. }));
         let (read, entry) = (read.filter(|fact| fact.step == step)?, self.committed(offset, step)?);

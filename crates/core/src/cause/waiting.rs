@@ -1,11 +1,20 @@
-//! The chains of what has not happened yet: a commit, an election, or any progress.
+//! Explains what the cluster is still waiting for. Each `explain_*` method answers one question:
+//!
+//! - Why does the cluster make no progress?
+//! - Why is this entry not committed yet?
+//! - Why is this node seeking votes?
+//! - Why is there neither a leader nor a candidate?
+//!
+//! A method adds the relevant events to a [chain of causes](super::Chain), each with a weight such as [`ESSENTIAL`],
+//! and records [clues](Clue) that point to the faults behind them. It returns the [`Effect`] to look for when the run
+//! is later replayed without those faults.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Obstacle, Premise};
 use super::factor::{Clue, Kind, kinds};
-use super::journal::{Change, Fact};
+use super::journal::{ANY_STEP, Change, Fact};
 use super::obstacles::{Awaited, awaits_sync};
-use super::succession::is_timeout;
+use super::succession::{ANY_TERM, is_timeout};
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
 use crate::explain::{acknowledged, commits_older_by_count, holders};
@@ -14,8 +23,9 @@ use crate::sim::WorkKind;
 
 const STOPPED: &[Kind] = &[Kind::Crash, Kind::Shutdown, Kind::Pause];
 const SLOW: &[Kind] = &[Kind::SyncTime, Kind::Latency];
+const RIVALS_SHOWN: usize = 2;
 
-/// The factors that the headline's cause of a stall refers to.
+/// The kinds of faults that can be behind the diagnosed cause of a stall.
 const fn named_by(cause: Cause) -> &'static [Kind] {
     match cause {
         Cause::TooFewRunning { .. } => STOPPED,
@@ -44,6 +54,7 @@ const fn named_by(cause: Cause) -> &'static [Kind] {
 }
 
 impl Builder<'_> {
+    /// Explains why the cluster makes no progress, starting from the diagnosis in `stall`.
     pub fn explain_stall(&mut self, stall: Stall) -> Effect {
         let (session, end) = (self.session, self.session.position());
         let (sim, is_quorum_lost) = (session.sim(), without_quorum(session.sim()).is_some());
@@ -68,7 +79,7 @@ impl Builder<'_> {
             _ => {}
         }
         if is_quorum_lost {
-            // A restored majority would still elect nobody.
+            // If every round trip outlasts an election, even a restored majority would elect nobody.
             let is_slow =
                 |from, to| 2 * u64::from(sim.link(from, to).latency_min_us) > session.base().protocol.vote_timeout_us();
             if sim.ids().all(|from| sim.ids().all(|to| from == to || is_slow(from, to))) {
@@ -81,11 +92,12 @@ impl Builder<'_> {
                 self.link(end, None, Event::Voters { voters: sim.voters().all() }, ESSENTIAL);
             }
         } else {
+            // The stall is taken to begin at the last fault, but not before the period that the diagnosis examined.
             let window_us = WINDOW_TIMEOUTS * session.base().protocol.longest_timeout_us();
             let last_fault = session.actions().iter().rfind(|it| !kinds(session.base(), it.command).is_empty());
             let window = self.journal.position_at(session.playhead_us().saturating_sub(window_us));
             self.onset = self.onset.min(last_fault.map_or(0, |it| it.step).max(window));
-            if let Some(leader) = self.leadership(u32::MAX, u64::MAX).filter(|_| stall.symptom != Symptom::NoLeader) {
+            if let Some(leader) = self.leadership(ANY_TERM, ANY_STEP).filter(|_| stall.symptom != Symptom::NoLeader) {
                 self.add_election_of(leader, DETAIL);
             }
             let onset = self.onset;
@@ -96,7 +108,7 @@ impl Builder<'_> {
                 self.show(SLOW, end);
                 self.show(&[Kind::MessageLoss], end);
             } else if abandoned_leader(sim).is_some() {
-                // These made the failing elections necessary.
+                // These faults cut the voters off from their leader, which made the failing elections necessary.
                 self.show(&[Kind::Partition, Kind::BlockedLinks, Kind::Pause], end);
             }
         }
@@ -104,7 +116,8 @@ impl Builder<'_> {
         if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
     }
 
-    /// An entry of the leader's log that is not committed.
+    /// Explains why an entry in the leader's log is not committed yet: what holds up each missing acknowledgement, and
+    /// how many the leader needs.
     pub fn explain_wait(&mut self, entry: EntryId) -> Option<Effect> {
         let (session, end) = (self.session, self.session.position());
         let (sim, (leader, term)) = (session.sim(), session.sim().leader()?);
@@ -155,7 +168,8 @@ impl Builder<'_> {
         Some(Effect::Wait { entry })
     }
 
-    /// Adds what kept the voters' responses from a node's previous attempt, if too few came.
+    /// If the node that campaigns in `fact` has already tried after position `since` and got too few responses, adds
+    /// that attempt and what kept the responses from arriving.
     fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
         // A pre-vote that led to an election has not failed.
         let is_election = |it: &Fact| matches!(it.change, Change::Campaigned { .. });
@@ -187,6 +201,7 @@ impl Builder<'_> {
                 &period,
                 silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect(),
             );
+            // These obstacles only prolonged the election, so their clues must not count towards why it began.
             self.aftermath.extend(self.clues.drain(clues..));
             self.aftermath.push(Clue { kinds: &[Kind::Clock], nodes: Some([node; 2]), steps: end..end });
             self.onset = onset;
@@ -194,16 +209,18 @@ impl Builder<'_> {
         Some(())
     }
 
-    /// Shows the factors under which elections collide or fail, without claiming that they are causes.
+    /// Makes the chain mention any faults of these kinds that are active at `step`, without claiming that they are
+    /// causes.
     fn show(&mut self, kinds: &'static [Kind], step: u64) {
         self.aftermath.push(Clue { kinds, nodes: None, steps: step..step });
     }
 
-    /// Why a node is seeking votes.
+    /// Explains why a node began to seek votes in `fact`: what became of the previous leader, which other candidates
+    /// compete, and why its previous attempt failed.
     pub fn explain_campaign(&mut self, fact: &Fact) -> Option<Effect> {
         let previous = match fact.change {
             Change::Campaigned { term, .. } => self.leadership(term.saturating_sub(1), fact.step),
-            _ => self.leadership(u32::MAX, fact.step),
+            _ => self.leadership(ANY_TERM, fact.step),
         };
         if let Some(leader) = previous {
             self.add_election_of(leader, DETAIL);
@@ -226,7 +243,7 @@ impl Builder<'_> {
             let candidates = sim.ids().filter(|&id| {
                 sim.replica(id).and(sim.status(id)).is_some_and(|it| (it.role, it.epoch) == (RoleKind::Candidate, term))
             });
-            let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, u64::MAX)).collect();
+            let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, ANY_STEP)).collect();
             if rivals.len() > 1 {
                 self.show(STOPPED, self.session.position());
             }
@@ -236,7 +253,7 @@ impl Builder<'_> {
             rivals
                 .into_iter()
                 .filter(|it| it.node != fact.node)
-                .take(2)
+                .take(RIVALS_SHOWN)
                 .for_each(|it| self.add_campaign(it, ESSENTIAL));
         }
         self.add_failed_attempt(fact, previous.map_or(0, |it| it.since));
@@ -245,12 +262,12 @@ impl Builder<'_> {
 
     /// Why there is neither a leader nor a candidate.
     pub fn explain_vacancy(&mut self) -> Option<Effect> {
-        let previous = self.leadership(u32::MAX, u64::MAX);
+        let previous = self.leadership(ANY_TERM, ANY_STEP);
         if let Some(leader) = previous {
             self.leader_since = Some(leader.since);
             self.add_election_of(leader, DETAIL);
             self.end_of(leader).into_iter().for_each(|end| self.add_end(end));
-        } else if let Some(attempt) = self.journal.last(u64::MAX, &is_timeout) {
+        } else if let Some(attempt) = self.journal.last(ANY_STEP, &is_timeout) {
             self.add_campaign(attempt, ESSENTIAL);
             self.show(SLOW, attempt.step);
             self.show(&[Kind::MessageLoss], attempt.step);

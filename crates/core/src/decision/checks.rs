@@ -1,9 +1,12 @@
-//! Looks up the recorded checks of one event by the names of their rules and values.
+//! Looks up the [checks](Check) that a replica recorded while it handled one event.
+//!
+//! A check names a rule of the protocol, the values that the replica looked at, and whether it passed. For example, a
+//! voter checks that the candidate's log is up-to-date, and records the ends of both logs.
 
 use crate::raft::checks::{Check, RuleName};
 use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, Value};
 
-/// A replica still evaluates a disabled rule, but ignores the result.
+/// Whether the check's rule is enabled. A replica still evaluates a disabled rule, but ignores the result.
 pub fn is_enforced(protocol: &ProtocolSettings, check: &Check) -> bool {
     check.rule.switch.is_none_or(|switch| !protocol.switched_off().contains(&switch))
 }

@@ -1,4 +1,8 @@
-//! Finds the decisions among the checks and notes of one event.
+//! Works out what a node decided in one event, such as rejecting a vote, and which rule made it do so.
+//!
+//! The evidence is the node's [notes](AnyNote), which say what it did, and its [checks](Checks), the rules that it
+//! evaluated. Each `find_*` method recognises one kind of decision. Where two similar rules or values are listed, they
+//! are usually Raft's and KRaft's.
 
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
@@ -18,6 +22,7 @@ const VOTE_RULES: [RuleName; 8] = [
     RuleName::UpToDate,
 ];
 
+/// A decision, the check that settled it, and the node whose message prompted it.
 pub(super) struct Finding<'a> {
     pub outcome: Outcome,
     pub check: &'a NamedCheck,
@@ -87,6 +92,7 @@ impl<'a> Event<'a> {
         self.has_left(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
     }
 
+    /// The result of a candidate's count of its votes.
     fn tally(&self) -> Option<Finding<'a>> {
         let check = self.checks.last(&[RuleName::MajorityVotes, RuleName::MajorityPreVotes])?;
         let outcome = match check.name {
@@ -138,6 +144,7 @@ impl<'a> Event<'a> {
             .then(|| Finding { peer: finding.peer.or(rejected), ..finding })
     }
 
+    /// Whether a leader commits after an acknowledgement, and if not, what it waits for.
     fn commit(&self) -> Option<Finding<'a>> {
         let own_term = self
             .checks
@@ -165,6 +172,7 @@ impl<'a> Event<'a> {
         (confirmed > committed).then(|| self.finding(outcome, check))
     }
 
+    /// Reports `outcome` if the node evaluated any of these rules, with the first such check.
     fn first(&self, outcome: Outcome, rules: &[RuleName]) -> Option<Finding<'a>> {
         self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check))
     }

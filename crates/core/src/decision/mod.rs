@@ -1,7 +1,8 @@
-//! What a node decided in an event, and which of its recorded checks decided it.
+//! What a node decided in an event, and which [`Check`] of a protocol rule settled it. For example: node 2 rejected a
+//! vote request, because the candidate's log was not up-to-date.
 //!
 //! An event's decision is its most significant one. A node that steps down may also decide about the message itself.
-//! Callouts and the inspector put that into words, and the scripts of the lessons state the decision that they expect.
+//! The page puts that into words, and the scripts of the lessons state the decision that they expect.
 
 mod checks;
 mod event;

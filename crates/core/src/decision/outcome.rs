@@ -1,4 +1,5 @@
-//! The kinds of decision.
+//! What a node can decide in one event, such as granting a vote or committing an entry. See
+//! [`Decision`](super::Decision).
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
@@ -29,6 +30,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    /// Whether it is important enough to interrupt playback.
     pub(super) const fn is_notable(self) -> bool {
         self.is_refusal() || matches!(self, Self::Win | Self::StepDown | Self::Truncate | Self::Commit)
     }

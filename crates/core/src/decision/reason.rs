@@ -1,4 +1,7 @@
-//! The check that explains an event, also if the event is not a decision.
+//! Picks the one rule of the protocol that best explains an event, even a routine one that makes no [`Decision`].
+//!
+//! A replica records each rule that it applies as a [`Check`]: either a *condition*, which passes or fails, or an
+//! *action*, which has no result.
 
 use super::{Decision, is_enforced};
 use crate::raft::checks::{Check, RuleName};

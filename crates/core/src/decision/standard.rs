@@ -53,7 +53,8 @@ fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
     }
 }
 
-/// The state of a node's twin at a position; `None` if it is the node's own.
+/// The state that a node would have at a position under the standard rules. `None` means that its actual state is to be
+/// used.
 fn twin(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
     let (first, mut own_events) = (position.saturating_sub(EVENTS_MAX), BTreeSet::new());
     session.visit(first + 1, position, &mut |step, trace| {
@@ -96,13 +97,14 @@ fn answers_client(sim: &Sim) -> bool {
     sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()))
 }
 
-/// The values that a decision states without acting on them.
+/// A difference only in the bookkeeping that a decision reports: the votes counted, or a follower's matchIndex or
+/// nextIndex.
 fn stated_difference(
     Decision { node, peer, outcome, .. }: &Decision,
     actual: &Sim,
     standard: &Sim,
 ) -> Option<Departure> {
-    let progress = |sim: &Sim| sim.replica(*node)?.peers()?.into_iter().find(|other| Some(other.id) == *peer);
+    let progress = |sim: &Sim| sim.replica(*node)?.peers()?.into_iter().find(|view| Some(view.id) == *peer);
     let [own, other] = [actual, standard].map(progress);
     let votes = |sim: &Sim| sim.votes(*node).map(|votes| votes.granted);
     match outcome {

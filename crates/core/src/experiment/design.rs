@@ -1,4 +1,9 @@
-//! The design of an experiment, and the cluster that each of its settings describes.
+//! Describes an experiment, such as "How long is the cluster without a leader after a crash, for these three
+//! timeouts?".
+//!
+//! Its [`Design`] names the situation to simulate (a [`Preset`]), the configurations to compare (each a [`Setting`]),
+//! and the number of *trials*: simulations that differ only in their seed. Whatever it leaves open comes from the *base
+//! run*, which on the page is the open run.
 
 use super::sweep::{Sweep, SweptParameter};
 use crate::raft::classic::Quorum;
@@ -107,6 +112,7 @@ impl Preset {
     }
 }
 
+/// How many nodes are needed to elect a leader and to commit an entry, instead of a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
@@ -163,6 +169,7 @@ pub struct Setting {
     pub node_timeout: Option<NodeTimeout>,
 }
 
+/// An experiment as the user specifies it. [`Study::of`](super::Study::of) validates it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -199,6 +206,7 @@ impl Default for Design {
     }
 }
 
+/// `value * new / old`, but at least 1.
 fn scaled(value: u32, new: u32, old: u32) -> u32 {
     u32::try_from(u64::from(value) * u64::from(new) / u64::from(old.max(1))).unwrap_or(u32::MAX).max(1)
 }
@@ -253,7 +261,8 @@ impl Setting {
         setting
     }
 
-    /// The cluster at its start. The path of an error is relative to the setting.
+    /// Applies this setting to the base run, and returns the result at its start. The path of an error is relative to
+    /// the setting.
     pub(super) fn cluster(&self, base: &Run, preset: Preset) -> Result<Run, InputError> {
         let defaults = preset.defaults();
         let contradiction = |path, says: &str| Err(InputError::new(Code::Contradiction, path, says));

@@ -1,4 +1,8 @@
-//! The start of a trial of [`Preset::CurrentMoment`].
+//! Lets an experiment start from the state that the user is looking at ([`Preset::CurrentMoment`]).
+//!
+//! Each [trial](super::Trial) needs that state with other random numbers. Normally it is rebuilt from a [`Table`] of
+//! the nodes' terms, votes and logs. A table has no messages in flight, so to keep those, the original run is continued
+//! with a new seed instead.
 
 use super::design::{Design, Preset, Setting};
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
@@ -7,11 +11,13 @@ use crate::session::Session;
 use crate::setup::{Column, Table, evaluate};
 use crate::sim::{Action, Command, EventName, Placed, Stream, scale};
 
+/// The captured state that all trials start from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Moment {
     /// The state, from which a trial without messages in flight is built.
     table: Table,
-    /// The actions that give the extensions the values that they have in that state.
+    /// The actions that restore what a table does not hold: the [extensions](crate::sim::Extensions), such as disk
+    /// speeds.
     changes: Vec<Action>,
     /// If messages are kept: the run up to the moment, and the nodes that get new timers.
     run: Option<(Run, ReplicaSet)>,
@@ -26,7 +32,7 @@ fn fixed_timers(session: &Session) -> ReplicaSet {
             ) => replica == id,
             command => matches!(command, Some(Command::SpaceTimers { .. })),
         });
-        // A table sets the roles after the timers.
+        // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
         let is_edit = |placed: &&Placed<Action>| matches!(placed.command.as_command(), Some(Command::Edit { .. }));
         let end = last.map(|last| {
             session
@@ -65,7 +71,7 @@ impl Moment {
         Run { links: self.table.settings().links, ..base.clone() }
     }
 
-    /// The state in a cluster that has the setting and the trial's seed.
+    /// The run from which one trial starts: the captured state, with the settings and the seed of `cluster`.
     pub fn start(&self, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
         let changes = self.changes.iter().map(|&action| match action {
             Action::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
@@ -111,6 +117,7 @@ fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting
         .election_timeout_ms
         .unwrap_or_default()
         .map(|ms| ms.saturating_mul(1_000));
+    // The two ids only select a random stream for this purpose.
     let mut random = Stream::of_link(cluster.seed, ReplicaId(31), ReplicaId(30));
     for replica in redrawn.iter() {
         actions.push(Command::SetTimeout { replica, after_us: min + scale(random.draw(), max - min) }.into());

@@ -1,4 +1,7 @@
-//! The released calls that cannot carry extensions.
+//! Deprecated methods of experiments, kept so that existing programs still compile.
+//!
+//! They describe a run as a [`Record`], which cannot express later [extensions](crate::sim::Extensions) of the
+//! simulator, such as slow disks. Each calls its successor, which uses [`Run`](crate::scenario::Run).
 
 #![expect(deprecated, reason = "these are the released calls")]
 

@@ -1,4 +1,7 @@
-//! Percentiles and shares of the trials of one setting.
+//! Summarises the [trials](Trial) that an experiment has simulated for one configuration: the percentiles of each
+//! measurement, and the share of trials that ended in each way.
+//!
+//! A trial *reaches the limit* if it runs out of time or events before it finishes.
 
 use super::design::Preset;
 use super::trial::Trial;
@@ -89,8 +92,8 @@ impl Distribution {
     #[must_use]
     pub fn of(trials: &[Trial], measure: Measure) -> Option<Self> {
         let all = ranked(trials, measure);
-        let [p50, p90, p99, max] = [50, 90, 99, 100].map(|percent| Self::at(&all, percent).and_then(|it| it.1));
-        let mean = all.iter().map(|it| it.1).sum::<Option<f64>>().map(|sum| sum / all.len() as f64);
+        let [p50, p90, p99, max] = [50, 90, 99, 100].map(|percent| Self::at(&all, percent).and_then(|(_, value)| value));
+        let mean = all.iter().map(|&(_, value)| value).sum::<Option<f64>>().map(|sum| sum / all.len() as f64);
         (!all.is_empty()).then_some(Self { trials: all.len(), mean, p50, p90, p99, max })
     }
 }
@@ -116,6 +119,7 @@ impl Share {
     }
 }
 
+/// A node, counted from 1, and the share of trials in which it was elected.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Winner {
@@ -128,7 +132,9 @@ pub struct Winner {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Summary {
+    /// The trials that reached the limit of time or events.
     pub limited: Share,
+    /// The trials that violated a safety property.
     pub violated: Share,
     /// The trials in which exactly one node was a candidate.
     pub one_candidate: Share,
@@ -148,7 +154,7 @@ pub enum Ending {
     Winner(u8),
 }
 
-/// Consecutive values of a sweep, and how most of their trials end, if any ending has a majority.
+/// Consecutive values of a [sweep](super::Sweep), and how most of their trials end, if any ending has a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct SweepInterval {

@@ -1,4 +1,7 @@
-//! A validated experiment, and its results.
+//! Runs an experiment and reports its results.
+//!
+//! A [`Study`] is a validated [`Design`]: it can simulate any [`Trial`], which is one seed under one of the compared
+//! [settings](Setting). A [`Report`] collects the trials, and exports them as JSON or CSV.
 
 use super::design::{Design, Preset, SETTINGS_MAX, Setting, TRIALS_MAX};
 use super::moment::Moment;
@@ -98,6 +101,7 @@ impl Study {
         time_limit_us(&self.clusters[setting])
     }
 
+    /// The run from which a trial starts. `setting` is an index, and `number` counts that setting's trials from 0.
     fn start(&self, setting: usize, number: u32) -> Result<Run, InputError> {
         let cluster = self.clusters[setting].at_start(u64::from(self.design.seed) + u64::from(number));
         match &self.moment {
@@ -191,7 +195,7 @@ impl Report {
         self.study.settings.iter().zip(self.trials.chunks(self.study.design.trials as usize))
     }
 
-    /// For a sweep, the consecutive values at which most trials end in the same way.
+    /// For a [sweep](super::Sweep) over a parameter, the consecutive values at which most trials end in the same way.
     #[must_use]
     pub fn stretches(&self) -> Vec<SweepInterval> {
         let values = self.study.design.sweep.map(super::sweep::Sweep::values).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! A range of values for one field of a setting.
+//! A *sweep* repeats an experiment for evenly spaced values of one parameter, such as latencies from 10 to 200 ms. The
+//! rest of its [`Setting`](super::Setting) stays the same.
 
 use serde::{Deserialize, Serialize};
 

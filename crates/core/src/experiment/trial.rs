@@ -1,4 +1,7 @@
-//! Plays one trial and measures it.
+//! Simulates one *trial* of an experiment: one seed, in the situation that its [`Preset`] describes.
+//!
+//! The cluster is first prepared, for example by electing a leader and crashing it. The elections and writes that
+//! follow are measured.
 
 use super::design::{NodeTimeout, Preset};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, StateEdit};
@@ -110,6 +113,7 @@ impl Player {
                 match note.role_change().map(|change| (change.to, change.epoch)) {
                     Some((RoleKind::Candidate, term)) => {
                         self.candidates.insert(event.replica);
+                        // The first election counts as split until a leader of its term appears.
                         self.trial.is_split |= self.first_term.is_none();
                         self.first_term.get_or_insert(term);
                     }
@@ -130,9 +134,9 @@ impl Player {
         let (mut seen, mut submitted_us) = (self.sim.committed_log().end_offset(), None);
         let mut is_committed = false;
         while !is_committed {
-            let leader = self.elect()?;
+            let leader @ (replica, _) = self.elect()?;
             submitted_us.get_or_insert(self.now_us);
-            self.apply(Command::Append { replica: leader.0, key: 0, value, count: 1 });
+            self.apply(Command::Append { replica, key: 0, value, count: 1 });
             let has_ended = self.run(self.limit_us, |sim| {
                 let log = sim.committed_log();
                 let mut new =
@@ -149,6 +153,7 @@ impl Player {
 
     /// Crashes the leader at a uniformly random time within the next `within_us`.
     fn crash_leader(&mut self, within_us: u64) -> Option<()> {
+        // The two ids only select a random stream for this purpose.
         let draw = Stream::of_link(self.record.seed, ReplicaId(30), ReplicaId(31)).draw();
         let delay_us = scale(draw, u32::try_from(within_us).unwrap_or(u32::MAX));
         self.run(self.now_us + u64::from(delay_us), |_| false);
@@ -187,6 +192,7 @@ impl Player {
         }
     }
 
+    /// Runs the measured part of the trial. `None` if it reaches the limit of time or events.
     fn measure(&mut self, preset: Preset) -> Option<()> {
         match preset {
             Preset::Figure16 => self.elect().map(drop),
@@ -199,7 +205,7 @@ impl Player {
         }
     }
 
-    /// Plays a trial from the end of `record`.
+    /// Plays a trial from the end of `run`.
     pub(super) fn play(mut record: Run, preset: Preset, timeout: Option<NodeTimeout>) -> Result<Self, InputError> {
         if preset == Preset::Figure16 {
             let up_to_date = usize::from(record.replicas / 2 + 1);

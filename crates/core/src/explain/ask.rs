@@ -48,7 +48,8 @@ pub fn ask<'a>(
             if !before_tasks.any(|event| sent(event) && is_rejection(event)) {
                 return why_refused(trace, by);
             }
-            // The rejection was withheld until a sync had ended.
+            // The rejection was sent before any task ran, so it had been waiting for a disk sync. Its reason is in the
+            // earlier step that handled the request.
             let hears = |event: &TraceEvent| match event.what {
                 TraceEventKind::Delivered { from, .. } | TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
                     (event.replica, from) == (by, to)
@@ -66,6 +67,7 @@ pub fn ask<'a>(
     }
 }
 
+/// The reason that node `by` noted for a rejection in this step.
 fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> QuestionAnswer {
     let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
     let note = trace.iter().find_map(|event| match event.what {

@@ -64,7 +64,8 @@ pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSe
     bounds.into_iter().map(Some).find_map(|bound| {
         let ahead: ReplicaSet = sim.ids().filter(|&id| last(id) > bound).collect();
         let stays_ahead = |id| {
-            sim.replica(id).map(|it| it.clone().stop(false).log().last()) > bound
+            let keep_unflushed = false;
+            sim.replica(id).map(|it| it.clone().stop(keep_unflushed).log().last()) > bound
                 && ahead.iter().all(|leader| lowest_log_during_repair(sim, leader, id) > bound)
         };
         let is_proven = !voters.is_majority(voters.all().without(ahead))

@@ -66,7 +66,7 @@ pub fn has_guarantees(sim: &Sim) -> bool {
 }
 
 /// Whether the argument applies: the cluster [`has_guarantees`], no membership change is pending, and no write or
-/// message waits for work.
+/// message waits for a busy disk or state machine.
 pub fn is_provable(sim: &Sim) -> bool {
     let changes_members = |id| {
         let mut entries = (uncommitted_from(sim, id)..).map_while(|offset| stored_log(sim, id)?.get(offset));
@@ -89,9 +89,10 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
     let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|it| it.voters) else { return false };
     let lacking: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();
     // A KRaft leader loses the records that it has not flushed if it crashes.
+    let keep_unflushed = false;
     let durable: ReplicaSet = holders
         .iter()
-        .filter(|&id| sim.replica(id).is_none_or(|it| it.clone().stop(false).log().end_offset() > last))
+        .filter(|&id| sim.replica(id).is_none_or(|it| it.clone().stop(keep_unflushed).log().end_offset() > last))
         .collect();
     let others = voters.all().without(durable);
     let is_threat = |id: ReplicaId| {

@@ -12,7 +12,7 @@ use crate::sim::{PPM, Sim, WorkKind};
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Prospect {
-    /// [`QuestionAnswer::Nothing`] if it can win.
+    /// What keeps it from winning, or [`QuestionAnswer::Nothing`] if it can win.
     pub because: QuestionAnswer,
     /// The voters that it can count on.
     pub votes: ReplicaSet,
@@ -31,6 +31,7 @@ pub fn is_running(sim: &Sim, id: ReplicaId) -> bool {
     sim.replica(id).is_some() && !sim.is_paused(id)
 }
 
+/// Whether any message can get through in this direction.
 pub(crate) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
     !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
 }
@@ -62,7 +63,7 @@ pub fn unaware_voters(sim: &Sim) -> ReplicaSet {
 /// Whether a node is a running leader, or keeps hearing from one.
 pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
     let followed = sim.status(id).and_then(|status| status.leader);
-    followed.or_else(|| Some(sim.leader()?.0)).is_some_and(|leader| {
+    followed.or_else(|| sim.leader().map(|(leader, _)| leader)).is_some_and(|leader| {
         // A KRaft follower hears from its leader only in response to its own requests.
         let is_pushed = sim.settings().protocol.family() == Family::PAPER;
         let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
@@ -136,6 +137,8 @@ fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candi
     Prospect { after: lapsing.intersection(later.votes), ..later }
 }
 
+/// Lets a copy of the candidate campaign until it wins or meets a lasting obstacle. The voters in `timed_out` first
+/// give up on their leader.
 fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
     let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));

@@ -1,6 +1,7 @@
 //! Explains events and states as reason codes with arguments. The `text` module turns the codes into sentences.
 //!
-//! The trace of a step has many events. [`explain`] selects those needed to describe the step: its trigger, the note
+//! A replica reports each decision as a [note](AnyNote) in the step's *trace*, the list of everything that happened.
+//! A trace has many events. [`explain`] selects those needed to describe the step: its trigger, the note
 //! that gives the reason, and the role change, if there was one.
 //!
 //! # Invariants

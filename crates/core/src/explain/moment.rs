@@ -1,4 +1,4 @@
-//! Classifies the change that a step made, and selects the headline for the current state.
+//! Classifies the change that a step made, and selects the [`Headline`]: the one-line summary of the current state.
 //!
 //! Most steps are routine: heartbeats, empty fetches and responses without an effect. A step makes a [`Change`] if it
 //! changes a role, a vote, a term, a log, or which nodes can reach each other. The headline depends only on the state
@@ -297,10 +297,10 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
 fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
-    let askers = running.iter().filter(|it| matches!(it.1.role, RoleKind::Candidate | RoleKind::Prospective));
-    let (epoch, is_vote) = askers.clone().map(|it| phase(&it.1)).max()?;
+    let askers = running.iter().filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
+    let (epoch, is_vote) = askers.clone().map(|(_, status, _)| phase(status)).max()?;
     let count = |it: &Votes| (it.granted.intersection(it.voters.all()).len(), it.voters.needed_with(it.granted));
-    let rivals: Vec<_> = askers.filter(|it| phase(&it.1) == (epoch, is_vote)).map(|it| (it.0, count(&it.2))).collect();
+    let rivals: Vec<_> = askers.filter(|(_, status, _)| phase(status) == (epoch, is_vote)).map(|(id, _, votes)| (*id, count(votes))).collect();
     let &(candidate, (votes, need)) = rivals.iter().max_by_key(|(_, (votes, _))| votes)?;
     let candidates = rivals.iter().map(|(id, _)| *id).collect();
     let is_tie = rivals.iter().any(|&(id, (theirs, _))| id != candidate && theirs == votes);
@@ -316,7 +316,7 @@ fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Optio
     Some((epoch, said))
 }
 
-/// The headline for the current state. `last` is the last change, or `None` if its trace is no longer retained.
+/// The headline for the current state. `last_change` is `None` if its trace is no longer retained.
 #[must_use]
 pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
     if let Some(broken) = sim.violations().first() {

@@ -1,4 +1,6 @@
-//! Finds the nodes whose work is slow compared with the protocol's timeouts.
+//! Finds the nodes that are slow enough to endanger the protocol's timeouts, so that explanations can name them.
+//!
+//! [*Work*](WorkKind) is what takes time on a node: syncing its disk, applying entries and writing a snapshot.
 
 use super::election::is_running;
 use crate::executor::MICROS_PER_MILLI;
@@ -7,7 +9,9 @@ use crate::sim::{Sim, WorkKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slowness {
+    /// The node's disk has stopped responding for a while.
     Stalled,
+    /// This kind of work is configured to take long.
     Duration(WorkKind),
 }
 
@@ -20,7 +24,8 @@ pub struct SlowNodes {
     pub duration_us: u32,
 }
 
-/// A quarter of the shortest timeout. An election takes two syncs and a round trip.
+/// The delay from which work counts as slow: a quarter of the shortest timeout, because an election takes two syncs and
+/// a round trip.
 fn threshold_us(sim: &Sim) -> u64 {
     u64::from(sim.settings().protocol.timing().shortest_timeout_ms) * MICROS_PER_MILLI / 4
 }
@@ -39,7 +44,7 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
 }
 
 /// The longest delay that a node's work in progress or its next write causes, if that is long. Future applies and
-/// snapshots count only if the cluster `commits`.
+/// snapshots count only if the cluster `is_committing`. A stalled disk counts as a practically endless delay.
 pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> Option<(u64, Slowness)> {
     let current = current_slowness(sim, now_us, id);
     let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
@@ -61,12 +66,12 @@ pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> 
         };
         (is_used && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
     };
-    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|it| it.0)
+    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|&(us, _)| us)
 }
 
-/// The reason for a node's longest delay, `delay_us`.
+/// The reason for a node's longest delay, assuming that the cluster keeps committing.
 pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
-    delay_us(sim, now_us, id, true).map(|it| it.1)
+    delay_us(sim, now_us, id, true).map(|(_, slowness)| slowness)
 }
 
 impl SlowNodes {

@@ -99,7 +99,7 @@ impl<'a> Trial<'a> {
     /// Completes the election that is in progress by delivering its messages.
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
-        // Requests are delivered in sending order, so that a voter's ballot is its response to the latest one.
+        // Requests come last, in sending order, so that a voter's ballot is its response to the latest one.
         flights
             .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
         for (key, flight) in flights {

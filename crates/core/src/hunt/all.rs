@@ -28,7 +28,7 @@ pub struct Bounds {
 #[derive(Clone, Debug)]
 struct State {
     sim: Sim,
-    /// The state's index in [`ExhaustiveSearch::ways`].
+    /// The state's index in [`ExhaustiveSearch::predecessors`].
     way: usize,
     writes: u8,
     restarts: u8,
@@ -41,9 +41,12 @@ struct State {
 pub struct ExhaustiveSearch {
     record: Run,
     bounds: Bounds,
+    /// The states of the current level.
     newest: Vec<State>,
+    /// The digests of all visited states.
     seen: BTreeSet<u64>,
-    /// For each state, the index of its predecessor and the command that led to it.
+    /// For each state, the index of its predecessor and the command that led to it. The first entry stands for the
+    /// initial state, and is never read.
     ways: Vec<(usize, Command)>,
     depth: u32,
 }
@@ -53,7 +56,7 @@ impl ExhaustiveSearch {
     /// tried anyway.
     ///
     /// # Panics
-    /// If `record` was not validated.
+    /// If `run` was not validated.
     #[must_use]
     pub fn of(mut record: Run, bounds: Bounds) -> Self {
         record.extensions.disk.durations = Durations::default();

@@ -1,4 +1,7 @@
-//! Generates random settings and faults.
+//! Generates the random clusters and commands with which the search for safety violations tests the protocols.
+//!
+//! `scale(random.draw(), n)` is a random number below `n`. A seed must keep producing the same run, so the order of the
+//! draws matters.
 
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
@@ -14,6 +17,7 @@ use crate::sim::{
 /// seeds run KRaft, and odd seeds run the paper's Raft.
 #[must_use]
 pub fn random_record(seed: u64) -> Run {
+    // The constants only select a random stream that is independent of the simulation's own.
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
     let mut draw = |bound| scale(random.draw(), bound);
     let bootstrap = if draw(2) == 0 { Bootstrap::Voters } else { Bootstrap::Nobody };
@@ -74,7 +78,7 @@ pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Run> {
 }
 
 /// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
-/// `off`.
+/// `disabled_rule`.
 #[must_use]
 pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Run> {
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
@@ -89,7 +93,7 @@ pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Run> {
     Some(run)
 }
 
-/// Whether the Raft clients use separate events instead of one poll. Each protocol gets both forms.
+/// Whether the Raft clients use separate events instead of one poll. Each protocol gets both modes.
 const fn uses_separate_events(seed: u64) -> bool {
     seed % 4 < 2
 }
@@ -125,7 +129,8 @@ pub(super) fn random_member_change(random: &mut Stream, one: ReplicaSet, replica
     }
 }
 
-/// A random command, which may be impossible in the current state.
+/// A random command, which may be impossible in the current state. A command for a node usually goes to `replica`, and
+/// one for a link to `from` and `to`. With `with_tasks`, it may also cancel or run a queued executor task.
 #[must_use]
 pub fn random_command(
     sim: &Sim,
@@ -147,6 +152,7 @@ pub fn random_command(
     let waiting = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
     let task = waiting.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
     let client = u8::try_from(scale(random.draw(), 3)).expect("small");
+    // Each number is one chance in 40. A command that lacks its event or message falls through to the last arm.
     match (scale(random.draw(), 40), event, delivery) {
         (0 | 1, ..) if with_tasks && task.is_some() => match (scale(random.draw(), 2), task) {
             (0, Some(number)) => Command::Cancel { replica, number },

@@ -18,6 +18,7 @@ pub enum SearchFinding {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct FoundRun {
+    /// The violated property or the condition that the run demonstrates.
     pub shows: SearchFinding,
     pub run: Run,
 }
@@ -39,7 +40,7 @@ impl FoundRun {
     }
 }
 
-/// An action and its time. It is performed after `events` of the events that are due at `at_us`.
+/// An action and its time. It is performed after `events_at_instant` of the events that are due at `at_us`.
 #[derive(Clone, Copy, Debug)]
 pub struct TimedAction {
     pub at_us: u64,
@@ -115,7 +116,8 @@ pub fn timed_actions(record: &Run) -> Vec<TimedAction> {
     record.commands.iter().map(act).collect()
 }
 
-/// Replays `acts` at their times for at most `most` events. Returns the resulting run if it reproduces `shows`.
+/// Replays `actions` at their times for at most `events_max` events. Returns the resulting run if it reproduces
+/// `finding`.
 pub fn play(record: &Run, acts: &[TimedAction], shows: SearchFinding, most: u64) -> Option<FoundRun> {
     let mut player = Player::new(record)?;
     let (mut acts, mut commands) = (acts.iter().peekable(), Vec::new());

@@ -1,4 +1,11 @@
-//! A run with random faults.
+//! Tests a cluster by injecting random faults and requests while it runs, until a safety property is violated.
+//!
+//! Faulty phases, with frequent crashes, partitions and early timeouts, alternate with calm ones, in which the cluster
+//! can recover. The faults stay within what the protocol claims to tolerate, so a violation points to a bug or to a
+//! changed rule.
+//!
+//! The `draw_*` methods choose a command at random. If it needs preparation, such as the crash before a restart, they
+//! perform that at once and return the last command.
 
 use super::draw::{self, random_command};
 use super::play::{FoundRun, SearchFinding};
@@ -13,6 +20,8 @@ use crate::sim::{
 
 /// The length of each phase, in events. Faulty and calm phases alternate.
 const PHASE_EVENTS: u64 = 500;
+/// The mean number of events between the commands of a calm phase.
+const CALM_INTERVAL_EVENTS: u32 = 60;
 
 /// The node whose election timer this event fires, if any.
 fn election_timer_node(event: EventName) -> Option<ReplicaId> {
@@ -44,10 +53,11 @@ impl RandomRun {
     /// Starts a run in which two clients write continuously.
     ///
     /// # Panics
-    /// If `record` was not validated.
+    /// If `run` was not validated.
     #[must_use]
     pub fn starting_from(record: Run) -> Self {
         let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
+        // The constants only select a random stream that is independent of the simulation's own.
         let random = Stream::of_link(record.seed ^ 0x4855_4e54, ReplicaId(20), ReplicaId(21));
         // If voters are identified by their directory ids, a node with a new disk is a different voter, so safety still
         // holds.
@@ -55,7 +65,7 @@ impl RandomRun {
         let has_leases = record.protocol.has_leases();
         let keeps_time = has_leases && record.protocol.switched_off().is_empty();
         let mut run = Self { record, sim, commands: Vec::new(), random, wipes, has_leases, keeps_time, pace: 20 };
-        run.pace = [3, 6, 12, 30][scale(run.random.draw(), 4) as usize];
+        run.pace = [3, 6, 12, 30][run.random_below(4) as usize];
         // If the protocol has client sessions, one of the clients uses one.
         let once = if run.record.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
         for (client, writes) in [(0, Writes::Set), (1, once)] {
@@ -103,8 +113,8 @@ impl RandomRun {
         if into == 0 && !is_rough {
             self.repair_all();
         }
-        if scale(self.random.draw(), if is_rough { self.pace } else { 60 }) == 0 {
-            if is_rough && self.has_durations() && scale(self.random.draw(), 4) == 0 {
+        if self.random_below(if is_rough { self.pace } else { CALM_INTERVAL_EVENTS }) == 0 {
+            if is_rough && self.has_durations() && self.random_below(4) == 0 {
                 let action = self.draw_disk_fault();
                 self.try_perform(action);
             }
@@ -125,15 +135,19 @@ impl RandomRun {
         !(self.wipes && matches!(property, Property::HighWatermarkOnMajority | Property::MonotonicEpoch))
     }
 
+    fn random_below(&mut self, bound: u32) -> u32 {
+        scale(self.random.draw(), bound)
+    }
+
     fn random_node(&mut self) -> ReplicaId {
-        ReplicaId(u8::try_from(scale(self.random.draw(), self.sim.replicas().into())).unwrap_or(0))
+        ReplicaId(u8::try_from(self.random_below(self.sim.replicas().into())).unwrap_or(0))
     }
 
     /// A random node in the leader role, which may be a stale leader.
     fn random_leader(&mut self) -> Option<ReplicaId> {
         let leads = |id: &ReplicaId| self.sim.status(*id).is_some_and(|it| it.role == RoleKind::Leader);
         let all: Vec<ReplicaId> = self.sim.ids().filter(leads).collect();
-        all.get(scale(self.random.draw(), u32::try_from(all.len()).unwrap_or(0)) as usize).copied()
+        all.get(self.random_below(u32::try_from(all.len()).unwrap_or(0)) as usize).copied()
     }
 
     /// The command that fires a node's election timer now, if the timer is pending and may fire early.
@@ -154,15 +168,16 @@ impl RandomRun {
     fn draw_leadership_fault(&mut self) -> Option<Command> {
         let any = self.random_node();
         // A lease is short, so frequent reads are needed to reach its holder while another node is the leader.
-        if self.has_leases && scale(self.random.draw(), 2) == 0 {
+        if self.has_leases && self.random_below(2) == 0 {
             return Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } });
         }
-        match scale(self.random.draw(), 10) {
+        match self.random_below(10) {
             0 | 1 => self.force_election(any),
             2 => Some(self.crash_for_restart(any)),
+            // Isolate a leader, possibly in the middle of a transfer or a change, or after its voters have restarted.
             3 => {
                 let leader = self.random_leader()?;
-                match scale(self.random.draw(), 5) {
+                match self.random_below(5) {
                     0 => {
                         self.try_perform(Command::Transfer { replica: leader, to: Some(any) });
                     }
@@ -186,7 +201,7 @@ impl RandomRun {
             4 | 5 => Some(self.draw_change()),
             6 | 7 => Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } }),
             _ => {
-                let value = u64::from(scale(self.random.draw(), 1_000));
+                let value = u64::from(self.random_below(1_000));
                 Some(Command::Append { replica: self.random_leader()?, key: 0, value, count: 1 })
             }
         }
@@ -204,20 +219,21 @@ impl RandomRun {
             return self.crash_for_restart(replica).into();
         }
         let longest_us = self.record.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
-        Action::StallDisk { replica, duration_us: scale(self.random.draw(), longest_us) }
+        Action::StallDisk { replica, duration_us: self.random_below(longest_us) }
     }
 
     /// A random fault or request.
     fn draw_fault(&mut self) -> Command {
-        if scale(self.random.draw(), 3) == 0
+        if self.random_below(3) == 0
             && let Some(command) = self.draw_leadership_fault()
         {
             return command;
         }
         let who = (self.random_node(), self.random_node(), self.random_node());
-        match random_command(&self.sim, &mut self.random, who, false) {
+        let with_tasks = false;
+        match random_command(&self.sim, &mut self.random, who, with_tasks) {
             Command::Restart { replica, .. } => {
-                let is_wiped = self.wipes && scale(self.random.draw(), 4) == 0;
+                let is_wiped = self.wipes && self.random_below(4) == 0;
                 Command::Restart { replica, is_wiped }
             }
             // The drift is at most 4 %, so that two clocks differ by less than leases allow for.
@@ -232,7 +248,7 @@ impl RandomRun {
     /// Usually a membership change. Otherwise a disk loss, a read, a leadership transfer, an upgrade or a snapshot.
     fn draw_change(&mut self) -> Command {
         let any = self.random_node();
-        match (self.random_leader(), scale(self.random.draw(), 6)) {
+        match (self.random_leader(), self.random_below(6)) {
             (Some(_), 0) if self.wipes && self.sim.replica(any).is_some() => {
                 self.try_perform(Command::Crash { replica: any, keep_unflushed: false });
                 Command::Restart { replica: any, is_wiped: true }

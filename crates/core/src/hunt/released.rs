@@ -1,4 +1,7 @@
-//! The released calls that cannot carry extensions.
+//! Deprecated calls for finding and shrinking runs that violate safety, kept so that existing programs still compile.
+//!
+//! They use [`Record`] and [`Found`], which cannot express later [extensions](crate::sim::Extensions) of the simulator,
+//! such as slow disks. Each calls its successor, which uses [`Run`](crate::scenario::Run) and [`FoundRun`].
 
 #![expect(deprecated, reason = "these are the released calls")]
 
@@ -93,7 +96,7 @@ pub fn shrink(found: Found) -> Found {
     FoundRun::from(found).shrunk().without_extensions()
 }
 
-/// The same run without the command at index `act`, played up to the same time.
+/// The same run without the command at index `action_index`, played up to the same time.
 ///
 /// # Panics
 /// If the run cannot be opened.

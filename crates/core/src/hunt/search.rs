@@ -14,7 +14,7 @@ const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 #[derive(Clone, Debug, Default)]
 pub struct SearchCriteria {
     /// The only cluster to search, or `None` for random settings. [`RandomSearch::in_cluster`] accepts a cluster with
-    /// extensions.
+    /// [extensions](crate::sim::Extensions), such as slow disks.
     #[expect(deprecated, reason = "a released field")]
     pub cluster: Option<crate::scenario::Record>,
     /// Only clusters with this protocol.

@@ -173,7 +173,7 @@ impl FoundRun {
     }
 }
 
-/// The same run without the action at index `act`, played up to the same time.
+/// The same run without the action at index `action_index`, played up to the same time.
 ///
 /// # Panics
 /// If the run cannot be opened.

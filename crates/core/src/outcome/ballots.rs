@@ -50,18 +50,21 @@ struct Candidacy {
     /// `None` unless the node was seen as a candidate.
     voters: Option<Voters>,
     reachable: ReplicaSet,
+    /// The voters that have voted for it.
     cast: ReplicaSet,
+    /// The voters whose votes have reached it.
     received: ReplicaSet,
     rejecting_log: ReplicaSet,
 }
 
+/// The votes of one term so far.
 #[derive(Clone)]
 pub(super) struct Ballots {
     pub term: u32,
     pub winner: Option<ReplicaId>,
     /// By the index of the node.
     nodes: Vec<Candidacy>,
-    /// The voters that have ignored a request.
+    /// The voters that have ignored a request because they still hear from a leader.
     loyal: ReplicaSet,
     /// Whether a vote is for one term, and excludes any other in it.
     is_vote_final: bool,
@@ -131,6 +134,8 @@ impl Ballots {
         (0..).zip(&self.nodes).filter(|(_, it)| test(it)).map(|(index, _)| ReplicaId(index)).collect()
     }
 
+    /// Why a candidate loses. Voters are subtracted for one reason after another, until the rest are no majority.
+    /// `None` if the node was no candidate.
     fn defeat(&self, node: &Candidacy) -> Option<Defeat> {
         let (voters, mut left) = (node.voters?, node.reachable);
         let cast = self.nodes.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();

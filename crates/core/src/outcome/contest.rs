@@ -1,4 +1,6 @@
-//! Scripts that start an election with two candidates, for the user to step through.
+//! Sets up an election with two candidates for the user to step through: either an open race or an exact tie.
+//!
+//! The commands are tried on a [`DryRun`], a throwaway copy of the cluster, and are returned only if they work.
 
 use super::ballots::{candidates, open_term};
 use super::script::{BUDGET, messages};
@@ -26,7 +28,7 @@ pub fn tie_crash(sim: &Sim) -> Option<ReplicaId> {
 }
 
 /// The pairs of possible candidates: those with the best logs first, and then those that are furthest apart on the
-/// ring.
+/// ring in which the page draws the nodes.
 fn pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
     let mut nodes = running_voters(sim);
     nodes.retain(|&id| sim.campaign(id).is_some() && sim.status(id).is_some_and(|it| it.role != RoleKind::Leader));
@@ -93,7 +95,8 @@ fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()
     Some(())
 }
 
-/// How many changes it takes to elect a leader, if the candidates of `term` get equally many votes and neither wins.
+/// How many steps with a visible [change] it takes to elect a leader after the tie. `None` unless both candidates get
+/// half of the votes in `term`, and a later term has a winner.
 fn changes_to_resolve(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
     let votes = |sim: &Sim, id| {
         sim.ids().filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id)))).count()
@@ -106,7 +109,8 @@ fn changes_to_resolve(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Optio
             return (has_tied && led > term).then_some(changes);
         }
         run.step().then_some(())?;
-        changes += usize::from(change(run.sim().last_step(), false).is_some());
+        let is_commit = false;
+        changes += usize::from(change(run.sim().last_step(), is_commit).is_some());
     }
     None
 }

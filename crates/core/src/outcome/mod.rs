@@ -1,10 +1,11 @@
 //! How an election can end: who can win it, why it can end without a winner, and how often each happens.
 //!
 //! Everything here assumes that nodes and links stay as they are, while messages can be late or lost and timers can
-//! expire in any order. Each outcome has a run that produces it, and `ballots` classifies all of these runs alike.
+//! expire in any order. Each possible outcome comes with an [`Example`]: a continuation of the run that produces it.
 //!
-//! With a candidate, the question is how its term ends, and a node is excluded only by an argument that holds for all
-//! such runs. Without one, the question is who can be elected next; a node without a run has its present obstacle.
+//! If there is a candidate, the question is how its term ends, and a node is ruled out only by a proof that holds for
+//! all continuations. Otherwise the question is who can be elected next, and a node without an example is listed with
+//! what blocks it at present.
 
 mod ballots;
 #[doc(hidden)]
@@ -32,7 +33,7 @@ use win::win;
 /// The run that produces an outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Example {
-    /// The node times out first, as its prospect assumes.
+    /// The node times out first, as [`prospect`] assumes.
     Campaign(ReplicaId),
     /// The script that elects the node in this term.
     Win(ReplicaId, u32),
@@ -100,7 +101,7 @@ fn winner_of(session: &Session, id: ReplicaId, term: u32) -> Option<Possibility>
 fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle> {
     let (sim, example) = (session.sim(), Example::Campaign(id));
     let prospect = prospect(sim, session.playhead_us(), id);
-    // The prospect covers neither the states after a violation nor messages that wait for work.
+    // The prospect covers neither the states after a violation nor messages that wait at a busy node.
     let is_doubtful = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
     let obstacle = match prospect.because {
         QuestionAnswer::IsDown => return Err(Obstacle::Down),

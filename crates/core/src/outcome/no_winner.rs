@@ -1,4 +1,4 @@
-//! Strategies that end an election without a winner.
+//! Shows that an election can end without a winner, by steering a copy of the cluster (a [`Script`]) to such an end.
 
 use super::ballots::{Defeat, Outcome, candidates, open_term};
 use super::script::{BUDGET, Message, Script, is_vote, messages};
@@ -6,13 +6,19 @@ use crate::raft::{ReplicaSet, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};
 
+#[derive(Clone, Copy, PartialEq)]
+enum VoteMessages {
+    Delivered,
+    Dropped,
+}
+
 /// Lets nodes time out together until a term has candidates.
 fn start_election(run: &mut DryRun) -> Option<u32> {
     let voters: Vec<_> = run.sim().ids().filter(|&id| run.sim().is_voter(id)).collect();
     for id in voters {
         run.time_out(id);
     }
-    // A pre-vote takes two waves.
+    // A pre-vote takes two rounds of deliveries: the requests, and then the responses.
     for _ in 0..2 {
         if open_term(run.sim()).is_none() {
             for message in messages(run) {
@@ -46,14 +52,14 @@ fn divide_votes(run: &mut Script, term: u32) {
     }
 }
 
-/// Runs until the term has no candidate left. With `is_lossy`, no vote arrives in the meantime.
-fn end_term(mut run: Script, is_lossy: bool) -> Option<Script> {
+/// Runs until the term has no candidate left. `None` if it has a winner, or does not end.
+fn end_term(mut run: Script, votes: VoteMessages) -> Option<Script> {
     let is_over = |run: &Script| {
         run.ballots.winner.is_some() || candidates(run.sim(), run.ballots.term).iter().all(|id| run.sim().is_paused(id))
     };
     let drop_vote = |sim: &Sim, next: NextEvent| {
         let EventName::Delivery { from, to, number, is_copy } = next.name else { return None };
-        (is_lossy && is_vote(sim, (from, to, number, is_copy))).then_some(Command::Drop { from, to, number, is_copy })
+        (votes == VoteMessages::Dropped && is_vote(sim, (from, to, number, is_copy))).then_some(Command::Drop { from, to, number, is_copy })
     };
     (run.drive_until(BUDGET, is_over, drop_vote) && run.ballots.winner.is_none()).then_some(run)
 }
@@ -65,8 +71,8 @@ pub(super) fn no_winner(session: &Session) -> Option<Script> {
     let run = Script::new(run, term);
     let mut split = run.clone();
     divide_votes(&mut split, term);
-    end_term(split, false)
-        .filter(|it| it.ballots.outcome().0 == Outcome::NoWinner(Defeat::SplitVote))
-        .or_else(|| end_term(run.clone(), false))
-        .or_else(|| end_term(run, true))
+    end_term(split, VoteMessages::Delivered)
+        .filter(|it| matches!(it.ballots.outcome(), (Outcome::NoWinner(Defeat::SplitVote), _)))
+        .or_else(|| end_term(run.clone(), VoteMessages::Delivered))
+        .or_else(|| end_term(run, VoteMessages::Dropped))
 }

@@ -1,4 +1,7 @@
-//! Arguments that a node cannot win a term, whatever the order of messages and timeouts.
+//! Proves that a node cannot win the election of a given term, whatever the order of messages and timeouts. For
+//! example, too many voters have already voted for others.
+//!
+//! The proofs are cautious: any vote or entry that might still arrive is assumed to arrive.
 
 use crate::explain::durability::has_guarantees;
 use crate::explain::{QuestionAnswer, delivers, is_running};
@@ -7,6 +10,7 @@ use crate::session::Session;
 use crate::sim::{Action, Command, Sim};
 use serde::Serialize;
 
+/// Why a node cannot win.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Obstacle {
@@ -31,11 +35,11 @@ pub enum Obstacle {
     },
     /// The current obstacle, if no election is in progress. It may be temporary.
     Now(QuestionAnswer),
-    /// Neither a way to win nor an argument was found.
+    /// Neither a way to win nor a proof was found.
     NotFound,
 }
 
-/// The facts that the arguments about one term share.
+/// The facts that the proofs about one term share.
 pub(super) struct Proofs<'a> {
     sim: &'a Sim,
     term: u32,
@@ -174,6 +178,7 @@ impl<'a> Proofs<'a> {
         voters.iter().filter(|&voter| !self.may_have_voted(voter, id) && self.stays_ahead(voter, id)).collect()
     }
 
+    /// The proven reason why a node cannot win the term. `None` does not mean that it can.
     pub fn obstacle(&self, id: ReplicaId) -> Option<Obstacle> {
         let Self { sim, term, .. } = *self;
         let Some(replica) = sim.replica(id) else { return Some(Obstacle::Down) };

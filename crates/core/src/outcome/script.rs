@@ -1,13 +1,17 @@
-//! A scripted continuation of an election. It only delivers, delays or drops messages, moves timers and ends work.
+//! Shared tools for steering an election to a chosen outcome, to show that this outcome is possible.
+//!
+//! A [`Script`] only changes the timing: it delivers, delays or drops messages, moves timers, and completes disk syncs
+//! and other work early.
 
 use super::ballots::Ballots;
 use crate::raft::{ReplicaId, Traffic, Verdict};
 use crate::session::{Budget, Driver, DryRun};
 use crate::sim::{Command, EventName, FlightName, Sim};
 
-/// The budget of each phase, such as the rest of a term without a winner.
+/// How many events each phase of a script may take, such as the rest of a term without a winner.
 pub(super) const BUDGET: Budget = Budget(2_000);
 
+/// A throwaway copy of the cluster, with a tally of one term's votes that is updated after each step.
 #[derive(Clone)]
 pub(super) struct Script {
     pub run: DryRun,
@@ -51,7 +55,8 @@ pub(super) struct Message {
     pub term: u32,
 }
 
-/// Finishes the work in progress, and returns the election's messages in the order in which they are due.
+/// Completes the nodes' disk syncs and other work, which may release messages. Then returns the election's messages in
+/// the order in which they are due.
 pub(super) fn messages(run: &mut impl Driver) -> Vec<Message> {
     run.finish_work(BUDGET, |_, _| true);
     let mut flights: Vec<_> =

@@ -1,4 +1,5 @@
-//! How often each outcome happens when the run continues with other random numbers.
+//! Estimates how likely each [`Outcome`] of an election is, such as "node 2 wins" or "split vote", by continuing the
+//! run many times with other random numbers.
 
 use super::ballots::{Ballots, Outcome, candidates, open_term};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -106,7 +107,8 @@ impl<'a> Sample<'a> {
     }
 }
 
-/// Messages in flight and running timers stay. Their remaining latencies, and all later random numbers, differ.
+/// Counts the outcomes of up to `runs` continuations. Messages in flight and running timers stay. The messages'
+/// remaining latencies, and all later random numbers, differ.
 #[must_use]
 pub fn shares(session: &Session, runs: u32) -> Shares {
     let (mut shares, mut events) = (Shares::default(), 0);

@@ -1,6 +1,6 @@
 //! Whether a node can still win the election or the pre-vote that it is holding, and if not, why.
 //!
-//! A candidate can win only if the messages in flight can elect it, and has lost only if an argument excludes it.
+//! A candidate can win only if the messages in flight can elect it, and has lost only if that is proven.
 //! Otherwise nothing is claimed.
 
 use super::obstacle::{Obstacle, Proofs};
@@ -115,7 +115,7 @@ fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
 }
 
-/// The standing of a candidate or a prospective node.
+/// Whether a candidate or a prospective node can still win its current round.
 #[must_use]
 pub fn standing(session: &Session, id: ReplicaId) -> CandidateStatus {
     let sim = session.sim();

@@ -1,4 +1,5 @@
-//! The strategy that elects a chosen node in a chosen term.
+//! Shows that a chosen node can win a chosen term, by steering a copy of the cluster (a [`Script`]) in its favour. Only
+//! timers and the delivery of messages are manipulated.
 
 use super::script::{BUDGET, Message, Script, is_vote, messages};
 use crate::explain::rejects_until_timer_fires;
@@ -26,7 +27,7 @@ fn catch_up(run: &mut Script, id: ReplicaId) {
     for _ in 0..WAVES_MAX {
         let start = run.sim().steps();
         run.finish_work(BUDGET, |sim, _| is_behind(sim));
-        run.deliver_where(|sim, name| (name.0 == id || name.1 == id) && is_behind(sim) && !is_vote(sim, name));
+        run.deliver_where(|sim, name @ (from, to, ..)| (from == id || to == id) && is_behind(sim) && !is_vote(sim, name));
         let leader = run.sim().leader().filter(|_| is_behind(run.sim()));
         if run.sim().steps() == start && !leader.is_some_and(|(leader, _)| fire(run, leader, TimerKind::Heartbeat)) {
             return;

@@ -1,4 +1,8 @@
-//! The data of branches, and of edits that can be undone.
+//! The types with which a [`Session`](super::Session) keeps its branches and its undo history.
+//!
+//! A *branch* is one version of a run. If the user goes back in time and crashes a node, a new branch begins at that
+//! [`Fork`], and the old one is kept. Each such change is an [`Edit`], which can be undone. The operations are in
+//! `branches.rs`.
 use crate::scenario::InputError;
 use crate::sim::{Action, Command, CommandError, History};
 use std::rc::Rc;
@@ -17,19 +21,20 @@ pub enum ActError {
     #[error(transparent)]
     Command(#[from] CommandError),
     /// The command is invalid, or exceeds a limit of the run.
-    #[error("{}", .0.says)]
+    #[error("{message}", message = .0.says)]
     Input(#[from] InputError),
     /// The command would start a branch beyond [`BRANCHES_MAX`].
     #[error("the limit of {BRANCHES_MAX} branches has been reached; remove one first")]
     TooManyBranches,
 }
 
-/// Where and why a branch began.
+/// Where and why a branch began. `C` is [`Command`] or [`Action`], which includes all commands and some further
+/// operations, such as stalling a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork<C = Command> {
     /// The id of the parent branch.
     pub from: u32,
-    /// The position at which it began.
+    /// The number of steps that the run had taken when the branch began.
     pub step: u64,
     /// The time at which it began, in global microseconds.
     pub at_us: u64,
@@ -45,7 +50,7 @@ pub(super) struct BranchHeader {
     pub(super) fork: Option<Fork<Action>>,
 }
 
-/// A branch that is not the current one, as it was left.
+/// A stored branch, with the time that was displayed when the user left it.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
     pub(super) head: BranchHeader,
@@ -64,17 +69,21 @@ pub enum Edit {
     Name(u32),
     /// A branch was removed.
     Remove(u32),
-    /// The run advanced until a condition held, or was edited in a way that no other variant describes.
+    /// Any other edit: [running until a condition holds](super::Session::search), adding a node, or an [`Action`] that
+    /// is not a [`Command`].
     Search,
 }
 
 impl Edit {
+    /// Describes an action as an edit. `variant` is [`Edit::Act`] if the action was performed, and [`Edit::Plan`] if it
+    /// was scheduled or cancelled.
     pub(super) fn of(action: Action, variant: fn(Command) -> Self) -> Self {
         action.as_command().map_or(Self::Search, variant)
     }
 }
 
 impl Fork<Action> {
+    /// `None` if the branch began with an action that is not a [`Command`].
     pub(super) fn as_command(self) -> Option<Fork> {
         Some(Fork { from: self.from, step: self.step, at_us: self.at_us, command: self.command.as_command()? })
     }
@@ -84,6 +93,7 @@ impl Fork<Action> {
 #[derive(Clone, Debug)]
 pub(super) struct UndoState {
     pub(super) edit: Edit,
+    /// The branch that was current.
     pub(super) line: Rc<Branch>,
     pub(super) others: Vec<Rc<Branch>>,
 }

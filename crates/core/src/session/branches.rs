@@ -1,12 +1,12 @@
 //! Editing the past, undo and redo, and switching between branches.
 //!
-//! A *branch* is a history with its own commands. An action before the end of the recorded history starts a new branch.
+//! An action before the end of the recorded history starts a new [branch](super::branch), or version of the run.
 //! The old branch is unchanged, and the new one records where and why it forked. Each edit saves the previous state of
 //! the session, so that it can be undone.
 //!
 //! # Invariants
 //!
-//! Branch ids are never reused. The current branch is never in `others`.
+//! Branch ids are never reused. The current branch is never in `other_branches`.
 
 use super::Session;
 use super::branch::{
@@ -50,6 +50,7 @@ impl Session {
         self.undo.push(UndoState { edit, line, others: self.others.clone() });
     }
 
+    /// Stores the current branch as it was before `action`, and continues under a new id.
     fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Action) {
         let from = self.head.id;
         self.others.insert(self.others.partition_point(|branch| branch.head.id < from), line);
@@ -135,6 +136,7 @@ impl Session {
         let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.current_branch_state()));
         let first = continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
         self.push_undo(Edit::Search, Rc::clone(&line));
+        // `Heal` is only a placeholder: without a first action, the fork is cleared again.
         self.fork(line, step, at_us, first.unwrap_or(Command::Heal.into()));
         (self.head.name, self.head.fork) = (name, first.and(self.head.fork));
         self.history = continuation.history;
@@ -145,7 +147,7 @@ impl Session {
         Ok(())
     }
 
-    /// Rejects a further command if the run's record would become too large to open.
+    /// Rejects a further command if the run would become too large to open.
     fn check_capacity(&self, path: &str) -> Result<(), InputError> {
         let past = self.actions().partition_point(|placed| placed.step < self.position());
         if self.is_full() || past + self.scheduled().len() >= COMMANDS_MAX {

@@ -8,6 +8,8 @@ use crate::scenario::v1::Big;
 use crate::sim::{Mark, MarkKind, RequestResult, TraceEvent, TraceEventKind, fate};
 use serde::{Deserialize, Deserializer, Serialize};
 
+const ANY_NODE: u8 = 0;
+
 /// A condition that can hold at a moment. Nodes count from 1, and node 0 means any node. Offsets count from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), derive(tsify::Tsify))]
@@ -149,7 +151,7 @@ impl Condition {
     /// Restricts the condition to one node, if it applies to any node.
     #[must_use]
     pub fn of(mut self, id: ReplicaId) -> Self {
-        if let Some(node) = self.node().filter(|node| **node == 0) {
+        if let Some(node) = self.node().filter(|node| **node == ANY_NODE) {
             *node = id.0 + 1;
         }
         self
@@ -179,7 +181,7 @@ impl Session {
     pub fn holds(&self, condition: Condition, since: u64) -> bool {
         let sim = self.sim();
         let any = |node: u8, is_so: &dyn Fn(ReplicaId) -> bool| {
-            sim.ids().any(|id| (node == 0 || id.0 + 1 == node) && is_so(id))
+            sim.ids().any(|id| (node == ANY_NODE || id.0 + 1 == node) && is_so(id))
         };
         let role = |id: ReplicaId| sim.replica(id).map(|replica| replica.status().role);
         let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
@@ -200,7 +202,7 @@ impl Session {
                 )
             }),
             Condition::NoMajority => {
-                !any(0, &|id| !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters)))
+                !any(ANY_NODE, &|id| !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters)))
             }
             Condition::Spare(count) => {
                 let running: ReplicaSet =
@@ -255,7 +257,8 @@ impl Session {
         }
     }
 
-    /// Runs a copy of the cluster for two of its longest timeouts, and looks for any progress.
+    /// Whether nothing but heartbeats will happen. It runs a copy of the cluster for two of its longest timeouts, and
+    /// looks for any progress.
     fn is_idle(&self) -> bool {
         /// Limits the cost when timeouts are very long compared with the heartbeat interval.
         const STEPS_MAX: u32 = 5_000;

@@ -1,4 +1,6 @@
-//! Continues a run so that a chosen node starts an election, commits its log, or overwrites the entries that it lacks.
+//! Demonstrates a claim such as "Node 3 can still win" or "This entry can be overwritten". It continues a copy of the
+//! run so that a chosen node starts an election, commits its log, or overwrites the entries that it lacks.
+//!
 //! Only faults that Raft tolerates are used: timeouts, delayed or lost messages, crashes and restarts.
 
 use super::Session;
@@ -22,7 +24,7 @@ pub enum Demonstration {
     Overwrite { by: ReplicaId, offset: u64, entry: Entry },
 }
 
-/// The strategy that favours one node.
+/// A copy of the run that is steered in favour of `node`.
 struct Campaign {
     run: Session,
     node: ReplicaId,
@@ -30,6 +32,7 @@ struct Campaign {
     is_undisturbed: bool,
 }
 
+/// Whether a message is a vote request from `node` or a response to it, and its receiver is not paused.
 fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
         (key.from, key.to, key.number, key.is_copy) == message
@@ -162,7 +165,7 @@ impl Campaign {
 }
 
 impl Session {
-    /// A continuation in which `node` leads and every voter has its log, or `is_enough` holds before that.
+    /// A continuation in which `node` leads and every voter has its log, or `is_goal_reached` holds before that.
     #[doc(hidden)]
     pub fn takeover(&self, node: ReplicaId, is_enough: impl Fn(&Sim) -> bool) -> Option<Self> {
         self.as_leader(node, |campaign| campaign.replicate(&is_enough))
@@ -182,7 +185,7 @@ impl Session {
         })
     }
 
-    /// A continuation in which `node` leads, and then `achieve` succeeds.
+    /// A continuation in which `node` leads, and then `achieve` succeeds. It first tries with the fewest interventions.
     fn as_leader(&self, node: ReplicaId, achieve: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
             let mut campaign = Campaign { run: self.detached(), node, is_undisturbed: false };
@@ -192,7 +195,8 @@ impl Session {
                 if matches!(because, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
                     return None;
                 }
-                campaign.elect(ELECTIONS_MAX, false);
+                let is_instant = false;
+                campaign.elect(ELECTIONS_MAX, is_instant);
             }
             (campaign.leads() && achieve(&mut campaign)).then_some(campaign.run)
         })
@@ -211,6 +215,7 @@ impl Session {
         match demonstration {
             Demonstration::Election(node) => {
                 let wins = prospect(self.sim(), self.playhead_us(), node).because == QuestionAnswer::Nothing;
+                // Each attempt interferes more with the run than the one before.
                 [(false, false), (true, false), (true, true)].into_iter().find_map(|(is_instant, is_undisturbed)| {
                     let mut campaign = Campaign { run: self.detached(), node, is_undisturbed };
                     if is_undisturbed {

@@ -1,5 +1,7 @@
-//! The moves of a scripted run. A strategy decides which timers fire and which messages arrive, and a driver performs
-//! that.
+//! Operations for steering a run from code, for example to make a chosen node win an election.
+//!
+//! The caller, a *strategy*, decides which timers fire and which messages arrive. A [`Driver`] performs each such
+//! *move*, either on a [`Session`] or on a throwaway [`DryRun`](super::DryRun).
 
 use super::Session;
 use crate::raft::ReplicaId;

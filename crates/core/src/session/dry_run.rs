@@ -1,4 +1,6 @@
-//! Tries moves on a copy of a session's cluster. It has no history and no scheduled actions, so it is cheap to discard.
+//! Tries out commands and steps (the *moves* of a [`Driver`]) on a copy of a session's cluster. The copy has no history
+//! and no scheduled actions, so it is cheap to discard. If the result is wanted, [`DryRun::replay`] turns it into a
+//! session.
 
 use super::Session;
 use super::driver::Driver;

@@ -1,22 +1,24 @@
-//! A session is an open run: its record, its history, the playhead and its branches. The page and the JavaScript
+//! A session is an open run: its settings, its history, the playhead and its branches. The page and the JavaScript
 //! package both use it.
 //!
+//! The *position* is the number of steps taken, and the *trace* of a step lists what happened in it.
 //! The *playhead* is a time between the last step and the next one, and the picture is drawn for this time. The
-//! position and the playhead together are the moment. A session reads no real clock: its caller moves the playhead.
+//! position and the playhead together are the *moment*. A session reads no real clock: its caller moves the playhead.
 //!
 //! | File | Content |
 //! | --- | --- |
-//! | `opening` | Replaying a record incrementally |
+//! | `opening` | Replaying a stored run incrementally |
 //! | `preview` | Migrating a run of the preview release |
 //! | `branches` | Editing the past, undo and redo, and switching branches |
-//! | `saved` | Branches as records, for storage |
-//! | `driver` | The moves of a scripted run |
-//! | `dry_run` | Trying such moves on a copy of the cluster |
+//! | `saved` | Branches as runs, for storage |
+//! | `driver` | Steering a run from code |
+//! | `dry_run` | Doing so on a copy of the cluster |
 //! | `demonstration` | Branches in which a node is elected or an entry is overwritten |
-//! | `moment` | Finding the moment of another record in this run |
+//! | `reserve` | Adding a node |
+//! | `moment` | Finding the moment of another session in this run |
 //! | `condition` | Conditions on the state and on past events |
 //! | `until` | Running until a condition holds |
-//! | `released` | The calls that cannot carry extensions |
+//! | `released` | Older calls, kept for compatibility |
 //! | `recent` | The traces of the steps around the current position |
 
 mod branch;
@@ -291,7 +293,7 @@ impl Session {
         self.traces().map(|(step, trace)| (step, trace.events))
     }
 
-    /// Like [`recent`](Self::recent), with the extended events.
+    /// Like [`recent`](Self::recent), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
         self.recent.iter()
@@ -303,7 +305,7 @@ impl Session {
         self.recent.get(step)
     }
 
-    /// Like [`last_step`](Self::last_step), with the extended events.
+    /// Like [`last_step`](Self::last_step), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     #[must_use]
     pub fn last_trace(&self) -> StepTrace<'_> {
@@ -337,7 +339,7 @@ impl Session {
         self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
     }
 
-    /// Like [`visit`](Self::visit), with the extended events.
+    /// Like [`visit`](Self::visit), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     pub fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
         let last = last.min(self.length());
@@ -414,11 +416,11 @@ impl Session {
         if self.playhead_us == NEVER {
             self.playhead_us = self.sim().now_us();
         }
-        // A record cannot hold a later time.
+        // A stored run cannot hold a later time.
         self.playhead_us = self.playhead_us.min(AT_US_MAX).max(self.sim().now_us());
     }
 
-    /// Whether the run is as long as a record may be, so that it can take no more steps.
+    /// Whether the run is as long as a run may be, so that it can take no more steps.
     #[must_use]
     pub const fn is_full(&self) -> bool {
         self.position() >= POSITION_MAX
@@ -452,7 +454,7 @@ impl Session {
     /// Runs the next step without retaining its trace for display, which makes long runs a third faster. Call
     /// [`look_back`](Self::look_back) after the last such step.
     pub fn step_unseen(&mut self) -> bool {
-        // No error is lost here, because all recorded commands were checked when the record was opened.
+        // No error is lost here, because all recorded commands were checked when the run was opened.
         let has_stepped = !self.is_full() && self.history.step().unwrap_or(false);
         self.playhead_us = if has_stepped { self.sim().now_us() } else { self.playhead_us };
         has_stepped

@@ -1,4 +1,5 @@
-//! Finds the moment of one session in another.
+//! Finds out whether one session passes through the moment that another is showing: the same settings, position and
+//! state. If so, the caller can go to that moment and keep the first session's branches and undo history.
 
 use super::Session;
 use crate::scenario::Run;

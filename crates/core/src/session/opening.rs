@@ -1,9 +1,13 @@
-//! Opens a record incrementally, so that the page can show the progress of a long replay and cancel it.
+//! Opens a stored or shared [`Run`] by replaying it. The replay is incremental, so that the page can show its progress
+//! and cancel it.
 //!
-//! All commands are applied once, including those after the moment at which the record opens. The digests in the record
-//! are compared with those of the replay: one byte after each command, and half of the state's digest at the moment. A
-//! record that fails this comparison may come from the preview release, and is then migrated and replayed again. If its
-//! file omits `behaviour`, it is replayed under the other rules too, and the best match is opened.
+//! All commands are applied once, including those after the moment at which the run opens. The run's
+//! [digests](crate::sim::Digests) are compared with those of the replay: one *check byte* after each command, and half
+//! of the state's digest at the moment. If they differ, the run may come from an older release:
+//!
+//! - If its file omits `behaviour`, the revision of the rules, it is replayed under the other revisions too, and the
+//!   best match is opened.
+//! - If it comes from the preview release, which preceded 1.0, it is [migrated](Migration) and replayed again.
 
 use super::preview::Migration;
 use super::{Session, initial_history, sim_settings};
@@ -20,7 +24,7 @@ pub enum Difference {
     Moment,
 }
 
-/// A record that is being replayed.
+/// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Opening {
     record: Run,
@@ -28,29 +32,29 @@ pub struct Opening {
     /// The position after the last command.
     last: u64,
     phase: Phase,
-    /// The same record under each other revision of the rules, if its file omits `behaviour`.
+    /// The same run under each other revision of the rules, if its file omits `behaviour`.
     fallbacks: Vec<Run>,
 }
 
 #[derive(Clone, Debug)]
 enum Phase {
-    /// The record is replayed as it is.
+    /// The run is replayed as it is.
     Replaying,
-    /// That replay ended with this difference or error.
+    /// The first replay ended with this difference or error, and the run is being tried as one of the preview release.
     Migrating(Box<Migration>, Result<Difference, InputError>),
     /// The first replay ended with this difference or error, and the fallbacks are being replayed.
     Retrying(Box<Opening>, Result<Difference, InputError>),
-    /// The migrated record is replayed.
+    /// The migrated run is replayed.
     Migrated(Option<Difference>),
-    /// The run is at the record's moment.
+    /// The run is at the run's moment.
     Done(Option<Difference>),
 }
 
 impl Opening {
-    /// Checks a record, and begins to replay it.
+    /// Checks a run, and begins to replay it.
     ///
     /// # Errors
-    /// [`InputError`] if the record is invalid.
+    /// [`InputError`] if the run is invalid.
     pub fn of(record: Run) -> Result<Self, InputError> {
         record.validate()?;
         let (record, fallbacks) = record.into_candidates();
@@ -59,7 +63,7 @@ impl Opening {
         Ok(Self { record, history, last, phase: Phase::Replaying, fallbacks })
     }
 
-    /// Also replays the history that had been played beyond the record's moment, up to the position `length`.
+    /// Also replays the history that had been played beyond the run's moment, up to the position `length`.
     #[doc(hidden)]
     pub fn through(self, length: u64) -> Self {
         Self { last: self.last.max(length), ..self }
@@ -77,7 +81,7 @@ impl Opening {
         }
     }
 
-    /// Replays at most `most` more steps. Returns true once all steps have been replayed.
+    /// Replays at most `steps_max` more steps. Returns true once all steps have been replayed.
     ///
     /// # Errors
     /// [`InputError`] if a command cannot be applied at its position, or the run ends before the moment.
@@ -114,7 +118,7 @@ impl Opening {
             }
             Phase::Done(_) => return Ok(true),
         }
-        // Each phase has its own budget, so a short record still opens in one call.
+        // Each phase has its own budget, so a short run still opens in one call.
         self.go_on(most)
     }
 
@@ -143,7 +147,7 @@ impl Opening {
         }
     }
 
-    /// Continues with the migrated record if the recorded digests fit the preview release better than this one.
+    /// Continues with the migrated run if the recorded digests fit the preview release better than this one.
     fn choose_migration(
         &mut self,
         migration: Migration,
@@ -172,7 +176,7 @@ impl Opening {
         Ok(())
     }
 
-    /// Replays at most `most` steps. After the last one it goes to the record's moment and returns true.
+    /// Replays at most `steps_max` steps. After the last one it goes to the run's moment and returns true.
     fn replay(&mut self, most: u64) -> Result<bool, InputError> {
         let (here, furthest) = self.progress();
         let next = furthest.min(here.saturating_add(most));
@@ -194,7 +198,7 @@ impl Opening {
         Ok(true)
     }
 
-    /// Replays what is left, and opens the session at the record's moment.
+    /// Replays what is left, and opens the session at the run's moment.
     ///
     /// # Errors
     /// As with [`go_on`](Self::go_on).

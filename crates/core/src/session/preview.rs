@@ -1,9 +1,11 @@
-//! Migrates a run that the preview release recorded.
+//! Keeps links from the preview release, which preceded 1.0, working by converting their runs.
 //!
-//! Its records carry the same version numbers as those of 1.0, but its digests have another layout, and its timer and
-//! task numbers start again when a node restarts. The run is replayed twice in lockstep: with the preview's names and
-//! digests, to verify it, and with the current ones, to rename its commands. Both replays follow the corrected rules.
-//! Once these make the run diverge, commands keep their times, and a command that is impossible becomes a skipped plan.
+//! Such a run has the same version numbers as one of 1.0, but its [digests](crate::sim::Digests) have another layout,
+//! and its timer and task numbers start again when a node restarts. The run is replayed twice in lockstep: with the
+//! preview's numbers and digests, to verify it, and with the current ones, to renumber its commands.
+//!
+//! Both replays follow the rules as corrected in 1.0. Once these make the run diverge, commands keep their times. A
+//! command that has become impossible is kept as a scheduled [`Plan`], which the cluster will skip.
 
 use crate::scenario::{POSITION_MAX, Run};
 use crate::sim::{Action, Command, EventName, Extensions, Placed, Plan, Sim, SimSettings};
@@ -24,12 +26,12 @@ pub(super) struct Migration {
     positions: Vec<(u64, u64)>,
     /// The first command that does not replay as recorded.
     pub(super) diverges_at: Option<usize>,
-    /// Whether the state at the record's moment has the recorded digest.
+    /// Whether the state at the run's moment has the recorded digest.
     pub(super) is_moment_verified: bool,
 }
 
 impl Migration {
-    /// `None` if the preview release cannot have written the record.
+    /// `None` if the preview release cannot have written the run.
     pub(super) fn new(source: &Run, settings: SimSettings) -> Option<Self> {
         if source.extensions != Extensions::default() || source.commands.iter().any(|placed| placed.check.is_none()) {
             return None;
@@ -110,8 +112,8 @@ impl Migration {
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
                 let submitted = |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
                 let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
-                *number = match queue(&self.preview)?.iter().position(|task| task.1 == u64::from(*number)) {
-                    Some(place) => u32::try_from(queue(&self.current)?.get(place)?.1).ok()?,
+                *number = match queue(&self.preview)?.iter().position(|&(_, queued, _)| queued == u64::from(*number)) {
+                    Some(place) => u32::try_from(queue(&self.current)?.get(place).map(|&(_, queued, _)| queued)?).ok()?,
                     // The task does not exist, and its old number must not name another one.
                     None => submitted(&self.current)?.saturating_add(*number),
                 };
@@ -121,7 +123,7 @@ impl Migration {
         Some(command)
     }
 
-    /// The record with current names and positions, and without digests.
+    /// The run with current names and positions, and without digests.
     pub(super) fn into_record(self) -> Run {
         let mut record = Run {
             position: self.position(self.source.position).min(self.steps()),

@@ -1,4 +1,5 @@
-//! Retains the traces of the steps around the current position, for display.
+//! Retains the [traces](StepTrace) of the steps around the current position, so that the page can show what happened in
+//! them without replaying the run.
 use crate::sim::{ExtendedEvent, StepTrace, TraceEvent};
 use std::collections::BTreeMap;
 
@@ -10,7 +11,7 @@ const TRACE_EVENTS_MAX: usize = 8_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentTraces {
     lines: Vec<TraceEvent>,
-    /// The position after each step, and the index of its first event in `lines`.
+    /// The position after each step, and the index of its first event in `events`.
     steps: Vec<(u64, usize)>,
     /// The extended events of the steps that have any, which are few.
     extended: BTreeMap<u64, Vec<ExtendedEvent>>,

@@ -1,4 +1,7 @@
-//! The released calls that cannot carry extensions.
+//! Older methods of [`Session`] and [`Opening`], kept so that existing programs still compile.
+//!
+//! They use [`Record`] and [`Command`], which cannot express later [extensions](crate::sim::Extensions) of the
+//! simulator, such as slow disks. Their successors use [`Run`](crate::scenario::Run) and [`Action`].
 
 #![expect(deprecated, reason = "these are the released calls")]
 

@@ -1,6 +1,7 @@
 //! Adds a node to an open run.
 //!
-//! The node comes from the run's reserve. A run without a reserve is first replayed with one.
+//! A simulation's capacity is fixed when it starts, so the new node comes from the run's *reserve*: nodes that are
+//! provided for, but have never been started. If none is left, the run is first replayed with a larger reserve.
 
 use super::{ActError, Edit, Opening, Session};
 use crate::raft::ReplicaId;
@@ -9,6 +10,7 @@ use crate::sim::Command;
 
 /// How many nodes are reserved at a time. Each reservation replays the run and clears the undo history.
 const RESERVED_AT_ONCE: u8 = 4;
+const RESERVED_MAX: u8 = 24;
 
 impl Session {
     /// Starts one more node, which is not a voter, as an edit that can be undone.
@@ -27,7 +29,7 @@ impl Session {
 
     /// The same branches with more reserve nodes. The events stay the same; only the state digests change.
     fn with_more_reserve(&self) -> Result<Self, InputError> {
-        let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(24);
+        let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(RESERVED_MAX);
         let mut branches = self.save_branches().into_iter().map(|mut saved| {
             (saved.run.extensions.reserve_nodes, saved.run.digest) = (reserve_nodes, None);
             Ok(Opening::of(saved.run.clone())?.through(saved.length).finish()?.into_branch(&saved))

@@ -1,5 +1,5 @@
-//! Splits a session into one record per branch, and joins replayed branches into a session again. The undo history is
-//! not saved.
+//! Saves a session with all its [branches](super::branch), the alternative versions of its run. Each branch is stored
+//! as a [`Run`] of its own, and the replayed runs are joined into one session again. The undo history is not saved.
 
 use super::Session;
 use super::branch::{Branch, BranchHeader, Fork};
@@ -16,7 +16,7 @@ pub struct SavedBranch {
     pub name: String,
     #[doc(hidden)]
     pub fork: Option<Fork<Action>>,
-    /// The furthest position reached, which may be after the record's position.
+    /// The furthest position reached, which may be after the run's position.
     pub length: u64,
     pub run: Run,
 }

@@ -39,6 +39,7 @@ pub enum Search {
 }
 
 impl Jump {
+    /// Whether a [`Mark`], the history's entry for a notable event, is of this kind.
     pub(super) fn matches_mark(self, mark: &Mark) -> bool {
         match self {
             Self::RoleChange => matches!(mark.what, MarkKind::Became { .. }),
@@ -84,8 +85,8 @@ impl Session {
         }
     }
 
-    /// Runs at most `most` steps, and stops when the condition holds. Events count only if they happen after the step
-    /// `since`. The search also ends when a safety property is violated.
+    /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after the
+    /// step `since`. The search also ends when a safety property is violated.
     pub fn search(&mut self, condition: Condition, since: u64, most: u32) -> Search {
         let broken = self.sim().violations().len();
         for _ in 0..most {

@@ -1,4 +1,5 @@
-//! Stalls that follow from which nodes are running and which of them can exchange messages.
+//! Finds out whether a cluster makes no progress because no majority can communicate: too many voters are down, have
+//! lost their disks, or are cut off. It also suggests the [`Repair`] that the user can make.
 
 use super::diagnosis::{Cause, JointSet, Repair};
 use crate::explain::election::{delivers, is_running, reach, wiped_voters};
@@ -51,6 +52,7 @@ pub(crate) fn abandoned_leader(sim: &Sim) -> Option<ReplicaId> {
     sim.ids().any(can_win).then_some(leader)
 }
 
+/// The repair that restarts or resumes those of `nodes` that are down or paused.
 fn start_repair(sim: &Sim, nodes: ReplicaSet) -> Repair {
     let down = nodes.iter().filter(|&id| sim.replica(id).is_none()).collect();
     Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }

@@ -1,4 +1,5 @@
-//! The types that describe a stall, and the history from which it is diagnosed.
+//! The diagnosis of a *stall*: a cluster that makes no progress. It consists of what the user can observe (the
+//! [`Symptom`]) and why (the [`Cause`]), often with a suggested [`Repair`].
 
 use crate::explain::slow_work::SlowNodes;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -64,13 +65,16 @@ pub enum Cause {
         ahead: ReplicaSet,
         repair: Repair,
     },
+    /// These voters reject candidates, and their own logs do not list them as voters yet.
     UnawareVoters(ReplicaSet),
+    /// The leader's messages do not reach `node`, which keeps starting elections.
     Disruptive {
         leader: ReplicaId,
         node: ReplicaId,
         has_pre_vote: bool,
         repair: Repair,
     },
+    /// A node that is no longer a voter keeps starting elections.
     RemovedNode(ReplicaId),
     SlowWork(SlowNodes),
     Latency {
@@ -86,16 +90,19 @@ pub enum Cause {
         interval: u32,
         timeout: u32,
     },
+    /// The range of election timeouts is so narrow that candidates keep splitting the vote.
     NarrowTimeouts {
         spread: u32,
     },
+    /// These nodes' clocks run much too fast or too slow.
     Clocks(ReplicaSet),
     Loss {
         percent: u32,
     },
     CancelledTimers(ReplicaSet),
+    /// The leader has only entries of earlier terms, which it cannot commit by counting replicas (§5.4.2).
     OlderEntries,
-    /// Followers that have lost entries, under a behaviour that does not repair them.
+    /// Followers that have lost entries, under a revision of the rules that does not repair them.
     Unrepaired {
         nodes: ReplicaSet,
         leader: ReplicaId,
@@ -116,6 +123,7 @@ pub enum Cause {
 #[derive(Clone, Copy)]
 pub struct Past<'a> {
     pub now_us: u64,
+    /// The notable events, such as role changes and commits.
     pub marks: &'a [Mark],
     pub commands: &'a [Placed<Action>],
 }

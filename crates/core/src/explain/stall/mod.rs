@@ -14,7 +14,7 @@ pub(crate) use connectivity::abandoned_leader;
 pub use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
 pub(crate) use symptom::WINDOW_TIMEOUTS;
 
-/// The stall of a cluster in which too few voters are running.
+/// The stall of a cluster in which no voter is connected to a majority, if that is the case.
 pub fn without_quorum(sim: &Sim) -> Option<Stall> {
     connectivity::cause(sim).map(|cause| Stall { symptom: Symptom::CannotCommit, cause })
 }

@@ -1,4 +1,5 @@
-//! Causes of a stall in a cluster that has a connected majority: logs, configurations, clients and disruptive nodes.
+//! Finds out why a cluster makes no progress although a majority can communicate. The cause may be an isolated leader,
+//! outdated logs, a client that cannot find the leader, or a node that keeps disrupting the others.
 
 use super::connectivity::{abandoned_leader, is_connected, link_repair, repair};
 use super::diagnosis::{Cause, Past, Symptom};
@@ -10,7 +11,8 @@ use crate::explain::election::{is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::{MarkKind, Sim, client_id};
 
-/// Follows a client's attempts: to the leader that a node names, or else to the next node.
+/// Detects a client that never reaches the leader. It follows the client's attempts from `first`: to the leader that a
+/// node names, or else to the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
     let hint = |id| {
         let link = client_id(client);

@@ -1,4 +1,7 @@
-//! Observes a lack of progress in the time since the user last interfered with the run.
+//! Detects that a cluster makes no progress: it has no leader, keeps replacing its leader, or commits nothing.
+//!
+//! The evidence is the run's [marks](Mark), its list of notable events. Only the time since the user's last action
+//! counts, because the cluster needs time to recover. Writes and reads do not restart that time.
 
 use super::diagnosis::{Past, Symptom};
 use crate::explain::durability::committed_end;
@@ -6,7 +9,7 @@ use crate::raft::RoleKind;
 use crate::sim::Action;
 use crate::sim::{ClientState, Command, Mark, MarkKind, Sim};
 
-/// How many of the longest timeouts may pass without a leader, or without a commit while work is waiting.
+/// How many of the longest timeouts may pass without a leader, or without a commit while a request is waiting.
 const GRACE_TIMEOUTS: u64 = 3;
 /// Leadership is unstable after this many elections within `WINDOW_TIMEOUTS` of the longest timeouts.
 const ELECTIONS_MAX: usize = 3;

@@ -1,4 +1,4 @@
-//! Causes of a stall that only make progress unlikely: slow work, slow or lossy links, and unsuitable timers.
+//! Explains a lack of progress by causes that only make it unlikely: slow nodes, slow or lossy links, and bad timers.
 //!
 //! Several can be present while only one matters, so each has a severity, and the most severe is reported. A severity
 //! is the share of a timeout that the cause uses up, in per cent. Causes that are not durations get a comparable
@@ -15,6 +15,7 @@ const LOSS_MIN_PPM: u32 = PPM / 10;
 /// The lowest severity at which a cause stalls a cluster by itself.
 const CRITICAL: u64 = 100;
 
+/// A cause with its severity, or `None` if the cause is not present.
 type RatedCause = Option<(u64, Cause)>;
 
 pub(super) fn running_nodes_where(sim: &Sim, test: impl Fn(ReplicaId) -> bool) -> Option<ReplicaSet> {
@@ -32,17 +33,19 @@ pub(super) fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
     sim.raft_client(id).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
 }
 
+/// A duration as a percentage of a timeout.
 fn severity(duration_us: u64, timeout_ms: u32) -> u64 {
     duration_us / 10 / u64::from(timeout_ms.max(1))
 }
 
-/// The cost at which the leader, or else the best placed voter, reaches a majority. A minority delays nothing.
+/// The lowest cost within which the leader, or else the best placed voter, reaches a majority. `cost` measures a pair
+/// of nodes, for example by their latency. A slow minority delays nothing.
 fn majority_cost(sim: &Sim, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
     let (voters, leader) = (sim.committers(), sim.leader().map(|(id, _)| id));
     let of = |id| {
         let costs: Vec<_> = reach(sim, id, voters).iter().map(|peer| (peer, cost(id, peer))).collect();
-        let within = |limit| costs.iter().filter(|it| it.1 <= limit).map(|it| it.0).collect();
-        costs.iter().map(|it| it.1).filter(|&limit| voters.is_majority(within(limit))).min()
+        let within = |limit| costs.iter().filter(|&&(_, cost)| cost <= limit).map(|&(peer, _)| peer).collect();
+        costs.iter().map(|&(_, cost)| cost).filter(|&limit| voters.is_majority(within(limit))).min()
     };
     leader
         .and_then(of)
@@ -66,10 +69,10 @@ fn rate_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> RatedCause {
         |id| delay_us(sim, now_us, id, symptom != Symptom::NoLeader).filter(|_| sim.is_voter(id) || leader == Some(id));
     let delays: Vec<Option<(u64, Slowness)>> = sim.ids().map(of).collect();
     let of = |id: ReplicaId| delays.get(id.index()).copied().flatten();
-    let delay = |id| of(id).map_or(0, |it| it.0);
+    let delay = |id| of(id).map_or(0, |(us, _)| us);
     let needed_us = Some(majority_cost(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
-    let (_, slowness) = delays.iter().flatten().copied().find(|it| it.0 == needed_us)?;
-    let slow = SlowNodes::find(sim, |id| of(id).map(|it| it.1).filter(|&it| it == slowness))?;
+    let (_, slowness) = delays.iter().flatten().copied().find(|&(us, _)| us == needed_us)?;
+    let slow = SlowNodes::find(sim, |id| of(id).map(|(_, slowness)| slowness).filter(|&it| it == slowness))?;
     // A request waits for its sender's sync, and the response for the receiver's.
     let times = if slowness == Slowness::Duration(WorkKind::Sync) { 2 } else { 1 };
     Some((severity(times * needed_us, sim.settings().protocol.timing().shortest_timeout_ms), Cause::SlowWork(slow)))
@@ -144,5 +147,5 @@ pub(super) fn cause(sim: &Sim, now_us: u64, symptom: Symptom) -> Option<Cause> {
         rate_clock_drift(sim, symptom),
         rate_split_votes(sim, symptom),
     ];
-    all.into_iter().flatten().rev().max_by_key(|it| it.0).map(|it| it.1)
+    all.into_iter().flatten().rev().max_by_key(|&(severity, _)| severity).map(|(_, cause)| cause)
 }

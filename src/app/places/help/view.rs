@@ -1,9 +1,10 @@
-//! The terms of the glossary.
+//! Collects the terms of the glossary and their definitions, for the help page and the search.
 
 use crate::raft::Family;
 use crate::text::{GlossaryTerm, Language};
 use std::collections::BTreeMap;
 
+/// The terms that the narration links to their definitions. Their wording depends on the protocol.
 const LINKED: [GlossaryTerm; 13] = [
     GlossaryTerm::Node,
     GlossaryTerm::Leader,
@@ -21,7 +22,7 @@ const LINKED: [GlossaryTerm; 13] = [
 ];
 
 pub(crate) struct Term {
-    /// The same in every language.
+    /// Identifies the term in every language.
     pub(crate) number: usize,
     pub(crate) name: &'static str,
     pub(crate) meaning: String,

@@ -1,4 +1,5 @@
-//! Passes each message to its feature, and then brings everything that is derived up to date.
+//! The simulator's update function. [`Page::handle`] passes a message to its feature and applies the effects that the
+//! feature returns. [`Page::synchronise`] then brings everything that depends on the state up to date.
 
 use super::message::PageMsg;
 use super::page::Page;
@@ -18,7 +19,7 @@ use crate::app::stage::run::model::look::Overlay;
 use crate::text::Notice;
 
 impl Page {
-    /// `words` is the length of the current narration.
+    /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.
     pub(crate) fn handle(&mut self, msg: PageMsg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         if self.traced.is_some() && !msg.applies_to_log() {
             return Redraw::Nothing;
@@ -81,7 +82,7 @@ impl Page {
             PageMsg::Choices(msg) => self.choices.update(msg, outside),
             PageMsg::Prefer(preference) => self.choices.prefer(preference, outside),
             PageMsg::Record(first, last) => {
-                // The beats would play on beyond the recorded range.
+                // Skip the rest of a lesson's narrated playback, which would go on beyond the recorded range.
                 self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), outside);
                 let effects = self.runs.session_mut().map(|session| self.share.start(first, last, session));
                 self.apply_all(effects.into_iter().flatten(), outside);
@@ -119,6 +120,7 @@ impl Page {
         Redraw::All
     }
 
+    /// Advances the playback of the imported log, or else of the run, by one animation frame.
     fn tick(&mut self, elapsed_ms: f64, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         let draws = match (self.is_moving(), &mut self.traced) {
             (_, Some(log)) => {
@@ -179,7 +181,7 @@ impl Page {
         }
     }
 
-    /// Saves the run on the page, whether it is the user's own or an attempt.
+    /// Saves the run on the page, whether it is the user's own or an attempt at a lesson's task.
     pub(super) fn save_run(&mut self, outside: &mut dyn PageEnvironment) {
         // The user has not seen the run below the first screen, and saving it would make them a returning user.
         if self.screen() != Some(Screen::Welcome) {

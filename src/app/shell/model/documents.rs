@@ -1,5 +1,9 @@
-//! Connects the two editors to the page: opens their documents, passes on their messages, and returns a reloaded tab to
-//! the document that it showed.
+//! Connects the two editors to the page. Each edits a [`Document`]: a
+//! [walkthrough](crate::lesson::walkthrough::Walkthrough), which is a teacher's own lesson, or a [`Table`] of node
+//! states from which a run can start.
+//!
+//! This file opens documents, passes on the editors' messages, and returns a reloaded tab to the document that it
+//! showed.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -22,7 +26,7 @@ use crate::scenario::link::LinkError;
 use crate::session::Session;
 use crate::setup::Table;
 
-/// The per-tab item that holds an [`OpenDocument`]. `www/early.js` also looks for it.
+/// The key in the tab's storage for an [`OpenDocument`]. `www/early.js` also looks for it.
 const TAB_SCREEN: &str = "screen.1";
 
 /// Whether this tab has ever shown a document. Then a reload is not a first visit, although no run may be saved.
@@ -31,7 +35,8 @@ pub fn has_shown_document(outside: &dyn PageEnvironment) -> bool {
 }
 
 impl Page {
-    /// Opens the document in a text. Returns false if there is none. After an error, nothing has changed.
+    /// Opens the document in a link or a file's text. A table, or a walkthrough with invalid text, opens in its editor;
+    /// any other walkthrough plays. Returns false if there is no document. After an error, nothing has changed.
     pub(super) fn open_document(
         &mut self,
         text: &str,
@@ -102,6 +107,7 @@ impl Page {
         );
     }
 
+    /// Calls `edit` on the walkthrough editor, and applies the effects that it returns.
     pub(super) fn edit_walkthrough(
         &mut self,
         edit: impl FnOnce(&mut Author, RunContext<'_>, &[Unit], &mut dyn PageEnvironment) -> Vec<Effect>,
@@ -210,7 +216,7 @@ impl Page {
         }
     }
 
-    /// Reads the screen that this tab showed before it was reloaded.
+    /// Reads which document this tab showed before a reload. [`Self::return_to_document`] shows it later.
     pub(crate) fn recall_document(&mut self, outside: &dyn PageEnvironment) {
         let Some(screen) =
             outside.tab_item(TAB_SCREEN).and_then(|text| serde_json::from_str::<OpenDocument>(&text).ok())
@@ -243,7 +249,7 @@ impl Page {
         fragment
     }
 
-    /// Returns to the recalled screen, once the link or the lesson in the URL is open.
+    /// Shows the document from before a reload again, once the link or the lesson in the URL is open.
     pub(crate) fn return_to_document(&mut self, outside: &mut dyn PageEnvironment) {
         let lesson = self.school.lesson().map(|course| course.name().to_owned());
         if lesson.is_none() && outside.has_parameter("lesson") {

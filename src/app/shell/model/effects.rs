@@ -1,4 +1,5 @@
-//! Applies the effects that features return.
+//! Applies [`Effect`]s, with which features ask for changes to the state that they share, such as the run, the playback
+//! and the open panel. Most are passed on to [`Page::control`].
 
 use super::lessons;
 use super::page::Page;
@@ -30,6 +31,8 @@ impl Page {
         effects.into_iter().for_each(|effect| self.apply(effect, outside));
     }
 
+    /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects are moves of that
+    /// election instead.
     pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn PageEnvironment) {
         if let Some(chosen) = self.session().and(self.runs.election()).and_then(|session| Move::of(&effect, session)) {
             return self.apply_move(chosen, outside);
@@ -92,7 +95,7 @@ impl Page {
             Effect::Challenge(msg) => self.control().update_challenge(msg),
             Effect::Look(ViewMsg::Choose(Some(chosen))) if self.control().answer_by_selecting(chosen) => {}
             Effect::Look(msg) => {
-                // Saving the choices also supersedes the message filter of the preview release.
+                // Saving the preferences also stops a message filter that the preview release stored from loading.
                 let is_choice = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
                 self.look.update(msg);
                 if is_choice {

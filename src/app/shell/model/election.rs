@@ -1,4 +1,6 @@
-//! Puts an election by hand on the stage, and applies the user's moves to it.
+//! Connects the [election by hand](crate::app::stage::election) to the page. On that screen time stands still, and the
+//! user fires the timeouts and delivers the messages. This file opens it, applies the user's moves, and hands its run
+//! over to the sandbox.
 
 use super::page::Page;
 use super::places::SetAside;
@@ -11,7 +13,7 @@ use crate::session::{BRANCHES_MAX, Session};
 use crate::text::Notice;
 
 impl Page {
-    /// The sandbox and a lesson are set aside meanwhile.
+    /// Shows an election. The sandbox and any lesson are [set aside](SetAside) until the user returns to them.
     pub(super) fn begin_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
         // Returning from another screen keeps the undo history.
         if self.runs.election().is_some_and(|current| current.run() == session.run()) {
@@ -50,8 +52,8 @@ impl Page {
         self.save_run(environment);
     }
 
-    /// Continues the election in the sandbox if it needs more than the bare layout: for example, because a host has
-    /// started playback, or a search has opened a panel.
+    /// Continues the election in the sandbox if it needs controls that its own screen lacks: for example, because an
+    /// embedding page has started playback, or a search has opened a panel.
     pub(super) fn follow_election(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
         let has_bare_layout = matches!(self.look.run_panel(), Overlay::None | Overlay::Share) && !self.look.is_close;

@@ -1,4 +1,5 @@
-//! Validates and answers the messages of a host page. `docs/reference/embed.md` describes them.
+//! Validates and answers the requests of a *host*: a page that embeds the simulator in an iframe, and controls it with
+//! messages such as `"play"` or `"step"`. `docs/reference/embed.md` describes them.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -58,6 +59,8 @@ pub fn serve(page: &mut Page, request: &str, outside: &mut dyn PageEnvironment) 
     Some(json!([number, answer]).to_string())
 }
 
+/// Whether the host should see the run as playing. That includes playing towards a fixed stop: a lesson's next
+/// [beat](crate::lesson::beat::Beat), or the answer to a shared question.
 fn is_playing(page: &Page) -> bool {
     let is_guided = page.school.unfinished_passage().is_some() || page.context().ending_ahead().is_some();
     page.time.is_playing() || page.time.is_going() && is_guided
@@ -119,6 +122,7 @@ fn handle_host_request(
     }
 }
 
+/// Handles the requests that pause the run and then move or change it.
 fn step_or_apply(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusal> {
     let cannot = |error: ActError| match error {
         ActError::Input(error) => Refusal::Wrong(error),

@@ -1,4 +1,5 @@
-//! Creates a [`Page`], and converts its view to and from the parameters of a URL.
+//! Creates a [`Page`], and converts its view (the open pane, the selection and so on) to and from the parameters of a
+//! URL. It also gathers what the *Share* panel can link to.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -32,7 +33,8 @@ impl Page {
         self.context().walkthrough()
     }
 
-    /// Call when all motion has ended. Returns true, once, if the recorder has to be stopped.
+    /// Ends the recording of a video; call it when all motion has ended. Returns true, once, if the recorder has to be
+    /// stopped.
     pub fn stop_recording(&mut self) -> bool {
         std::mem::take(&mut self.share.is_active)
     }
@@ -49,6 +51,7 @@ impl Page {
         Route { view: self.shared_view(), ..Route::default() }.to_url(address)
     }
 
+    /// The URL parameters that show a recipient the same view, including the selection.
     fn shared_view(&self) -> Parameters {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));

@@ -1,4 +1,7 @@
-//! Connects the lesson on the stage to its stored progress.
+//! Starts lessons where the student left them, and saves their progress after each message.
+//!
+//! The progress consists of the chapter, the answers, and the *attempt*: the run in which the student works on a task.
+//! A [goal](crate::lesson::goal), which is a task that comes with a shared run, has only an attempt.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -24,6 +27,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
         if finished_lessons(outside).iter().any(|name| name == story::NAME) {
             course.skip_repeats();
         }
+        // Some chapters ask the student to choose a majority of the nodes. A fresh start forgets those choices.
         let continues = resumed.is_some() || start.chapter > 0 && !start.has_class;
         let chosen = groups::load(course, outside).filter(|_| continues);
         course.restore_groups(chosen.unwrap_or_default());
@@ -32,6 +36,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
         let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
         let has_other_case = page.lessons.assign_challenge(course, outside);
         match (attempt, answer) {
+            // The question was closed, so show its answer.
             (_, Some(guess)) if guess != StudentResponse::Did || group.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
                     attempt.return_to_shown();
@@ -39,6 +44,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                 course.guess(guess);
                 page.control().show_chapter(false);
             }
+            // The student was working on a task, or has solved it.
             (Some(attempt), _) => {
                 if answer.is_some() {
                     course.solve();
@@ -46,7 +52,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                 page.control().continue_attempt(attempt);
             }
             (None, _) if has_moved || has_other_case => page.control().show_chapter(false),
-            // The opening plays again, unless the student has begun to choose.
+            // The chapter's introduction plays again, unless the student has begun to choose nodes.
             (None, _) if group.is_some() => page.control().show_chapter(group == Some(ReplicaSet::default())),
             (None, _) => {}
         }
@@ -55,6 +61,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
     page.return_to_document(outside);
 }
 
+/// Sets the goal that a link names for the open run, and continues this tab's attempt at it.
 pub fn start_goal(page: &mut Page, name: String, outside: &dyn PageEnvironment) {
     page.control().set_goal(&name);
     if page.school.course().is_some_and(Course::is_goal) {
@@ -77,7 +84,8 @@ fn load_attempt(page: &mut Page, outside: &dyn PageEnvironment) {
     }
 }
 
-/// Gives an open challenge the attempt of the student to whom it is assigned now.
+/// If the open challenge now counts for another student of an [assignment](crate::app::places::assignments), switches
+/// to that student's attempt.
 pub fn follow_student(page: &mut Page, outside: &dyn PageEnvironment) {
     let course = page.school.course_mut().filter(|it| it.is_lesson() && page.lessons.follow_student(it, outside));
     let Some(course) = course else { return };
@@ -88,6 +96,7 @@ pub fn follow_student(page: &mut Page, outside: &dyn PageEnvironment) {
     }
 }
 
+/// Stores the lesson's progress and attempt, and hands in a solved challenge. A notice reports any failure.
 pub fn save(page: &mut Page, outside: &mut dyn PageEnvironment) {
     let Page { lessons, school, runs, notice, .. } = page;
     if let Some((course, session)) = school.lesson().zip(runs.session()) {

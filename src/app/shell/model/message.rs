@@ -32,16 +32,19 @@ pub enum PageMsg {
     Field(String, String),
     /// Changes the disk of a node, or of all nodes.
     Disk(Option<ReplicaId>, DiskAct),
+    /// Acts on several pending events at once.
     Bulk(Bulk),
+    /// Plays an example of a possible outcome.
     ShowMe(ShowMe),
     Why(WhyMsg),
     NewCluster(NewClusterMsg),
     /// Restarts the cluster under this protocol.
     SwitchProtocol(Family),
-    /// Restarts a stalled run with the option that its headline recommends.
+    /// Restarts a stalled run with the protocol option that the narration recommends, such as PreVote.
     ReplayWithSafeguard,
     StateEditor(StateEditorMsg),
     Walkthrough(AuthorMsg),
+    /// Edits a lesson's chapter that a walkthrough includes.
     IncludedChapter(ChapterMsg),
     /// A message for the editor that is open.
     Document(DocumentMsg),
@@ -55,7 +58,9 @@ pub enum PageMsg {
     WhatIf(WhatIfMsg),
     FindViolation(HuntMsg),
     CheckLogs(TraceMsg),
+    /// Changes a display preference.
     Choices(ChoicesMsg),
+    /// Sets a preference to the value that the user selected in *Settings*.
     Prefer(Preference),
     /// Starts recording a video from the first to the last of these events.
     Record(u64, u64),

@@ -1,4 +1,5 @@
-//! State and update logic.
+//! The shell's state and update logic, which need no browser. Start with [`page`], the simulator's state, and
+//! [`dispatch`], which handles its messages. [`app`] wraps the simulator, and adds the URL and the browser's history.
 
 pub mod app;
 pub mod dispatch;

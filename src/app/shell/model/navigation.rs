@@ -1,7 +1,9 @@
-//! Moves between the places of the header. Whatever a place showed is set aside, and returns with it.
+//! Moves between the [`Place`]s in the header, such as *Lessons* and *Sandbox*, so that the user finds each as they
+//! left it.
 //!
-//! The sandbox and a lesson take turns on the stage, and each sets its run and its open panel aside. An election by
-//! hand displaces both. The other places only cover the stage.
+//! The [stage](crate::app::stage) shows one run at a time. When the sandbox or a lesson takes it, the other one's run
+//! and open panel are kept in a [`SetAside`]. An [election by hand](crate::app::stage::election) sets both aside. The
+//! other places are [`Screen`]s, which only cover the stage.
 
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};
@@ -23,6 +25,7 @@ use crate::scenario::Run;
 use crate::session::Session;
 
 impl Page {
+    /// The screen that covers the run, if there is one.
     pub(crate) fn screen(&self) -> Option<Screen> {
         match (&self.traced, self.look.overlay()) {
             (Some(log), _) => Some(if log.shows_report { Screen::LogReport } else { Screen::LogReplay }),
@@ -31,6 +34,7 @@ impl Page {
         }
     }
 
+    /// The place that the header marks as current.
     pub(crate) fn place(&self) -> Place {
         match self.screen() {
             _ if self.navigation.is_in_practice => Place::Practice,
@@ -87,6 +91,7 @@ impl Page {
         }
     }
 
+    /// Shows a screen. Without an imported log, a log's report or replay falls back to the start of *Check logs*.
     fn show_screen(&mut self, screen: Screen, outside: &mut dyn PageEnvironment) {
         if screen == Screen::WhatIf {
             self.leave_bad_link(outside);
@@ -143,6 +148,7 @@ impl Page {
         }
     }
 
+    /// Returns to the previous run if the stage shows the error of an invalid link.
     fn leave_bad_link(&mut self, outside: &mut dyn PageEnvironment) {
         if matches!(self.runs.run(), current::Run::Bad(_)) {
             self.notice = self.runs.update(RunsMsg::Back, outside);
@@ -156,6 +162,7 @@ impl Page {
         }
     }
 
+    /// Takes the open panel, the comparison and the other state that belongs to the run on the stage.
     fn set_aside(&mut self, run: Option<Session>) -> SetAside {
         let panels = PanelState { owner: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
         let fragment = self.navigation.fragment.clone();
@@ -182,7 +189,7 @@ impl Page {
         (self.panels, self.beside, self.later_us) = (panels, beside.or(self.beside.take()), later_us);
     }
 
-    /// Sets the sandbox aside, before a lesson or a walkthrough takes the stage.
+    /// Sets the sandbox aside and forgets a paused lesson's state, before a lesson or a walkthrough takes the stage.
     pub(super) fn set_sandbox_aside(&mut self) {
         (self.navigation.shows_list, *self.navigation.lesson) = (false, SetAside::default());
         self.protocol.reset();

@@ -1,4 +1,5 @@
-//! Opens links, files, saved runs and logs.
+//! Opens what the user links to, pastes or drops: a run, a document for one of the editors, or the logs of a real
+//! cluster. It also starts new runs, and follows the progress of a log import.
 
 use super::page::Page;
 use super::places::SetAside;
@@ -18,10 +19,13 @@ use crate::scenario::Run;
 use crate::session::Session;
 use crate::text::{Failure, Notice};
 
-/// The per-tab item that is non-empty while a log is open. The log itself is not stored.
+/// A key in the tab's storage whose value is non-empty while a log is open. The log itself is not stored, so after a
+/// reload a notice says that it is gone.
 const TAB_LOG: &str = "log";
 
 impl Page {
+    /// Handles a request to open something. Text is tried as a paste into the open state editor, as a document, as a
+    /// log, and finally as a run.
     pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn PageEnvironment) {
         if let RunsMsg::Given(text) = &mut msg
             && self.editor.is_some()
@@ -65,7 +69,8 @@ impl Page {
         }
     }
 
-    /// Another run has become the sandbox's. A lesson is paused, with the `attempt` that was on the page.
+    /// Cleans up after another run has opened in the sandbox. A lesson is paused, and keeps `attempt`, the run in which
+    /// the student was working on its task.
     fn leave_previous_run(&mut self, attempt: Option<Session>, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
             *self.navigation.lesson =
@@ -93,7 +98,7 @@ impl Page {
         }
     }
 
-    /// A refused import leaves the page as it is.
+    /// Shows imported logs. After a fatal error, it shows only a notice.
     fn open_logs(&mut self, imported: Imported, text: Option<String>, outside: &mut dyn PageEnvironment) {
         self.notice = imported
             .import

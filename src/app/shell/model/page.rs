@@ -1,4 +1,5 @@
-//! Holds the state of the features, and lends it to them.
+//! [`Page`], the state of the simulator. Features read its shared part through [`Page::context`], and the shell changes
+//! that part through [`Page::control`].
 
 use super::places::{Navigation, PanelState};
 use super::table_plan::TablePlan;
@@ -40,10 +41,13 @@ pub struct Page {
     pub time: PlaybackState,
     /// The open panel, the selection and the view.
     pub look: ViewState,
+    /// The panes of the protocol view, which shows a run in full detail.
     #[doc(hidden)]
     pub protocol: ProtocolView,
+    /// What the state editor shows, while it is open.
     #[doc(hidden)]
     pub editor: Option<Editor>,
+    /// The walkthrough editor.
     #[doc(hidden)]
     pub author: Author,
     /// The display preferences.
@@ -75,6 +79,7 @@ pub struct Page {
     pub(crate) share: Recording,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
+    /// What one node knows, while the user sees the run as that node.
     pub(crate) viewpoint: NodeViews,
     pub(crate) what_if: WhatIf,
 }
@@ -113,11 +118,12 @@ impl Page {
             what_if: WhatIf::restore(outside),
         };
         page.look.is_close = page.choices.is_close;
-        page.look.hidden = preferences::preview_release_preferences(outside).unwrap_or_default().1;
+        (_, page.look.hidden) = preferences::preview_release_preferences(outside).unwrap_or_default();
         page.recall_document(outside);
         page
     }
 
+    /// Read access to the run and to the state that features share.
     pub(crate) fn context(&self) -> RunContext<'_> {
         let Self { time, look, protocol, school, toolbar, .. } = self;
         let (session, beside, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
@@ -136,6 +142,7 @@ impl Page {
         }
     }
 
+    /// Write access to the run and to the state that features share.
     pub(super) fn control(&mut self) -> RunControl<'_> {
         let Self { runs, time, look, protocol, school, lessons, toolbar, beside, later_us, notice, .. } = self;
         RunControl { runs, time, look, protocol, school, units: &lessons.units, toolbar, beside, later_us, notice }

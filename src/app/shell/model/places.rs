@@ -1,4 +1,5 @@
-//! The places of the header, and the state that each keeps while another is shown.
+//! The page's main sections, and the state that each keeps while another is shown. [`navigation`](super::navigation)
+//! moves between them.
 
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
@@ -9,7 +10,7 @@ use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::look::{Overlay, Viewpoint};
 use crate::session::Session;
 
-/// An entry of the header.
+/// A main section of the page, which has a tab in the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     Lessons,
@@ -42,24 +43,27 @@ pub struct PanelState {
 /// What the sandbox or a lesson showed when the other one took the stage.
 #[derive(Clone, Debug, Default)]
 pub struct SetAside {
-    /// The sandbox's shared run, or the lesson's attempt. The user's own run waits in `Runs`.
+    /// The sandbox's run if it is an unsaved [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest), or
+    /// the student's attempt at a lesson's task. The user's own run is not here, because `Runs` keeps it.
     pub run: Option<Session>,
     pub fragment: String,
     pub panels: PanelState,
     pub beside: Option<ComparedRun>,
+    /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
     pub viewpoint: Option<Viewpoint>,
-    /// The value of the parameter `until`.
+    /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
     pub ending: Option<String>,
 }
 
+/// The state of the places that are not on screen, and what is needed to return to them.
 #[derive(Clone, Debug, Default)]
 pub struct Navigation {
     pub sandbox: Box<SetAside>,
     pub lesson: Box<SetAside>,
     /// The imported log, and whether it was in the protocol view.
     pub log: Option<(Box<ImportedLogs>, bool)>,
-    /// The fragment after the previous message.
+    /// The URL's fragment as it was after the previous message.
     pub fragment: String,
     /// Whether *Lessons* last showed its list.
     pub shows_list: bool,

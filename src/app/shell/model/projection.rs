@@ -1,4 +1,6 @@
-//! Lets the features follow the run, and rebuilds the scenes from the source of the stage.
+//! Recomputes what is derived from the run after each change: the scenes of the cluster views, the
+//! [callout](crate::app::stage::callout) beside a node, the width of the node table, and the state of the panels that
+//! depend on the current moment.
 
 use super::page::Page;
 use super::source::choice::choose;
@@ -17,10 +19,12 @@ impl Page {
         self.project();
     }
 
+    /// What the stage shows now, such as a run or an imported log.
     pub(crate) fn source(&self) -> Box<dyn Source + '_> {
         choose(self)
     }
 
+    /// Brings the features up to date with the run, and then rebuilds the scenes from the [`Source`].
     pub(crate) fn project(&mut self) {
         if self.session().is_some() {
             self.follow_run();
@@ -35,8 +39,9 @@ impl Page {
         (self.callout, self.time.callouts.is_enabled) = (callout, has_callouts);
         let Controls { groups_repeats, has_fitted_table, .. } = self.source().controls();
         self.time.groups_repeats = groups_repeats;
+        let (generation, _) = self.runs.generation();
         self.node_table = match self.session().filter(|_| has_fitted_table) {
-            Some(session) => self.node_table.following(self.runs.generation().0, session, self.context()),
+            Some(session) => self.node_table.following(generation, session, self.context()),
             None => TablePlan::default(),
         };
         let redraw_us = self.source().next_change_us();
@@ -51,7 +56,8 @@ impl Page {
         self.beside.as_ref().map(ComparedRun::scene)
     }
 
-    /// Applies a link's selection and question once its run is open, and lets the features follow the run.
+    /// Applies the selection and the question that a link has requested, once its run is open. Then updates the
+    /// features whose state depends on the run's position.
     fn follow_run(&mut self) {
         self.control().go_to_requested_beat();
         self.control().follow_question();
@@ -75,15 +81,17 @@ impl Page {
         } else {
             self.context().references().and_then(|it| it.pane)
         };
-        self.executor.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), self.runs.generation().0);
+        let (generation, _) = self.runs.generation();
+        self.executor.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), generation);
         self.control().watch_attempt();
     }
 
-    /// The explanation, while it is on screen.
+    /// The explanation of the *Why?* panel, while it is on screen.
     pub(crate) fn explanation(&self) -> Option<&crate::app::panels::why::model::Explanation> {
         self.panels.why.open.as_ref().filter(|_| self.look.overlay() == Overlay::Why)
     }
 
+    /// Whether *Why?* is still replaying the run to test its causes.
     pub(crate) fn is_testing_causes(&self) -> bool {
         self.panels.why.is_testing()
     }

@@ -24,6 +24,7 @@ pub enum Shortcut {
     Escape,
 }
 
+/// A key press, by its general meaning. [`key_message`] decides what it does at the moment.
 #[derive(Clone, Copy, Debug)]
 pub enum Key {
     Time(TimeMsg),
@@ -79,6 +80,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
         Shortcut::Page(is_next) if page.context().chapter().is_some() => {
             Effect::Time(page.context().turn_chapter(is_next)?).into()
         }
+        // Page Down does nothing at the end of a walkthrough.
         Shortcut::Page(true)
             if !page.time.is_going()
                 && page.school.unfinished_passage().is_none()
@@ -116,7 +118,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
 /// Whether the key is Page Up at the very start of a lesson.
 pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
     let is_at_start =
-        |course: &Course| (course.place().0, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
+        |course: &Course| (course.start().chapter, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
     matches!(key, Key::Shortcut(Shortcut::Page(false)))
         && !is_covered(page)
         && page.place() == Place::Lessons
@@ -146,6 +148,7 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
     Some(Subject::chapter(&name, LessonStart { chapter, variant: 0, ..course.start() }))
 }
 
+/// Answers the open question with the node or the choice at `index`, for a digit key.
 fn numbered_answer(page: &Page, index: usize) -> Option<LessonMsg> {
     match page.school.course().filter(|course| course.has_question() && page.school.unfinished_passage().is_none()) {
         Some(course) if course.is_about_nodes() => {

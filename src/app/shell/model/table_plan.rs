@@ -1,7 +1,8 @@
-//! Chooses the width of the table in the simple view.
+//! Chooses the width of the node table in the simple view. The cluster view gets the remaining space, so the width
+//! should rarely change.
 //!
-//! A chapter's run is known to its end, so its table has its final width from the start, and the ring stays in place.
-//! In the sandbox, the table widens with the first write, and once more when the logs outgrow that.
+//! A lesson's run is known to its end, so its table has its final width from the start of a chapter. In the sandbox,
+//! the table widens with the first write, and once more when the logs outgrow that.
 
 use crate::app::panels::protocol_view::model::panels::shows_votes;
 use crate::app::stage::node_table::view::run::{Request, expects_entries};
@@ -21,6 +22,7 @@ pub struct TablePlan {
     chapter: Option<(u64, usize)>,
 }
 
+/// The largest width that the table needs at the sampled positions of a run.
 fn widest(session: &Session, request: Request<'_>) -> TableWidth {
     let (mut replay, end) = (session.clone(), session.length());
     let width_at = |sample| {

@@ -1,4 +1,9 @@
-//! An assignment, its code, and the problems that it gives each student. The code and the choice of seeds are frozen.
+//! An [assignment](crate::app::places::assignments): how many problems of each kind it has, and which lessons'
+//! [challenges](crate::lesson::challenge::Challenge).
+//!
+//! There is no server, so the link holds all of it as a short [code](Assignment::code), and a student's problems follow
+//! from that code and their id. Links that were handed out must keep working, so neither the code nor the choice of
+//! seeds may change.
 
 use super::checksum::{checksum, verified};
 use super::student_id::{StudentId, narrow};
@@ -11,7 +16,8 @@ pub const PROBLEMS_MAX: usize = 50;
 pub const CHALLENGES_MAX: usize = 10;
 pub const KINDS: [Kind; 6] = [Kind::Vote, Kind::Append, Kind::Election, Kind::Commit, Kind::Bug, Kind::Node];
 const SERIALS: u64 = 1_000_000;
-/// The random stream of the seeds. The generator uses one for each kind, and `Progress` uses 255.
+/// The number of the random stream that draws the seeds. It differs from those of the problem generator (one for each
+/// kind) and of `Progress` (255).
 const STREAM: u8 = 254;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,9 +34,9 @@ pub struct Assignment {
 /// How an assignment sets its challenges, and what a result records of them. Each format extends the previous one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChallengeFormat {
-    /// Fixed roles and logs. An assignment without challenges has this format too.
+    /// Every challenge has fixed roles and logs. An assignment without challenges has this format too.
     Fixed,
-    /// The challenges use their cases, and results record hints and shown solutions.
+    /// A challenge's starting situation varies between several cases, and results record hints and shown solutions.
     Varied,
     /// Results also record failed attempts.
     WithFailures,
@@ -46,7 +52,7 @@ impl ChallengeFormat {
         }
     }
 
-    /// How many of the [counts](super::help::Counts) a result has for each challenge.
+    /// How many of the [counts](super::help::HelpCounts) a result has for each challenge.
     pub const fn counts(self) -> usize {
         match self {
             Self::Fixed => 0,
@@ -103,7 +109,7 @@ impl Assignment {
         }
     }
 
-    /// Whether the challenges use their cases.
+    /// Whether the challenges vary their starting situations; see [`ChallengeFormat::Varied`].
     pub fn is_varied(&self) -> bool {
         self.format != ChallengeFormat::Fixed
     }
@@ -137,7 +143,10 @@ impl Assignment {
         digits + if runs == "00" { "" } else { &runs } + self.format.suffix()
     }
 
+    /// Parses the result of [`Self::digits`].
     pub fn from_digits(all: &str) -> Option<Self> {
+        // After the first 16 digits, each challenge takes five. The remainder shows which of the last parts are
+        // present: two digits for *Play a node*, and one for the format.
         let format = match all.len().checked_sub(16)? % 5 {
             1 | 3 if all.ends_with(ChallengeFormat::Varied.suffix()) => ChallengeFormat::Varied,
             1 | 3 => ChallengeFormat::WithFailures,
@@ -160,13 +169,13 @@ impl Assignment {
             .filter(|it| it.digits() == all)
     }
 
-    /// The value of the URL parameter.
+    /// The value of the URL parameter: the version, the digits and a checksum.
     pub fn code(&self) -> String {
         let (digits, version) = (self.digits(), self.version());
         format!("{version}-{}-{}-{}", &digits[..10], &digits[10..], checksum(&format!("{version}{digits}")))
     }
 
-    /// The error is a message for the user.
+    /// Parses the result of [`Self::code`]. The error is a message for the user.
     pub fn from_code(code: &str) -> Result<Self, String> {
         let symbols = code.trim().replace('-', "").to_ascii_uppercase();
         let body = verified(&symbols).ok_or_else(|| label!("assignment-damaged-link"))?;
@@ -176,7 +185,8 @@ impl Assignment {
             .ok_or_else(|| label!("assignment-invalid-link", max = PROBLEMS_MAX))
     }
 
-    /// The kind and the seed of each of a student's problems. No case repeats until its kind has used every case.
+    /// The kind and the seed of each of a student's problems. No [case](crate::practice::Case) repeats until its kind
+    /// has used every case.
     pub fn seeds(&self, id: &StudentId) -> Vec<(Kind, u64)> {
         const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
         let mut draws = RandomStream::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
@@ -197,7 +207,7 @@ impl Assignment {
         seeds
     }
 
-    /// The counts in words.
+    /// The content in one line, such as "2 × RequestVote · 1 × AppendEntries".
     pub fn summary(&self) -> String {
         let used = KINDS.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
         let mut parts: Vec<_> = used.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", name(kind))).collect();

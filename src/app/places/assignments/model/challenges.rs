@@ -1,5 +1,8 @@
-//! The challenges of an assignment. The student solves each in its lesson, which stores the run for the assignment that
-//! is open in the same tab, or else for the one that was last used in this browser.
+//! Stores and grades the solutions of an assignment's [challenges](crate::lesson::challenge::Challenge).
+//!
+//! A student solves a challenge in its lesson, which has to know for whom the solution counts. So the assignment's page
+//! stores a *claim* that names the *owner*: the assignment's digits and the student's id. The lesson uses the claim of
+//! its own tab, or else the last one that was made in this browser.
 
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;
@@ -11,9 +14,9 @@ use crate::lesson::unit::Unit;
 use crate::scenario::Run;
 use crate::text::Failure;
 
-/// The item with the digits of the open assignment and the student's id, as in a storage key.
+/// The storage key of the claim's owner.
 const WORK: &str = "assignment-work.1";
-/// The item with that assignment's URL. Both items exist for the tab and for the browser.
+/// The storage key of the URL of the claim's assignment. Both keys exist for the tab and for the browser.
 const URL: &str = "assignment-url.1";
 /// The longest link that a result holds. A solution has about 200 characters.
 pub const LINK_MAX: usize = 2_000;
@@ -51,17 +54,17 @@ pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn PageEn
 pub fn assigned(lesson: &str, outside: &dyn PageEnvironment) -> Option<(String, String)> {
     let claims = [outside.tab_item(WORK).zip(outside.tab_item(URL)), outside.item(WORK).zip(outside.item(URL))];
     claims.into_iter().flatten().find(|(owner, _)| {
-        let assignment = owner.split('.').next().and_then(Assignment::from_digits);
-        assignment.is_some_and(|it| it.challenges().contains(&challenge_key(lesson)))
+        let claimed = owner.split('.').next().and_then(Assignment::from_digits);
+        claimed.is_some_and(|it| it.challenges().contains(&challenge_key(lesson)))
     })
 }
 
-/// Whether an owner's assignment predates the cases of its challenges.
+/// Whether an owner's assignment has the oldest format, in which a challenge always starts from the same situation.
 pub fn is_fixed(owner: &str) -> bool {
     owner.split('.').next().and_then(Assignment::from_digits).is_some_and(|it| !it.is_varied())
 }
 
-/// The counts for each challenge; empty if the assignment does not record them.
+/// How much help the student had with each challenge; empty if the assignment does not record that.
 pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn PageEnvironment) -> Vec<help::Counts> {
     let counts = |&key: &u32| {
         let help = help::load(key, Some(&owner(assignment, id)), outside);
@@ -74,7 +77,7 @@ pub fn has_solution(owner: &str, lesson: &str, outside: &dyn PageEnvironment) ->
     outside.item(&storage_key(owner, challenge_key(lesson))).is_some()
 }
 
-/// Notes an attempt at a lesson's challenge, and stores its first solution if it is assigned to `student`.
+/// Stores the first solution of a lesson's challenge, if `expected_owner` still has the claim to it.
 pub fn record(
     lesson: &str,
     student: &str,
@@ -112,11 +115,13 @@ pub fn solutions(assignment: &Assignment, id: &StudentId, outside: &mut dyn Page
     (assignment.challenges().iter().map(link).collect(), is_saved)
 }
 
+/// The lesson whose challenge has this [key](challenge_key).
 pub fn unit(key: u32, units: &[Unit]) -> Option<&Unit> {
     units.iter().find(|unit| challenge_key(&unit.lesson.name) == key)
 }
 
-/// Grades the link for the challenge at an index, by replaying its actions in the case that has its seed.
+/// Grades the solution in `link` for the assignment's challenge at `index`. The link's seed identifies the starting
+/// situation, in which its actions are replayed.
 pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
     let challenge = unit(assignment.challenges()[index], units).and_then(|unit| unit.challenge.as_ref());
     let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };

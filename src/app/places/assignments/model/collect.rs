@@ -1,4 +1,8 @@
-//! The state of the lecturer's page.
+//! The state of the page on which a lecturer pastes or drops the students' results for an
+//! [assignment](crate::app::places::assignments).
+//!
+//! The page's JavaScript reads the text or the files first, and has any mail decoded. Their content then joins the
+//! [`Collection`].
 
 use super::assignment::Assignment;
 use super::collection::{Collection, Content};
@@ -31,7 +35,7 @@ pub struct Collect {
     pub is_reading: bool,
     /// The result whose answers are on screen.
     pub open: Option<Submission>,
-    /// The outcome of the last addition.
+    /// How many results the last paste or drop contained, or why nothing was added.
     pub added: Option<Result<usize, String>>,
 }
 

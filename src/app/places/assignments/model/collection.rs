@@ -1,8 +1,9 @@
-//! The results that a lecturer has collected for one assignment: what was received, which results count, and their
-//! marks.
+//! The [results](crate::app::places::assignments::model::submission::Submission) that a lecturer has collected for one
+//! assignment. Each result that is found in a paste, a file or a mail becomes an [`Entry`]. A student may hand in
+//! several, so this file also decides which one counts, and grades it.
 //!
-//! Only the received text is stored. Grading generates each problem again, one per step, so the caller can spread it
-//! over time.
+//! Only the received text is stored. Grading generates each problem again, one per call, so that the caller can spread
+//! it over time.
 
 use super::assignment::{Assignment, problem};
 use super::challenges::is_solved;
@@ -16,13 +17,15 @@ use crate::practice::Mark;
 use crate::scenario::plain;
 
 const NAME_MAX: usize = 120;
-/// The symbols of an entry for a source that has no result, that could not be read, or that is undecoded mail.
+/// Placeholders that an entry has instead of a result's [symbols](crate::app::places::assignments::model::submission):
+/// for a file that has no result, one that could not be read, and mail that could not be decoded.
 pub const NO_RESULT: &str = "no-result";
 const UNREADABLE: &str = "unreadable";
 pub const UNDECODED: &str = "undecoded";
 
-/// The file's name (empty for pasted text), the line (0 for a whole file) and the result's symbols. For mail, a second
-/// line of the name has the sender, the subject and the attachment.
+/// A result and where it was found: the file's name (empty for pasted text), the line (0 for a whole file) and its
+/// [symbols](crate::app::places::assignments::model::submission). For mail, a second line of the name has the sender,
+/// the subject and the attachment.
 pub type Received = (String, usize, String);
 
 /// The content of a file or a paste. `www/bridge/results.js` sends it.
@@ -38,6 +41,7 @@ pub enum Content {
 }
 
 impl Content {
+    /// The results in the file called `name`. A file without any gets a placeholder, so that the lecturer notices it.
     fn received(&self, name: &str) -> Vec<Received> {
         let whole = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
         let scanned = |text| scan(text).into_iter().map(|(line, symbols)| (name.to_owned(), line, symbols));
@@ -48,7 +52,7 @@ impl Content {
             }
             // A result that looks damaged may only be encoded.
             Self::Undecoded(text) => {
-                scanned(text).filter(|it| Submission::decode(&it.2).is_ok()).chain([whole(UNDECODED)]).collect()
+                scanned(text).filter(|(_, _, symbols)| Submission::decode(symbols).is_ok()).chain([whole(UNDECODED)]).collect()
             }
             Self::Unreadable => Vec::new(),
         };
@@ -59,12 +63,15 @@ impl Content {
     }
 }
 
+/// Whether an entry counts for its student's grade, or why it does not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     Counted,
     /// Counted, although the student has another result with different answers.
     CountedDespiteConflict,
+    /// It disagrees with the student's counted result.
     Conflicting,
+    /// It repeats an earlier entry.
     Identical,
     /// A later result has the same answers and more.
     Superseded,
@@ -76,8 +83,10 @@ pub enum Status {
     UndecodedMail,
 }
 
+/// One received result, or the placeholder for a file without one.
 pub struct Entry {
     pub received: Received,
+    /// The decoded result; `None` if it cannot be read.
     pub submission: Option<Submission>,
     /// The student, even if the rest of the result is damaged.
     pub id: Option<StudentId>,
@@ -89,9 +98,11 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Decodes a result. It counts as another assignment's until [`Collection::classify`] has looked at it.
     fn new(received: Received) -> Self {
-        let submission = Submission::decode(&received.2);
-        let status = match (&submission, received.2.as_str()) {
+        let (_, _, symbols) = &received;
+        let submission = Submission::decode(symbols);
+        let status = match (&submission, symbols.as_str()) {
             (Ok(_), _) => Status::Foreign,
             (_, NO_RESULT) => Status::NoResult,
             (_, UNREADABLE) => Status::UnreadableFile,
@@ -100,7 +111,7 @@ impl Entry {
             (Err(Unreadable::NewerVersion), _) => Status::NewerVersion,
         };
         Self {
-            id: id_in(&received.2),
+            id: id_in(symbols),
             received,
             submission: submission.ok(),
             status,
@@ -127,10 +138,10 @@ pub struct Collection {
     pub assignment: Assignment,
     /// In the order of arrival.
     pub entries: Vec<Entry>,
-    /// The stored text that the entries include.
+    /// The text in the storage as this tab last read or wrote it, which reveals changes by other tabs.
     stored: Option<String>,
     pub is_saved: bool,
-    /// Each removal, with the index at which it happened.
+    /// The entries of each removal and their index, for *Undo*.
     removals: Vec<(usize, Vec<Entry>)>,
 }
 
@@ -150,7 +161,8 @@ impl Collection {
         format!("assignment-results.1.{}", self.assignment.digits())
     }
 
-    /// Adopts the changes of other tabs, and keeps the entries that could not be saved. False if there are none.
+    /// Adopts the changes of other tabs, and keeps the entries that could not be saved. Returns false if the storage is
+    /// unchanged.
     pub fn refresh(&mut self, outside: &dyn PageEnvironment) -> bool {
         let stored = outside.item(&self.key());
         if stored == self.stored {
@@ -173,7 +185,7 @@ impl Collection {
         true
     }
 
-    /// Completes a change. A stored list that cannot be read is never overwritten.
+    /// Classifies and stores the entries after a change. A stored list that cannot be read is never overwritten.
     fn save(&mut self, outside: &mut dyn PageEnvironment) {
         self.classify();
         let (key, list) = (self.key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
@@ -200,7 +212,7 @@ impl Collection {
             let is_read = sources.iter().all(|(_, content)| !matches!(content, Content::Unreadable));
             return Err(if is_read { label!("assignment-none-pasted") } else { label!("assignment-unreadable") });
         }
-        let found = received.iter().filter(|it| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&it.2.as_str())).count();
+        let found = received.iter().filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str())).count();
         self.entries.extend(received.into_iter().map(Entry::new));
         self.save(outside);
         Ok(found)
@@ -232,7 +244,8 @@ impl Collection {
         }
     }
 
-    /// Of a student's results, the one with the most answers counts, then the one with the most help, then the first.
+    /// Sets the status of this assignment's results. Of a student's results, the one with the most answers counts, then
+    /// the one that admits the most help, then the first.
     fn classify(&mut self) {
         let own =
             self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.submission.as_ref()?)));

@@ -1,4 +1,5 @@
-//! The form of *Create an assignment*.
+//! The form in which a lecturer creates an [assignment](crate::app::places::assignments): a title, the number of
+//! problems of each kind, and the lessons' challenges to include.
 
 use super::assignment::{Assignment, KINDS};
 use super::pages::AssignmentPage;
@@ -17,6 +18,7 @@ pub enum CreateMsg {
 #[derive(Debug)]
 pub struct Create {
     pub title: String,
+    /// The number of problems of each of the [`KINDS`], as typed.
     pub counts: [String; 6],
     pub challenges: Vec<u32>,
     pub shows_error: bool,

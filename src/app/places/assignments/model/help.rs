@@ -1,4 +1,7 @@
-//! Stores the help with each challenge: for each student of an assignment, and otherwise for the browser's user.
+//! Stores how much [`Help`] a student has had with each [challenge](crate::lesson::challenge::Challenge), such as
+//! hints, so that a reload cannot hide it. It is stored under the
+//! [owner](crate::app::places::assignments::model::challenges) if the challenge is part of an assignment, and otherwise
+//! once for the browser.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::challenge::Help;

@@ -1,4 +1,6 @@
-//! Recognises the HTML and the escape sequences that editors and exports put inside a result.
+//! Recognises the HTML and the escape sequences that editors and exports put inside a student's
+//! [result](crate::app::places::assignments::model::submission::Submission), so that [`scan`](super::scan) can skip
+//! them. Text that contains the result's [`START`] or [`END`] marker is never markup.
 //!
 //! The HTML may be a part of a CSV file, a JSON string or a mail, so it is not parsed as a document.
 
@@ -36,6 +38,7 @@ impl Markup {
         }
     }
 
+    /// The length of the tag, comment, style or script at the start of a text.
     fn html(&mut self, text: &[u8]) -> Option<usize> {
         // Angle brackets around a result are not markup, and a form field or a script may hold one.
         let is_markup = |&length: &usize| !has_marker(&text[..length]);

@@ -1,4 +1,5 @@
-//! The pages of an assignment, and the list of a lecturer's assignments.
+//! The three pages of an [assignment](crate::app::places::assignments) and their URLs, and the stored list of a
+//! lecturer's assignments.
 
 use super::assignment::Assignment;
 use crate::app::common::model::environment::PageEnvironment;
@@ -9,7 +10,8 @@ use crate::scenario::plain;
 pub const TITLE_MAX: usize = 80;
 const KEY: &str = "assignment.1.";
 
-/// The title is only displayed: it changes no problem and no result.
+/// A lecturer creates an assignment, a student solves it, and the lecturer collects the results. Each `String` is the
+/// title, which is only displayed: it changes no problem and no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AssignmentPage {
     Create,

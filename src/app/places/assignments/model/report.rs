@@ -1,4 +1,5 @@
-//! The tables of a graded collection.
+//! Builds the lecturer's three tables from a graded [`Collection`] of results: the scores by student, the mistakes by
+//! Raft rule, and notices about entries that need attention, such as damaged or conflicting ones.
 
 use super::assignment::KINDS;
 use super::collection::{Collection, Entry, Status};
@@ -53,6 +54,7 @@ impl Entry {
         self.id.as_ref().map_or(Cell::Text(String::new()), |id| Cell::Id(id.text().to_owned()))
     }
 
+    /// Where the result was found, such as a file and a line.
     fn source(&self) -> String {
         let (name, line, _) = &self.received;
         let (name, origin) = name.split_once('\n').unwrap_or((name, ""));

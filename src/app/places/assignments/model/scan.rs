@@ -1,7 +1,9 @@
-//! Finds results in any text: mail bodies, spreadsheets, web pages and chat logs.
+//! Finds students' [results](crate::app::places::assignments::model::submission::Submission) in any text: mail bodies,
+//! spreadsheets, web pages and chat logs.
 //!
-//! The text is reduced to its ASCII letters and digits, without markup and escape sequences. Every start or end marker
-//! in them yields a find, so a result with a damaged marker is reported too.
+//! The text is reduced to its *symbols*: its ASCII letters and digits, without markup and escape sequences. A result
+//! lies between the markers [`START`] and [`END`]. Either marker alone is reported too, so that the lecturer learns of
+//! a damaged result.
 
 use super::markup::Markup;
 use super::student_id::narrow;
@@ -71,6 +73,7 @@ fn marked(text: &str) -> Vec<Find> {
     finds
 }
 
+/// All results in a text, including damaged ones.
 pub fn scan(text: &str) -> Vec<Find> {
     // Only the uncompressed files of a ZIP archive would be found.
     if text.starts_with("PK\u{3}\u{4}") {

@@ -1,4 +1,5 @@
-//! The state of the student's pages: the id, the problems and the result.
+//! The state of the page on which a student solves an [assignment](crate::app::places::assignments). They enter their
+//! id, answer the problems one by one, and finally copy the result to hand in.
 
 use super::assignment::Assignment;
 use super::challenges::claim;
@@ -20,7 +21,7 @@ pub enum SolveMsg {
     /// Shows a problem, or the result.
     Show(Option<usize>),
     Answer(AnswerMsg),
-    /// The student may be about to open a challenge in another tab.
+    /// Renews the student's [`claim`], because they may be about to open a challenge in another tab.
     Claim,
 }
 
@@ -29,16 +30,18 @@ pub struct Solve {
     pub id: String,
     normalised_id: String,
     shows_error: bool,
+    /// The student's answers; `None` until they have entered their id.
     pub work: Option<Work>,
     /// The problem on screen; `None` for the result.
     pub index: Option<usize>,
-    /// Whether solved challenges will reach this work.
+    /// Whether the [`claim`] was stored, without which challenges that are solved in their lessons do not count.
     pub is_claimed: bool,
     /// The URL to which a solved challenge leads back.
     url: String,
 }
 
-/// The per-tab item with the index of the problem on screen. The result follows the last problem.
+/// The key in the tab's storage for the index of the problem on screen. The index after the last problem means the
+/// result.
 fn index_key(assignment: &Assignment) -> String {
     format!("assignment-problem.{}", assignment.digits())
 }

@@ -1,4 +1,5 @@
-//! The pages of every assignment that this tab has opened.
+//! Holds the state of every [assignment](crate::app::places::assignments) page that this tab has opened, and passes
+//! messages to the one on screen.
 
 use super::collect::{Collect, CollectMsg};
 use super::create::{Create, CreateMsg};
@@ -17,7 +18,7 @@ pub enum AssignmentMsg {
     StorageChanged,
 }
 
-/// The keys are the assignments' digits.
+/// The keys of both maps are [the assignments' digits](super::assignment::Assignment::digits).
 #[derive(Default)]
 pub struct Assignments {
     pub create: Create,
@@ -26,7 +27,7 @@ pub struct Assignments {
 }
 
 impl Assignments {
-    /// `url` is that of the page.
+    /// Creates or refreshes the state of a page. `url` is its address, to which a solved challenge leads back.
     pub fn open(&mut self, page: &AssignmentPage, url: String, outside: &mut dyn PageEnvironment) {
         match page {
             AssignmentPage::Create => {}
@@ -70,7 +71,7 @@ impl Assignments {
         None
     }
 
-    /// Whether the page has results that are not graded yet, and the lessons that this needs.
+    /// Whether the page has ungraded results, and any lessons that define its challenges have loaded.
     pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
         let (graded, total) = self.collecting.get(&assignment.digits()).map_or((0, 0), |it| it.collection.progress());

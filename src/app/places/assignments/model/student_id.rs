@@ -1,6 +1,6 @@
 //! A student's id. It is always text, so `007` and `7` are different students.
 //!
-//! The normalisation is frozen, because it selects the problems.
+//! The normalisation must never change, because the id seeds a student's problems, which grading generates again.
 
 use crate::label;
 use crate::scenario::plain;

@@ -1,7 +1,12 @@
-//! The result that a student hands in, and its frozen text format.
+//! The *result* that a student hands in for an assignment, and its text format, which must never change.
 //!
-//! Only ASCII letters and digits carry information, in either case, so a result survives wrapping, quoting and any
-//! character encoding. The markers contain letters that the symbols between them never use.
+//! Only the text's *symbols* carry information: its ASCII letters and digits, in either case. A result therefore
+//! survives wrapping, quoting and any character encoding. The markers [`START`] and [`END`] contain letters that the
+//! symbols between them never use.
+//!
+//! Between the markers are a version, the body and a checksum. `X` separates the parts of the body: the student's id in
+//! hex, the assignment's digits, the answers, each challenge's link in hex, and each challenge's help counts. `B`
+//! separates the answers, and `A` separates an answer's fields, and the counts.
 
 use super::assignment::{Assignment, VERSIONS};
 use super::checksum::{checksum, verified};
@@ -23,7 +28,7 @@ pub struct Submission {
     pub answers: Vec<Option<Values>>,
     /// The link to the run that solved each challenge; empty if none did.
     pub runs: Vec<String>,
-    /// The counts for each challenge; empty before version 4.
+    /// How much help the student had with each challenge; empty before version 4 of the format.
     pub help: Vec<Counts>,
 }
 

@@ -1,4 +1,5 @@
-//! A table of the report, and its CSV form.
+//! A table of the lecturer's [report](super::report), and its export as CSV. Students choose their own ids, so the
+//! export must keep a spreadsheet from running an id as a formula.
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cell {

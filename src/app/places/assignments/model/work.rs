@@ -1,6 +1,7 @@
-//! A student's work on an assignment.
+//! One student's answers to an [assignment](crate::app::places::assignments), and their storage. Only the first answer
+//! to a problem counts.
 //!
-//! Each problem has a storage key of its own, to which decisions are only added, so neither a reload nor another tab
+//! Each problem has a storage key of its own, whose value is only ever extended, so neither a reload nor another tab
 //! can replace a first answer.
 
 use super::assignment::{Assignment, problem};
@@ -18,7 +19,7 @@ pub struct Work {
     pub attempts: Vec<Attempt>,
     /// The link to the solution of each challenge; empty until there is one.
     pub runs: Vec<String>,
-    /// The counts for each challenge; empty before version 4.
+    /// How much help the student had with each challenge; empty if the assignment does not record that.
     pub help: Vec<Counts>,
     /// Whether storage has every answer.
     pub is_saved: bool,
@@ -67,7 +68,8 @@ impl Work {
         }
     }
 
-    /// An earlier answer from another tab takes precedence.
+    /// Passes a message to the problem at `index`, and stores any new answer. An earlier answer from another tab takes
+    /// precedence.
     pub fn update(&mut self, index: usize, msg: AnswerMsg, outside: &mut dyn PageEnvironment) {
         if self.attempts.get_mut(index).is_some_and(|attempt| attempt.update(msg)) {
             self.synchronise(outside);

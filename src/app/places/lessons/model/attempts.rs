@@ -1,6 +1,7 @@
-//! Stores the run in which the user works on a task. It belongs to that task, and is never among the saved runs.
+//! Stores *attempts*: the runs in which a student works on a task. An attempt belongs to its task, and is never among
+//! the user's saved runs.
 //!
-//! An attempt is stored under its chapter, its goal, or its assignment and student.
+//! The task is either a lesson's chapter, or a [goal](crate::lesson::goal) that came with a shared link.
 
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
@@ -15,17 +16,19 @@ const PREFIX: &str = "attempt.1.";
 /// Identifies the task and the owner of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AttemptKey {
-    /// A chapter's, and for an assigned challenge also a student's.
+    /// A key in the browser's storage. For a challenge in an assignment, it also names the student.
     Chapter(String),
-    /// A shared goal's. Like every shared link, a goal starts from the sender's run in a new tab.
+    /// A key in the tab's storage, so that the link starts from the sender's run again in a new tab.
     Goal(String),
 }
 
 impl AttemptKey {
-    /// `student` identifies an assignment and a student's id.
+    /// The key for the current chapter. The [owner](crate::app::places::assignments::model::challenges) identifies an
+    /// assignment and a student.
     pub fn of_chapter(course: &Course, student: Option<&str>) -> Self {
         let owner = course.graded_attempt().and(student).map(|it| format!(".{it}")).unwrap_or_default();
-        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner}", course.name(), course.variant() + 1, course.place().0 + 1))
+        let (chapter, _) = course.place();
+        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner}", course.name(), course.variant() + 1, chapter + 1))
     }
 
     pub fn of_goal(name: &str, course: &Course) -> Self {

@@ -1,4 +1,9 @@
-//! Stores the reader's chapter, answers and attempt, and finds them again.
+//! Saves a student's state in the open lesson whenever it changes, and restores it when they return.
+//!
+//! Two things are stored: the [`LessonProgress`] (the chapter and the answers), and the [attempt](super::attempts) (the
+//! run in which the student works on a task). If the lesson's final [challenge](crate::lesson::challenge::Challenge) is
+//! part of an assignment, its attempt is stored under its [owner](crate::app::places::assignments::model::challenges),
+//! so that students who share a browser do not see each other's work.
 
 use super::attempts::{AttemptKey, load_saved_run};
 use super::progress::LessonProgress;
@@ -16,19 +21,22 @@ use crate::session::Session;
 /// The state in which a chapter resumes.
 #[derive(Default)]
 pub struct Resumption {
+    /// The run in which the student was working on the chapter's task.
     pub attempt: Option<Session>,
-    /// The answer that has closed its question.
+    /// The student's answer, if the chapter's question is no longer open.
     pub answer: Option<StudentResponse>,
 }
 
-/// Tracks the stored progress, so that only changes are written.
+/// Remembers what is stored for the open lesson, so that only changes are written.
 #[derive(Clone, Debug, Default)]
 pub struct Bookmark {
-    /// The lessons that walkthroughs include; empty until they have loaded in the current language.
+    /// All lessons, whose chapters a [walkthrough](crate::lesson::walkthrough::Walkthrough) can include; empty until
+    /// they have loaded in the current language.
     pub units: Units,
-    /// The name of the shared goal that was started last.
+    /// The name of the last [goal](crate::lesson::goal) that a shared link has set. It is part of the storage key of
+    /// that attempt.
     pub goal: String,
-    /// The assignment and the student to whom the lesson's challenge belongs.
+    /// The assignment and the student for whom the lesson's challenge counts, if there are any.
     student: Option<String>,
     /// The progress after the previous message; `None` outside a lesson.
     seen: Option<LessonProgress>,
@@ -37,8 +45,9 @@ pub struct Bookmark {
     has_failed: bool,
 }
 
-/// Unless the URL names a chapter, an unfinished lesson continues where it was left. A class always starts at an open
-/// question, even if the lecturer has rehearsed it.
+/// Whether a lesson continues from its stored progress. It does if it is unfinished, or, when the URL names a chapter,
+/// if that is the stored one. In front of a class it never does, so that the questions are open even if the lecturer
+/// has rehearsed them.
 pub fn resumes(stored: &LessonProgress, unit: &Unit, start: LessonStart, outside: &dyn PageEnvironment) -> bool {
     let names_chapter = start.chapter > 0 || outside.has_parameter("chapter");
     !start.has_class
@@ -51,6 +60,7 @@ impl Bookmark {
         self.student.as_deref()
     }
 
+    /// The storage key for an attempt at the current task.
     pub fn attempt_key(&self, course: &Course) -> AttemptKey {
         if course.goal().is_some() {
             AttemptKey::of_goal(course.step().map_or(&self.goal, |step| &step.goal), course)
@@ -59,14 +69,14 @@ impl Bookmark {
         }
     }
 
-    /// Notes to whom the lesson's challenge is assigned now. Returns true if that has changed.
+    /// Reads for whom the lesson's challenge counts now. Returns true if that has changed.
     pub fn follow_student(&mut self, course: &Course, outside: &dyn PageEnvironment) -> bool {
         let student = challenges::assigned(course.name(), outside).map(|(student, _)| student);
         std::mem::replace(&mut self.student, student) != self.student
     }
 
-    /// Gives the challenge the definition and the earlier help of its student. Returns true if the open run is
-    /// outdated.
+    /// Sets up the challenge as its owner's assignment defines it, with the hints and solutions that they have already
+    /// seen. Returns true if that changes the challenge's seed, so that its run must be opened again.
     pub fn assign_challenge(&self, course: &mut Course, outside: &dyn PageEnvironment) -> bool {
         let before = course.attempt().map(Attempt::seed);
         let help = help::load(challenge_key(course.name()), self.student(), outside);
@@ -74,7 +84,8 @@ impl Bookmark {
         course.attempt().map(Attempt::seed) != before
     }
 
-    /// Stores the help with a challenge. An assignment counts it only up to the first solution.
+    /// Stores the hints and solutions that the student has seen. An assignment counts them only until the challenge is
+    /// solved.
     pub fn save_help(&self, course: &Course, outside: &mut dyn PageEnvironment) {
         if let Some(attempt) = course.graded_attempt()
             && !self.student().is_some_and(|it| challenges::has_solution(it, course.name(), outside))
@@ -83,8 +94,11 @@ impl Bookmark {
         }
     }
 
-    /// `stored` is the progress if the lesson [`resumes`]. All users of a browser share it, so it says nothing about an
-    /// assigned challenge unless it names this student's attempt.
+    /// Loads the attempt and the answer with which the current chapter continues. `stored` is the progress, if
+    /// [`should_resume`] holds.
+    ///
+    /// All users of a browser share that progress, so for an assigned challenge it is trusted only if it names this
+    /// owner's attempt.
     pub fn resume(
         &mut self,
         course: &Course,
@@ -98,12 +112,14 @@ impl Bookmark {
             return Resumption { attempt: None, answer };
         }
         let (key, named) = (self.attempt_key(course), stored.and_then(|it| it.attempt.as_deref()));
+        // Up to version 1.3, an attempt was stored as a saved run, and the progress had that run's id.
         let earlier = || load_saved_run(named?, outside);
         match course.graded_attempt().and(self.student.as_deref()) {
             _ if named == Some(key.name()) => Resumption { attempt: key.load(outside), answer },
             None => Resumption { attempt: earlier(), answer },
             Some(student) => {
-                // Version 1.3 did not note whose attempt it was, but it credited a solved one at once.
+                // Such an old attempt has no owner. It can be this one's only if the assignment has the old format, and
+                // the attempt is either unanswered or was credited to them.
                 let may_be_own = challenges::is_fixed(student)
                     && (answer.is_none() || challenges::has_solution(student, course.name(), outside));
                 Resumption { attempt: key.load(outside).or_else(|| earlier().filter(|_| may_be_own)), answer: None }
@@ -116,7 +132,8 @@ impl Bookmark {
         Some(LessonProgress::of(course, runs.attempt().map(|_| self.attempt_key(course).name().to_owned())))
     }
 
-    /// Notes the progress with which a lesson has opened. It needs no saving, unless it has a new key for its attempt.
+    /// Treats the progress with which a lesson has opened as saved. The attempt keeps its stored key, so that a
+    /// different key counts as a change.
     pub fn start(&mut self, stored: LessonProgress, school: &LessonPlayer, runs: &Runs) {
         self.seen = self.progress(school, runs).map(|mut seen| {
             seen.attempt = seen.attempt.and(stored.attempt);
@@ -128,7 +145,7 @@ impl Bookmark {
     /// Stores the attempt, or removes one that the user has abandoned. Returns false if the storage refuses.
     pub fn save_attempt(&mut self, school: &LessonPlayer, runs: &Runs, outside: &mut dyn PageEnvironment) -> bool {
         let key = school.course().filter(|it| it.is_lesson() || it.goal().is_some()).map(|it| self.attempt_key(it));
-        let before = self.attempt.take().filter(|it| Some(&it.0) == key.as_ref()).map(|(_, run)| run);
+        let before = self.attempt.take().filter(|(saved_key, _)| Some(saved_key) == key.as_ref()).map(|(_, run)| run);
         let Some(key) = key else { return true };
         let run = runs.attempt().map(Snapshot::of);
         let is_saved = run == before || key.save(run.as_ref(), outside);
@@ -136,8 +153,8 @@ impl Bookmark {
         is_saved
     }
 
-    /// Writes what has changed about the reader's place. Returns false if this save failed and the previous one did
-    /// not.
+    /// Stores the progress if it has changed, and puts the chapter into the URL. Returns false only for the first of
+    /// consecutive failures, so that the user is warned once.
     pub fn save_progress(&mut self, school: &LessonPlayer, runs: &Runs, outside: &mut dyn PageEnvironment) -> bool {
         let progress = self.progress(school, runs);
         // A lesson that was left stays in the URL until there is another run to reload.

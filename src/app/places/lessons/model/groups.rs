@@ -1,5 +1,6 @@
-//! Stores the majorities that a student has chosen in a lesson. They have a key of their own, because earlier versions
-//! reject a lesson's progress if it has an unknown field.
+//! Stores the two [`Majorities`] that a student chooses to see that they overlap: the nodes that hold an entry, and
+//! those that vote. They have a key of their own, because earlier versions reject a lesson's progress if it has an
+//! unknown field.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::Course;

@@ -1,4 +1,4 @@
-//! The stored progress in one variant of a lesson.
+//! The stored progress in one variant of a lesson: the current chapter, and the answer to each question.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::{Course, Stage, StudentResponse};
@@ -46,8 +46,9 @@ impl LessonProgress {
             StudentResponse::ShowMe => Answer::Skipped,
             StudentResponse::Did => Answer::Solved,
         };
+        let (chapter, _) = course.place();
         Self {
-            chapter: course.place().0,
+            chapter,
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
             attempt,
@@ -68,7 +69,7 @@ impl LessonProgress {
         course.restore_follow_ups(|chapter| self.follow_ups.get(&chapter).map(guess));
     }
 
-    /// `None` if there is an entry that cannot be read.
+    /// The stored progress, or the default if there is none. `None` if the stored text cannot be read.
     pub(crate) fn load(lesson: &str, variant: usize, outside: &dyn PageEnvironment) -> Option<Self> {
         outside.item(&key(lesson, variant)).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }

@@ -1,4 +1,5 @@
-//! Ranks documents for a question, and finds the chapter and the sentence that answer it.
+//! The index behind the search in *Lessons*. It ranks documents, such as lessons and glossary entries, for a query, and
+//! finds the chapter and the sentence that answer it. Texts are compared by their [`terms()`]: their stemmed words.
 //!
 //! BM25F measures whether a document is about the query's terms. The best documents then gain by how closely one of
 //! their titles resembles the whole query, which tells "What is a term?" from the many other questions about terms.
@@ -63,14 +64,14 @@ struct Document {
 /// A pattern that is matched against the terms of a text.
 struct Pattern {
     text: String,
-    /// Includes its rarity.
+    /// What a match is worth. A rarer pattern has a higher weight.
     weight: f64,
-    /// By document.
+    /// Its weighted number of occurrences in each document.
     frequencies: Vec<f64>,
 }
 
 pub struct Match<'a> {
-    /// In the order in which they were added.
+    /// The document's index, in the order in which the documents were added.
     pub document: usize,
     /// The best chapter and its best statement, unless only the title or the keywords match.
     pub passage: Option<(usize, &'a str)>,
@@ -100,17 +101,17 @@ impl Document {
     }
 
     fn best_passage(&self, patterns: &[Pattern]) -> Option<(usize, &str)> {
-        let mut best = (f64::MIN_POSITIVE, None);
+        let (mut best_score, mut best) = (f64::MIN_POSITIVE, None);
         for (number, chapter) in self.chapters.iter().enumerate() {
             for sentence in chapter.iter().filter(|it| !it.text.ends_with(['?', '？'])) {
                 let score = coverage(patterns, &sentence.terms);
                 // A lesson sets the scene before it concludes, so the later of equal sentences wins.
-                if score >= best.0 {
-                    best = (score, Some((number, sentence.text.as_str())));
+                if score >= best_score {
+                    (best_score, best) = (score, Some((number, sentence.text.as_str())));
                 }
             }
         }
-        best.1
+        best
     }
 }
 
@@ -128,10 +129,10 @@ impl Index {
         let text = chapters.iter().flatten().map(|it| it.terms.as_str()).collect();
         let titles: Vec<_> = title.lines().map(terms).collect();
         let mut fields = [titles.concat(), terms(keywords), text].map(|terms| (terms, 0.0));
-        for (field, (weight, typical)) in fields.iter_mut().zip(FIELDS) {
-            field.1 = weight / (1.0 - B + B * float(field.0.split_whitespace().count()) / typical);
+        for ((field_terms, term_weight), (weight, typical)) in fields.iter_mut().zip(FIELDS) {
+            *term_weight = weight / (1.0 - B + B * float(field_terms.split_whitespace().count()) / typical);
         }
-        for term in fields.iter().flat_map(|it| it.0.split_whitespace()).collect::<BTreeSet<_>>() {
+        for term in fields.iter().flat_map(|(terms, _)| terms.split_whitespace()).collect::<BTreeSet<_>>() {
             *self.counts.entry(term.into()).or_default() += 1;
         }
         self.documents.push(Document { fields, titles, chapters, weight, is_kafka });
@@ -187,6 +188,8 @@ impl Index {
         ((float(self.documents.len() - count) + 0.5) / (float(count) + 0.5)).ln_1p() + RARITY_MIN
     }
 
+    /// What to look for, given a query's terms: each word (or else a completion or a correction of it), and each pair
+    /// of adjacent words.
     fn patterns(&self, terms: &str) -> Vec<Pattern> {
         let words: Vec<&str> = terms.split_whitespace().take(WORDS_MAX).collect();
         let mut patterns: Vec<Pattern> = Vec::new();

@@ -19,7 +19,8 @@ pub struct Record {
     solved: Vec<String>,
     /// Each as `lesson:chapter:variant`, counted from 0. A `?` after the chapter means its follow-up question.
     missed: Vec<String>,
-    /// The result of the practice step.
+    /// The best score in *Play a node*, the practice problem that is a step of the [learning
+    /// path](crate::lesson::path).
     pub run_score: Option<RunScore>,
 }
 
@@ -65,7 +66,8 @@ impl Record {
         path::STEPS[begun..].iter().copied().find(|step| self.step_status(step) == Status::New)
     }
 
-    /// The missed questions, each in the variant after the one in which it was missed.
+    /// The lesson, the chapter and the text of each missed question. It opens in the lesson's next variant, so that the
+    /// student cannot simply repeat the answer.
     pub fn missed<'a>(&self, all: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
         let read = |word: &String| {
             let (name, rest) = word.split_once(':')?;
@@ -97,7 +99,8 @@ pub fn update_record(course: &Course, outside: &mut dyn PageEnvironment) {
     }
 
     let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
-    let question = format!("{name}:{}{}:", course.place().0, if course.is_at_follow_up() { "?" } else { "" });
+    let (chapter, _) = course.place();
+    let question = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
     let word = format!("{question}{}", course.variant());
     let (key, word, is_added) = match guess {
         _ if course.story().is_some() => return,

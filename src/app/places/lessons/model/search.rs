@@ -20,7 +20,7 @@ use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 use crate::scenario::Run;
 use crate::text::{LanguageInfo, TONGUES, fluent};
 
-/// A place within the simulator.
+/// A part of the simulator that a search result opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A glossary term, by number.
@@ -34,6 +34,7 @@ pub enum Target {
     WalkthroughEditor,
 }
 
+/// Where selecting a search result leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Destination {
     /// A lesson or a scenario, by its index, and a chapter from 0.
@@ -44,6 +45,7 @@ pub enum Destination {
     None,
 }
 
+/// A search result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hit {
     pub destination: Destination,
@@ -91,7 +93,8 @@ const DEFINITION: f64 = 0.9;
 const RULE: f64 = 0.6;
 const OTHER: f64 = 0.7;
 
-/// Where the sentences of a chapter are true.
+/// What a chapter's sentences describe: an example run of the real protocol, a run with changed rules, or one of the
+/// flawed protocols on the [story](crate::lesson::story)'s way to Raft.
 #[derive(Clone, Copy)]
 enum Scope {
     Example,
@@ -136,8 +139,9 @@ fn translations(id: &str) -> String {
 #[derive(Default)]
 pub struct Search {
     index: Index,
+    /// The result for each document of the index.
     hits: Vec<Hit>,
-    /// By lesson and chapter. A scenario has none.
+    /// The scope of each chapter, by lesson. A scenario is only a run, and has no chapters.
     scopes: Vec<Vec<Scope>>,
 }
 
@@ -168,16 +172,17 @@ impl Search {
         search
     }
 
-    /// The best results first. A chapter appears either with its answers or with a quoted sentence.
+    /// The results for a query, the best first. A chapter appears either with its prepared [`Answer`]s or with a quoted
+    /// sentence, whichever ranks higher.
     pub fn find(&self, query: &str) -> Vec<Hit> {
         let mut hits: Vec<(Hit, bool)> = Vec::new();
         for found in self.index.rank(query) {
             let (hit, is_answer) = (self.result(&found), self.hits[found.document].sentence.is_some());
-            if !hits.iter().any(|it| it.0.destination == hit.destination && it.1 != is_answer) {
+            if !hits.iter().any(|(other, was_answer)| other.destination == hit.destination && *was_answer != is_answer) {
                 hits.push((hit, is_answer));
             }
         }
-        hits.into_iter().map(|it| it.0).collect()
+        hits.into_iter().map(|(hit, _)| hit).collect()
     }
 
     fn result(&self, found: &Match<'_>) -> Hit {
@@ -201,7 +206,7 @@ impl Search {
         self.hits.push(hit);
     }
 
-    /// Questions and tasks are left out, because they answer nothing.
+    /// Indexes the listed lessons. Their questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
         for (index, unit) in units.iter().enumerate() {
             if !unit.is_listed() {
@@ -251,7 +256,7 @@ impl Search {
         }
     }
 
-    /// Each part is a result of its own, because the whole story is about everything.
+    /// Indexes each part of the story as a result of its own, because the whole story would match every query.
     fn add_story(&mut self, index: usize, story: &Story, texts: &[&str]) {
         let scope = |part| if part + 1 < story.text.parts.len() { Scope::UnfinishedDesign } else { Scope::Example };
         self.scopes.push(story.chapters.iter().map(|it| scope(it.part)).collect());
@@ -299,7 +304,7 @@ impl Search {
         }
     }
 
-    /// The verdicts are left out, because *What if?* asks for a guess first.
+    /// Indexes the rule changes of *What if?*. Their verdicts are left out, because it asks for a guess first.
     fn add_variants(&mut self) {
         let variant = |name, change: String, detail: &str| {
             let title = label!("lessons-variant", change = change);
@@ -316,7 +321,7 @@ impl Search {
     }
 }
 
-/// `kind` is a Fluent id.
+/// A result without a quoted sentence. `kind` is the Fluent id of its category.
 fn hit(destination: Destination, title: String, kind: &str, detail: &str) -> Hit {
     let separator = if detail.is_empty() { "" } else { " · " };
     Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)), sentence: None }

@@ -6,7 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// "Why" and "when" are terms, because they tell questions about one subject apart.
+/// The words that the search ignores. "Why" and "when" are not among them, because they tell questions about one
+/// subject apart.
 const STOP_WORDS: &str = "a an and are as at be by can could do does for from happen happens how i if in is it its may \
     mean means meaning must my of on or raft should than that the their there this to what which will with work works \
     would about also been did explain explained get gets has have just me really s so t them then they too \

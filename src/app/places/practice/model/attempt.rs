@@ -1,4 +1,5 @@
-//! A student's work on one problem, decision by decision.
+//! A student's work on one practice problem. They answer its [decisions](crate::app::places::practice) in order, each
+//! one field at a time, and can then watch a replay.
 
 use super::draft::{Draft, Edit};
 use super::replay::{Replay, ReplayMsg};
@@ -8,7 +9,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug)]
 pub enum AnswerMsg {
-    /// Leaves the opening of the path's step.
+    /// Leaves the introduction, which a problem has if it is [a step of the learning path](Attempt::is_path_step).
     Start,
     Edit(Edit),
     /// Confirms the current field. After the last one, the answer is graded.
@@ -19,6 +20,7 @@ pub enum AnswerMsg {
     Continue,
     /// Returns to a decision of a run.
     Show(usize),
+    /// Shows the whole cluster (true), or only what the deciding node knows.
     Reveal(bool),
     /// Replays the election of the candidate with this index.
     Demonstrate(usize),
@@ -39,7 +41,7 @@ pub struct Attempt {
     pub shows_errors: bool,
     /// Whether the whole cluster is shown for an answered decision.
     pub is_revealed: bool,
-    /// Present after an election, and at the end of a run.
+    /// The replay that follows an answered election problem, or the last decision of *Play a node*.
     pub replay: Option<Replay>,
     has_started: bool,
 }
@@ -58,11 +60,12 @@ impl Attempt {
         }
     }
 
+    /// Whether this is the one run of *Play a node* that is a step of the [learning path](crate::lesson::path).
     pub fn is_path_step(&self) -> bool {
         (self.problem.kind, self.problem.seed) == (Kind::Node, path::NODE_SEED)
     }
 
-    /// Whether the path's step has yet to introduce itself.
+    /// Whether that step's introduction is still on screen.
     pub fn is_at_opening(&self) -> bool {
         self.is_path_step() && !self.has_started && self.given.is_empty()
     }
@@ -104,7 +107,7 @@ impl Attempt {
         let whole: Vec<_> = self.problem.split(stored).flat_map(|(_, given)| given.to_vec()).collect();
         if whole != self.given {
             (self.given, self.draft) = (whole, Draft::default());
-            self.show(usize::MAX);
+            self.show(self.verdicts().len());
         }
     }
 

@@ -1,4 +1,5 @@
-//! What the stage shows for a decision. Until the student has answered, that is only what the deciding node knows.
+//! The pictures for one [decision](crate::app::places::practice) of a practice problem: the cluster, the incoming
+//! message and the logs. Until the student has answered, they show only what the deciding node knows.
 
 use super::attempt::Attempt;
 use super::card::card;
@@ -62,6 +63,7 @@ impl Board {
         board
     }
 
+    /// The whole cluster, with nothing hidden.
     fn of_cluster(session: &Session) -> Self {
         let table = node_table(session, &Request { width_rem: TABLE_REM, prefers_logs: true, ..Request::default() });
         Self {
@@ -75,7 +77,8 @@ impl Board {
         }
     }
 
-    /// The roles and the terms play no part in the question, so the ring shows only which nodes are running.
+    /// For the question of who can win an election. Roles and terms play no part in it, so the cluster view shows only
+    /// which nodes are running.
     fn of_election(attempt: &Attempt, election: &Election) -> Self {
         let (session, winners) =
             (session_at(&attempt.problem, 0, None), attempt.draft.value(Field::Winners, &attempt.problem));
@@ -100,6 +103,8 @@ impl Board {
         }
     }
 
+    /// For a question about a message: its receiver just before the delivery, or just after it once the student has
+    /// answered.
     fn of_delivery(attempt: &Attempt) -> Option<Self> {
         let (problem, is_open) = (attempt.decision(), attempt.answer().is_none());
         let index = if is_open {
@@ -137,6 +142,7 @@ impl Board {
     }
 }
 
+/// The receiver's log: with the student's edits while they are answering, and with the correct result afterwards.
 fn logs(attempt: &Attempt, event: usize, sim: &Sim) -> Option<LogTable> {
     let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
     Some(match (&problem.question, draft) {

@@ -1,4 +1,5 @@
-//! Adapts the inspector's card to a student who is the receiver.
+//! The card that compares an incoming message with its receiver's state in a practice problem. It is the inspector's
+//! card, reworded because the student plays the receiver.
 
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::view::comparison::{Comparison, Topic};
@@ -19,11 +20,12 @@ pub fn card(session: &Session, name: EventName, problem: &Problem, is_open: bool
             row.is_deciding = decides(row);
         }
         match (row.topic, own.voted) {
-            // The inspector would already say that an earlier vote no longer counts.
+            // The inspector's own text would give away that an earlier vote no longer counts.
             (Topic::Vote, Some(id)) => row.own = label!("node-voted-for", node = id.to_string()),
             (Topic::Progress, _) => {
+                let (sender, ..) = message_of(name)?;
                 row.own =
-                    label!("practice-for-sender", value = row.own.as_str(), node = message_of(name)?.0.to_string());
+                    label!("practice-for-sender", value = row.own.as_str(), node = sender.to_string());
             }
             _ => {}
         }

@@ -1,4 +1,6 @@
-//! The answer that a student puts together on the stage, one field at a time. The log starts as the node's present log.
+//! The unfinished answer to a [decision](crate::app::places::practice) of a practice problem, which the student enters
+//! one [`Field`] at a time. Most fields are a choice of a number. The resulting log is entered by deleting entries from
+//! the node's log, and appending entries from the request.
 
 use crate::practice::{Delivery, Field, Message, NodeState, Problem, Question};
 use std::collections::BTreeSet;
@@ -49,7 +51,7 @@ impl Draft {
                 self.choices.retain(|&(other, _)| other != field || field == Field::Winners);
                 self.choices.push((field, value));
             }
-            // A result cannot hold an empty log, and no request here replaces the first entry.
+            // The first entry stays: a handed-in result cannot encode an empty log, and no problem replaces it.
             Edit::Truncate(offset) => self.truncated = Some(offset.max(1)).filter(|&it| Some(it) != self.truncated),
             Edit::Append(offset) => {
                 if !self.appended.remove(&offset) {
@@ -64,7 +66,7 @@ impl Draft {
     }
 
     fn forget(&mut self, field: Field) {
-        self.choices.retain(|it| it.0 != field);
+        self.choices.retain(|&(other, _)| other != field);
     }
 
     /// The fields that the student is asked for, in order. A rejection leaves the log and commitIndex as they are.
@@ -93,9 +95,9 @@ impl Draft {
             .collect()
     }
 
-    /// Empty while the student has yet to choose.
+    /// The current value of a field; empty while the student has yet to choose.
     pub fn value(&self, field: Field, problem: &Problem) -> Vec<u64> {
-        let chosen: BTreeSet<u64> = self.choices.iter().filter(|it| it.0 == field).map(|it| it.1).collect();
+        let chosen: BTreeSet<u64> = self.choices.iter().filter(|&&(other, _)| other == field).map(|&(_, value)| value).collect();
         match field {
             Field::Log => self.log(problem).into_iter().map(u64::from).collect(),
             Field::Event if chosen.is_empty() => vec![1],

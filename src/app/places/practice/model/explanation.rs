@@ -1,4 +1,5 @@
-//! Why an answer is correct, with the values that decide it.
+//! The text that explains the correct answer to a practice problem. Each [`Case`] has a sentence, which is filled in
+//! with the problem's terms and indexes.
 
 use crate::label;
 use crate::practice::{Candidacy, Case, Delivery, Election, Message, Problem, Question, Response};
@@ -112,6 +113,7 @@ fn reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String 
     }
 }
 
+/// How an AppendEntries request affects the follower's commitIndex; `None` for other messages.
 fn follower_commit(Delivery { message, before, correct, .. }: &Delivery) -> Option<String> {
     let Message::AppendEntries { prev_index, ref entries, commit, .. } = *message else { return None };
     let (last, own) = (prev_index + entries.len() as u64, correct.state.commit_index);

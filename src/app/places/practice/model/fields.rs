@@ -1,4 +1,5 @@
-//! The name and the options of each field of an answer.
+//! The label and the input control for each [`Field`] of the answer to a practice problem, on screen and on a
+//! worksheet.
 
 use crate::app::panels::rules::view::wording;
 use crate::label;

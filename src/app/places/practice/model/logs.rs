@@ -1,4 +1,5 @@
-//! The logs of a decision as a node table, in which selecting an entry edits the answer.
+//! Builds the table of logs for a practice problem. It reuses the simulator's [`NodeTable`], but a row can also be the
+//! entries of a request, or the resulting log. Clicking an entry can [`Edit`] the student's answer.
 
 use super::draft::{Draft, Edit};
 use crate::app::common::view::wording::language;
@@ -27,7 +28,7 @@ const fn known_state(offset: u64, commit_index: u64) -> State {
 }
 
 impl LogRow {
-    /// `first` is the offset of the first term.
+    /// A row whose entries have these terms, and begin at `first_offset`.
     fn new(name: String, first: u64, terms: &[u32], state: impl Fn(u64) -> State) -> Self {
         let entries = (first..).zip(terms).map(|(offset, &term)| Slot { state: state(offset), term: Some(term) });
         Self { name, slots: (0..first).map(|_| EMPTY).chain(entries).collect(), action: None }
@@ -38,27 +39,29 @@ impl LogRow {
     }
 }
 
-/// The rows, and the least number of columns.
-struct Rows(Vec<LogRow>, u64);
+struct Rows {
+    rows: Vec<LogRow>,
+    columns_min: u64,
+}
 
 impl Logs for Rows {
     fn rows(&self) -> usize {
-        self.0.len()
+        self.rows.len()
     }
 
     fn end(&self) -> u64 {
-        self.0.iter().map(|row| row.slots.len() as u64).fold(self.1, u64::max)
+        self.rows.iter().map(|row| row.slots.len() as u64).fold(self.columns_min, u64::max)
     }
 
     fn slot(&self, row: usize, offset: u64) -> Slot {
-        usize::try_from(offset).ok().and_then(|offset| self.0[row].slots.get(offset)).copied().unwrap_or(EMPTY)
+        usize::try_from(offset).ok().and_then(|offset| self.rows[row].slots.get(offset)).copied().unwrap_or(EMPTY)
     }
 }
 
 #[derive(Clone, Debug)]
 pub struct LogTable {
     pub table: Rc<NodeTable>,
-    /// By row.
+    /// What clicking an entry does, for each row.
     pub actions: Vec<Option<EntryAction>>,
 }
 
@@ -69,7 +72,7 @@ fn table(rows: Vec<LogRow>, columns: u64, trailing: Vec<(&'static str, Variable)
     let table = NodeTable::new(
         language().words(Family::PAPER),
         Outline { nodes, trailing, ..Outline::default() },
-        &Rows(rows, columns),
+        &Rows { rows, columns_min: columns },
         100.0,
     );
     LogTable { table: Rc::new(NodeTable { spare: 0, ..table }), actions }

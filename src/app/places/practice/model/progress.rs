@@ -1,4 +1,7 @@
-//! The stored score for each rule, and the choice of the next seed.
+//! Stores how often a student has applied each Raft rule correctly in *Practice*, and chooses the next problem.
+//!
+//! A mistake gives its rule some *reviews*. Problems about that rule are then more likely, until correct answers have
+//! used up the reviews.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::practice::{Kind, Problem, RandomStream, term_rule};
@@ -70,8 +73,8 @@ impl Progress {
         self.count(kind, seed, is_correct, &[kind.case(seed).rule()], outside);
     }
 
-    /// Counts a wrong answer against the rules behind its wrong fields, and a correct one for the rules that it
-    /// reviews.
+    /// Records a wrong answer under the rules behind its wrong fields, and a correct one under the problem's deciding
+    /// rule. Correctly adopting a higher term also counts as a review of that rule.
     pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn PageEnvironment) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
@@ -85,7 +88,8 @@ impl Progress {
         }
     }
 
-    /// Also retries any answers that could not be saved. An unreadable entry is never overwritten.
+    /// Stores an answer, unless its seed has just been counted, and retries any answers that could not be saved. An
+    /// unreadable entry is never overwritten.
     fn count(
         &mut self,
         kind: Kind,

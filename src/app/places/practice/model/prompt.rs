@@ -1,4 +1,5 @@
-//! The question of a decision, what led to it, and the numbers from which the student chooses.
+//! What a student is asked in a [decision](crate::app::places::practice) of a practice problem: the question, its
+//! context and hints, and the numbers from which they choose.
 
 use super::draft::{Draft, receiver};
 use super::statement::{instructions, name, question};
@@ -87,8 +88,9 @@ pub fn short_name(decision: &Problem) -> String {
 /// The options of a numeric field; `None` for any other field.
 pub fn numbers(problem: &Problem, field: Field, draft: &Draft) -> Option<RangeInclusive<u64>> {
     let node = receiver(problem)?;
+    let (_, last_index) = node.last();
     let sent = match (&problem.question, field) {
-        (_, Field::NextIndex) => return Some(1..=node.last().1 + 1),
+        (_, Field::NextIndex) => return Some(1..=last_index + 1),
         (_, Field::CommitIndex) => {
             // Selecting an entry can choose an index below the present one.
             let first = draft.value(field, problem).into_iter().fold(node.commit_index, u64::min);

@@ -1,4 +1,6 @@
-//! Replays a demonstration of an answer with the whole cluster in view, one change at a time.
+//! Plays the run behind a practice problem once the student has answered, with the whole cluster in view and one change
+//! at a time. A problem can have several such [demonstrations](Problem::demonstrations): for example, one for each
+//! candidate of an election.
 
 use crate::app::stage::playback::model::player::{PlaybackState, TimeMsg};
 use crate::practice::Problem;

@@ -1,4 +1,4 @@
-//! The URL parameters of the practice page.
+//! Reads and writes the URL parameters that select a practice problem or a worksheet, such as `?practice=vote&seed=7`.
 
 use crate::app::common::model::route::{PRACTICE_PARAMETERS, Subject};
 use crate::label;

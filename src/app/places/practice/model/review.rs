@@ -5,6 +5,7 @@ use crate::label;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
+/// The name of the lesson that teaches a rule.
 pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
     Some(match rule.id.strip_prefix("raft-")? {
         "current-term" | "leader-term" => "voted-out-leader",

@@ -1,4 +1,5 @@
-//! The stored result of *Play a node*, which is a step of the path.
+//! The student's best score in *Play a node*, the practice problem in which they make all of one node's decisions.
+//! *Lessons* shows it, because that problem is a step of the [learning path](crate::lesson::path).
 
 use super::attempt::Attempt;
 use crate::app::common::model::environment::PageEnvironment;

@@ -1,4 +1,4 @@
-//! The problem or worksheet on screen, and the answers in progress.
+//! The state of *Practice*: the problem or the worksheet on screen, unfinished answers, and the student's scores.
 
 use super::attempt::{AnswerMsg, Attempt};
 use super::progress::Progress;
@@ -9,7 +9,7 @@ use crate::app::common::model::route::Parameters;
 use crate::lesson::path;
 use crate::practice::{Kind, Problem};
 
-/// The per-tab item with the seed and the answers of the last run of *Play a node*.
+/// The key in the tab's storage for the seed and the answers of the last run of *Play a node*.
 const TAB_RUN: &str = "practice-run.1";
 
 #[derive(Clone, Debug)]
@@ -44,11 +44,13 @@ impl Practice {
         self.attempts.last()
     }
 
+    /// The seed for a request without one. A beginner's *Play a node* is the run from the [learning
+    /// path](crate::lesson::path).
     fn choose_seed(&self, kind: Kind, entropy: u64, outside: &dyn PageEnvironment) -> u64 {
         // An embedded page stores no progress, so the open attempts count too.
         let has_answered = || {
             self.attempts.iter().any(|it| !it.given().is_empty())
-                || Kind::ALL.into_iter().any(|kind| self.progress.totals(kind, outside).1 > 0)
+                || Kind::ALL.into_iter().any(|kind| self.progress.totals(kind, outside) != (0, 0))
         };
         if kind == Kind::Node && !has_answered() {
             return path::NODE_SEED;
@@ -108,16 +110,17 @@ impl Practice {
     }
 }
 
-/// A reload continues a run, so that no decision counts twice.
+/// Starts an attempt. *Play a node* continues with the answers from before a reload, so that none counts twice.
 fn resumed(problem: Problem, outside: &dyn PageEnvironment) -> Attempt {
     let stored = outside.tab_item(TAB_RUN).and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
-    let given = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default().1;
+    let (_, given) = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default();
     let mut attempt = Attempt::new(problem);
     attempt.restore(&given);
     attempt
 }
 
 impl Worksheet {
+    /// Returns the worksheet that the form describes, or else sets the error.
     fn edited(&mut self) -> Option<Request> {
         let mut query: Parameters = self.request.parameters().into_iter().collect();
         query.set("seed", Some(&self.seed));

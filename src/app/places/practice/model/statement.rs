@@ -1,4 +1,5 @@
-//! The statement of a problem, as a worksheet prints it.
+//! The statement of a practice problem, as a worksheet prints it: its name, question and instructions, and the given
+//! facts as [`Exhibit`]s.
 
 use super::fields::role_name;
 use crate::label;
@@ -13,7 +14,7 @@ pub struct LogRow {
     pub terms: Vec<u32>,
 }
 
-/// One event, or the logs of a cluster.
+/// A figure with given facts: a message and its receiver's state, or the logs of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Exhibit {
     pub title: Option<String>,
@@ -118,7 +119,7 @@ fn arrival(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
     Exhibit { title: None, groups: vec![state, fields], logs }
 }
 
-/// An arrival together with its outcome.
+/// A delivery together with what the receiver did, for *Find the bug*.
 fn event(number: usize, delivery: &Delivery) -> Exhibit {
     let Delivery { message, actual, .. } = delivery;
     let mut exhibit = Exhibit { title: Some(label!("practice-event", number = number)), ..arrival(delivery) };

@@ -28,6 +28,7 @@ pub struct Demo {
     has_lost_leader: bool,
 }
 
+/// The cluster in a beginner's words: with roles, but without terms, and without the followers' acknowledgements.
 fn plain_scene(session: &Session) -> Scene {
     let mut scene = Retelling::new(session, Vocabulary::Roles, None).scene(scene(session));
     // The label of a confirmation would cover the stored values.
@@ -115,7 +116,7 @@ impl Demo {
         self.time.play();
     }
 
-    /// The URL of the run, once the visitor has made it their own.
+    /// The URL with which the sandbox continues this run, once the visitor has acted on it.
     pub fn link(&self) -> Option<String> {
         self.has_acted.then(|| format!("#{}", self.session.run().to_link()))
     }

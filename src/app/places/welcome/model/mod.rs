@@ -1,3 +1,3 @@
-//! The two runs of the first screen.
+//! The run that plays on the first screen.
 
 pub mod demo;

@@ -1,4 +1,4 @@
-//! The changes that can be chosen, grouped by the topic of the rule that they change.
+//! Lists the [rule changes](super::rule_change) that *What if?* offers, grouped by the topic of the rule.
 
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 

@@ -1,4 +1,8 @@
-//! The change that the user asks about, and what is known about it.
+//! The change to the protocol that the user asks about in *What if?*: a disabled rule, a [`Variant`] that replaces a
+//! rule, or other quorum sizes.
+//!
+//! Its impact is known in advance. This file also sets up the evidence for it: the search for a counterexample, and the
+//! experiment that shows what a safe change costs.
 
 use super::catalogue::changes_by_topic;
 use crate::app::common::model::route::Parameters;
@@ -8,8 +12,9 @@ use crate::hunt::{RandomSearch, SearchCriteria};
 use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
 use crate::scenario::{InputError, Run};
 
-/// The number of events that are searched usually, and for unsafe quorum sizes, which have no stored counterexample.
+/// The length of a search that only confirms the known impact.
 const CONFIRMING_EVENTS: u64 = 2_000_000;
+/// The length of a search for unsafe quorum sizes, which have no stored counterexample.
 const SEARCHING_EVENTS: u64 = 20_000_000;
 /// The largest cluster that is offered for separate quorum sizes.
 pub const NODES_MAX: u8 = 9;
@@ -66,8 +71,8 @@ impl Choice {
         }
     }
 
-    /// Whether an experiment can show its effect. No preset restarts a node, or reaches the rules that can be disabled
-    /// safely.
+    /// Whether an experiment can show what the change costs. No [`Preset`] restarts a node, which `PersistentCommit`
+    /// would need, or exercises the rules that can be disabled safely.
     pub fn has_comparison(self) -> bool {
         let is_reached = self.name == QUORUM || self.variant().is_some_and(|it| it != Variant::PersistentCommit);
         self.impact() != Impact::Unsafe && is_reached

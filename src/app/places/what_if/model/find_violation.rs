@@ -1,4 +1,5 @@
-//! The state of *Find a violation*, which searches for a run that meets a condition and shrinks it.
+//! The state of *Find a violation*. The worker plays random runs until one meets a condition, such as two leaders, and
+//! then shrinks that run to the actions that matter. This file builds the worker's tasks, and follows its reports.
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::scenario::Run;
@@ -50,6 +51,7 @@ pub enum Progress {
         runs: u64,
         a_second: f64,
     },
+    /// Shrinking a run.
     Shrinks,
     /// The worker crashed.
     Broke,
@@ -58,6 +60,7 @@ pub enum Progress {
 /// The state of *Find a violation*.
 #[derive(Clone, Debug, Default)]
 pub struct ViolationSearch {
+    /// The options that the user has selected.
     pub wish: SearchOptions,
     pub progress: Progress,
     /// The smallest run found so far.
@@ -72,6 +75,7 @@ impl ViolationSearch {
         matches!(self.progress, Progress::Looks { .. } | Progress::Shrinks)
     }
 
+    /// Handles a message, and returns the JSON task to send to the worker, if any. An empty task stops the worker.
     pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
         let job = match msg {
             HuntMsg::Wish(wish) => {

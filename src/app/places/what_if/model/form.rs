@@ -1,4 +1,6 @@
-//! The experiment form, as typed.
+//! The form of the *Experiment* tab. It keeps the text as the user typed it, and converts it to and from a [`Design`],
+//! the description of an experiment. Each row is one [`Setting`] to compare. Alternatively, a [`Sweep`] varies one
+//! parameter over a range.
 
 use crate::experiment::{Design, NodeTimeout, Preset, QuorumSizes, Setting, Sweep, SweptParameter};
 use crate::label;
@@ -20,7 +22,7 @@ pub struct Row {
     pub texts: Texts,
     pub pre_vote: Option<bool>,
     pub change: Option<String>,
-    /// Only a link sets it.
+    /// The form has no field for it, but keeps the value from a link.
     pub node_timeout: Option<NodeTimeout>,
 }
 
@@ -30,14 +32,16 @@ pub struct Form {
     pub trials: String,
     pub seed: u32,
     pub rows: Vec<Row>,
+    /// The parameter that a sweep varies.
     pub swept: Option<SweptParameter>,
-    /// The range of the sweep, and its node.
+    /// The range of the sweep, and the number of the node whose timeout it varies.
     pub sweep_texts: [String; 2],
     pub keep_messages: bool,
     pub keep_timers: bool,
 }
 
-/// A whole number from any keyboard. It may have the unit of the field with this name.
+/// Parses a whole number, also in full-width digits. It may end with the unit that the name of its `field` implies,
+/// such as "ms", and a number of trials may have thousands separators.
 fn number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     let units: &[&str] = match field.rsplit('_').next() {
         Some("ms") => &["ms", "ｍｓ", "毫秒"],
@@ -64,7 +68,8 @@ fn not_a_number(text: &str, path: &str, most: usize) -> InputError {
     InputError::new(Code::Shape, path, says)
 }
 
-/// The one or two whole numbers of a field; a single one is returned twice.
+/// Parses a number, or a pair such as "150–300" if `count_max` is 2. A single number is returned twice, and an empty
+/// field gives `None`.
 fn numbers<T: Copy + std::str::FromStr>(text: &str, path: &str, most: usize) -> Result<Option<[T; 2]>, InputError> {
     let text = text.trim();
     let parts: Option<Vec<T>> =
@@ -92,6 +97,7 @@ impl Row {
         Self { protocol, texts: texts.map(Option::unwrap_or_default), pre_vote, change, node_timeout }
     }
 
+    /// Parses the field with this index in [`FIELDS`], which may hold up to `count_max` numbers.
     fn numbers<T: Copy + std::str::FromStr>(&self, field: usize, most: usize) -> Result<Option<[T; 2]>, InputError> {
         numbers(&self.texts[field], FIELDS[field], most)
     }
@@ -143,7 +149,7 @@ impl Form {
         }
     }
 
-    /// A sweep varies the first setting, and the others wait until it is removed.
+    /// The rows that the experiment uses: only the first during a sweep, and otherwise all.
     pub fn used_rows(&self) -> &[Row] {
         &self.rows[..if self.swept.is_some() { 1 } else { self.rows.len() }]
     }

@@ -1,4 +1,6 @@
-//! The state of the *What if?* screen.
+//! The state of *What if?*. In its first tab, the user picks a [`RuleChange`], guesses its impact, and gets a verdict.
+//! In the second, they run an experiment, which compares settings over many random runs (trials). The third is [*Find a
+//! violation*](super::find_violation).
 
 use super::choice::Choice;
 use super::form::Form;
@@ -23,6 +25,7 @@ pub enum WhatIfMsg {
     /// Selects a change, and opens the screen if necessary.
     Choose(Choice),
     Guess(Impact),
+    /// Starts the search for a counterexample to the selected change.
     FindOut,
     /// Starts the current cluster with the change. The flag keeps the changes that it already has.
     Start {
@@ -30,6 +33,7 @@ pub enum WhatIfMsg {
     },
     StartUnchanged,
     Edit(Form),
+    /// Runs the experiment in the form.
     Run,
     Cancel,
     Measure(Measure),
@@ -48,7 +52,7 @@ pub enum Finding {
     Counterexample(Counterexample),
 }
 
-/// An experiment, with its base run.
+/// A started experiment, with the run from which its trials take their cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     pub study: Study,
@@ -115,7 +119,7 @@ impl WhatIf {
     /// The experiment whose progress or results are on screen.
     pub fn experiment(&self) -> Option<&Source> {
         let running = if let Activity::Playing { source, .. } = &self.activity { Some(&**source) } else { None };
-        running.or(self.results.as_ref().map(|it| &it.0)).filter(|source| source.tab == self.tab)
+        running.or(self.results.as_deref().map(|(experiment, _)| experiment)).filter(|source| source.tab == self.tab)
     }
 
     /// Gives up the worker. An experiment starts again when the user returns to it.

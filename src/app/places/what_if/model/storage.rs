@@ -1,4 +1,5 @@
-//! Keeps the experiment across a reload. Its design determines the results, so they are not stored.
+//! Keeps the form and the last experiment of *What if?* across a reload. The results are not stored, because running
+//! the same [`Design`] again reproduces them.
 
 use super::form::Form;
 use super::state::{Tab, WhatIf};
@@ -13,7 +14,7 @@ type Stored = (Form, Option<(Design, String)>, bool);
 impl WhatIf {
     pub fn restore(outside: &dyn PageEnvironment) -> Self {
         let stored = outside.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
-        let Some((form, last_run, is_shown)) = stored.filter(|it| (1..=SETTINGS_MAX).contains(&it.0.rows.len())) else {
+        let Some((form, last_run, is_shown)) = stored.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len())) else {
             return Self::default();
         };
         let tab = if is_shown { Tab::Experiment } else { Tab::default() };

@@ -1,4 +1,5 @@
-//! Handles the messages of *What if?* and the reports of its worker.
+//! Handles the messages of *What if?*. Searches for counterexamples and experiments run in the worker, so this file
+//! also sends it their tasks, and handles its reports.
 
 use super::choice::Choice;
 use super::form::Form;
@@ -16,7 +17,7 @@ use crate::raft::Family;
 use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 
-/// The longest design in a link, in bytes.
+/// The longest description of an experiment that a link may hold, in bytes of JSON.
 const DESIGN_MAX: usize = 10_000;
 
 fn read_design(text: &str) -> Result<Design, InputError> {
@@ -32,6 +33,7 @@ impl WhatIf {
         outside.hunt(&task.to_json());
     }
 
+    /// Stops the worker, by sending it an empty task, if it is working for *What if?*.
     fn cancel_task(&mut self, outside: &mut dyn PageEnvironment) {
         if self.stop() {
             outside.hunt("");
@@ -143,7 +145,7 @@ impl WhatIf {
         }
     }
 
-    /// Without a counterexample, an experiment shows what the change costs.
+    /// Starts the experiment that shows what the selected change costs, after the search has found no counterexample.
     fn compare_with_standard(&mut self, current: Family, outside: &mut dyn PageEnvironment) {
         if !self.choice.has_comparison() {
             return;

@@ -1,4 +1,6 @@
-//! Draws the results as SVG: the cumulative distribution of a measure for each setting, or the endings of a sweep.
+//! Draws an experiment's results as SVG. [`chart`] shows the cumulative distribution of a measure, with a curve for
+//! each compared [setting](crate::experiment::Setting). [`sweep_chart`] shows how the trials' endings, such as a split
+//! vote, depend on the parameter that a [`Sweep`] varies.
 
 use super::{finding, wording};
 use crate::experiment::{Measure, Report, Summary, Sweep, published, ranked};
@@ -100,9 +102,10 @@ fn stroke(setting: usize) -> String {
     format!(r#"fill="none" stroke="{colour}" stroke-width="2" stroke-dasharray="{dashes}""#)
 }
 
-/// The curve ends below 100 % if trials reached the limit. Each point carries its setting and its trial.
+/// Draws one setting's curve from the number and the value of each trial, in ascending order. Trials that reached the
+/// time limit have no value, so the curve can end below 100 %. Each point names its trial, which a click opens.
 fn curve(svg: &mut String, axis: &Axis, setting: usize, all: &[(u32, Option<f64>)]) {
-    let finished = all.partition_point(|it| it.1.is_some());
+    let finished = all.partition_point(|(_, value)| value.is_some());
     let samples = |count: usize| {
         let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished.saturating_sub(1) / count).collect();
         ranks.dedup();
@@ -116,7 +119,7 @@ fn curve(svg: &mut String, axis: &Axis, setting: usize, all: &[(u32, Option<f64>
     line.iter().for_each(|(_, x, y)| _ = write!(path, "H{x:.1}V{y:.1}"));
     let _ = write!(svg, r#"<path d="{path}" {}/>"#, stroke(setting));
     for (number, x, y) in samples(POINTS) {
-        let colour = STROKES[setting % STROKES.len()].0;
+        let (colour, _) = STROKES[setting % STROKES.len()];
         let _ = write!(
             svg,
             r#"<circle cx="{x:.1}" cy="{y:.1}" r="2.5" fill="{colour}" stroke="{colour}" stroke-opacity="0" stroke-width="14" data-trial="{setting} {number}"/>"#
@@ -129,20 +132,21 @@ pub fn swatch(setting: usize) -> String {
     format!(r#"<svg width="30" height="8" aria-hidden="true"><path d="M0 4h30" {}/></svg>"#, stroke(setting))
 }
 
-/// The chart at a width in pixels. A file has a legend and a background of its own.
+/// The chart at a width in pixels. Triangles mark the values in the Raft paper. An exported chart has a legend and a
+/// background of its own.
 pub fn chart(report: &Report, measure: Measure, width: f64, is_file: bool) -> String {
     let preset = report.study().design().preset;
     let curves: Vec<_> = report.settings().map(|(_, trials)| ranked(trials, measure)).collect();
     let marks: Vec<_> =
         report.settings().map(|(it, _)| published(preset, it).filter(|_| measure == Measure::Leaderless)).collect();
     let values =
-        curves.iter().flatten().filter_map(|it| it.1).chain(marks.iter().flatten().map(|it| f64::from(it.ms())));
+        curves.iter().flatten().filter_map(|&(_, value)| value).chain(marks.iter().flatten().map(|it| f64::from(it.ms())));
     let (axis, mut svg) = (Axis::new(values, width - LEFT - 24.0), String::new());
     grid(&mut svg, &axis, wording::measure(measure));
     for (index, (setting, _)) in report.settings().enumerate() {
         curve(&mut svg, &axis, index, &curves[index]);
         if let Some(mark) = marks[index] {
-            let (x, colour) = (axis.x(mark.ms().into()), STROKES[index].0);
+            let (x, (colour, _)) = (axis.x(mark.ms().into()), STROKES[index]);
             let _ = write!(svg, r#"<path class="published" d="M{x:.1} {}l6 10h-12z" fill="{colour}"/>"#, y(0.0) - 10.0);
         }
         if is_file {
@@ -156,8 +160,8 @@ pub fn chart(report: &Report, measure: Measure, width: f64, is_file: bool) -> St
     document(&svg, (width, height), &label!("experiment-chart", measure = wording::measure(measure)), is_file)
 }
 
-/// The share of each ending against the value of a sweep. Without an election or a limit, the median of the measure
-/// as a share of its largest value.
+/// Plots the share of each ending against the swept value. If no trial had an election or reached the time limit, it
+/// plots the median of the measure instead, as a share of its largest value.
 pub fn sweep_chart(
     report: &Report,
     sweep: Sweep,
@@ -175,7 +179,7 @@ pub fn sweep_chart(
         }
     }
     let share =
-        |summary: &Summary, ending| Some(summary.endings().find(|it| it.0 == ending).map_or(0.0, |it| it.1.share));
+        |summary: &Summary, ending| Some(summary.endings().find(|&(other, _)| other == ending).map_or(0.0, |(_, rate)| rate.share));
     let line = |ending| (finding::ending(ending, names), summaries.iter().map(|it| share(it, ending)).collect());
     let mut lines: Vec<(String, Vec<Option<f64>>)> = endings.into_iter().map(line).collect();
     if lines.is_empty() {

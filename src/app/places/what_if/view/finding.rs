@@ -1,4 +1,5 @@
-//! The finding of an experiment, in a sentence or two.
+//! Summarises an experiment's results in a sentence or two: who wins the elections, and which [`Setting`] has the
+//! lowest and the highest median.
 
 use super::wording;
 use crate::app::common::view::wording::language;
@@ -29,7 +30,7 @@ fn percent(share: f64) -> String {
     format!("{:.1}", share * 100.0)
 }
 
-/// `None` without values, and infinite if most trials reached the limit.
+/// The median of a measure. It is `None` without values, and infinite if most trials reached the time limit.
 pub fn median(trials: &[Trial], measure: Measure) -> Option<f64> {
     Distribution::of(trials, measure).map(|it| it.p50.unwrap_or(f64::INFINITY))
 }
@@ -41,7 +42,7 @@ fn value(median: f64) -> String {
 fn comparison(report: &Report, measure: Measure) -> Option<String> {
     let medians: Vec<(&Setting, f64)> =
         report.settings().filter_map(|(it, trials)| Some((it, median(trials, measure)?))).collect();
-    let by_median = |one: &&(&Setting, f64), other: &&(&Setting, f64)| one.1.total_cmp(&other.1);
+    let by_median = |(_, one): &&(&Setting, f64), (_, other): &&(&Setting, f64)| one.total_cmp(other);
     let (&(best, low), &(worst, high)) = (medians.iter().min_by(by_median)?, medians.iter().max_by(by_median)?);
     let measure = wording::measure(measure);
     Some(match medians.len() {
@@ -65,6 +66,7 @@ fn elections(trials: &[Trial], names: &[String]) -> Vec<String> {
     winner.into_iter().chain(split).collect()
 }
 
+/// Says how the trials mostly end within one range of the values of a [sweep](crate::experiment::Sweep).
 #[deny(clippy::wildcard_enum_match_arm)]
 fn stretch(SweepInterval { from, to, ending, .. }: SweepInterval, names: &[String]) -> String {
     let range = if from == to { from.to_string() } else { format!("{from}–{to}") };

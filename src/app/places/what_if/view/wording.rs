@@ -1,4 +1,4 @@
-//! The names of presets, measures and settings, and the text of numbers and errors.
+//! The translated text of experiments: the names of presets, measures and settings, and formatted numbers and errors.
 
 use crate::app::common::view::wording::{self, language};
 use crate::experiment::{Measure, Preset, PublishedResult, Setting, Share, SweptParameter};
@@ -49,11 +49,13 @@ pub fn number(value: f64) -> String {
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
+/// A percentage with its confidence interval, such as "12.0% (10.1–14.2)".
 pub fn share(share: Share) -> String {
     let percent = |value: f64| format!("{:.1}", value * 100.0);
     format!("{}% ({}–{})", percent(share.share), percent(share.low), percent(share.high))
 }
 
+/// Describes a value that the Raft paper reports.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub fn published(value: PublishedResult) -> String {
     let message = match value {
@@ -66,7 +68,7 @@ pub fn published(value: PublishedResult) -> String {
     label!(message, ms = value.ms())
 }
 
-/// The cluster that the settings of an experiment start from.
+/// Describes the cluster that the settings of an experiment start from.
 pub fn defaults(preset: Preset, base: &Run) -> String {
     let mut values = preset.defaults_for(base);
     values.protocol =
@@ -87,7 +89,7 @@ pub fn defaults(preset: Preset, base: &Run) -> String {
     label!("experiment-defaults", values = wording::list([setting(&values)].into_iter().chain(changes)))
 }
 
-/// The fields that a setting changes.
+/// Names a setting by listing the values that it changes.
 pub fn setting(setting: &Setting) -> String {
     let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
     let parts = [

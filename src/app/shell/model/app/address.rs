@@ -1,4 +1,7 @@
-//! Keeps the address bar at what is on screen, so that copying it shares that.
+//! Keeps the address bar up to date, so that a copied URL shows the same moment in another browser.
+//!
+//! After each change, this file builds the history [`Entry`] for what is on screen, and proposes it to the
+//! [history](super::history), which writes it once the user pauses.
 
 use super::entry::{Entry, OwnRun};
 use super::history::HistoryChange;
@@ -28,7 +31,8 @@ pub(super) fn is_unmoved(session: &Session) -> bool {
 }
 
 impl App {
-    /// `now_ms` is the real time.
+    /// Returns the changes that the browser should make to its history now. The address does not follow a run while it
+    /// plays. `now_ms` is the real time.
     pub fn take_history_work(&mut self, now_ms: f64) -> HistoryWork {
         let mut retry_ms = None;
         let is_paused = !self.page.is_moving();
@@ -58,10 +62,11 @@ impl App {
         }
     }
 
+    /// Proposes the entry for what is on screen, and gives it a serial number if it needs a history state.
     fn propose_entry(&mut self) {
         let mut entry = Entry { serial: self.history.latest().serial, ..self.entry() };
         if entry.serial.is_none() {
-            // An address that says everything stays exactly as it was entered.
+            // A URL that needs no history state beside it stays exactly as the user entered it.
             let is_plain = entry.route == entry.address && entry.own_run.is_none();
             if is_plain && entry.address == self.history.written().address {
                 return self.history.propose(entry.route.into());
@@ -71,14 +76,16 @@ impl App {
         self.history.propose(entry);
     }
 
-    /// The frames of a tab share its storage, so they record nothing.
+    /// Stores the [`unwritten`] form of the entry, so that a reload finds it. An iframe shares the storage of its tab,
+    /// so it stores nothing.
     fn record_unwritten(&mut self) {
         if self.history.has_address_bar() {
             unwritten::record(self.history.written(), self.history.latest(), &mut self.outside);
         }
     }
 
-    /// The first screen keeps the site's bare address.
+    /// Whether the address should follow the screen. It does not in an embed, while content is loading, or on the
+    /// welcome screen, which keeps the site's bare address.
     fn has_own_address(&self) -> bool {
         self.history.has_address_bar()
             && self.outside.route.other.get("embed").is_none()
@@ -88,6 +95,7 @@ impl App {
             && self.page.screen() != Some(Screen::Welcome)
     }
 
+    /// The history entry for what is on screen. A run that is too long for the address bar is left out of the URL.
     fn entry(&self) -> Entry {
         let route = self.route();
         let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
@@ -103,7 +111,7 @@ impl App {
         }
         address.other = route.other.clone();
         let is_unstored = match self.page.school.course() {
-            // The storage has the student's answers and choices, but not the beat of an opening.
+            // The storage has the student's answers and choices, but not how far a chapter's introduction has played.
             Some(course) => {
                 let is_opening = course.stage() == Stage::Told && !course.is_at_follow_up();
                 let is_choosing = course.majorities().is_some() && self.page.school.unfinished_passage().is_none();
@@ -120,7 +128,8 @@ impl App {
         if runs.is_unsaved() { Some(OwnRun::Unsaved) } else { runs.id().map(|id| OwnRun::Saved(id.to_owned())) }
     }
 
-    /// Whether the run on screen is a guest that came from the tab's fragment.
+    /// Whether the run on screen came from the URL's fragment, and is still an unsaved
+    /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest).
     fn has_linked_guest(&self) -> bool {
         self.page.runs.is_guest() && single_run(&self.outside.route.fragment).is_some()
     }
@@ -130,7 +139,8 @@ impl App {
         self.has_linked_guest() && self.page.school.latest().is_none()
     }
 
-    /// The route that shows the same in another browser; `None` if the tab's `route` does.
+    /// A route that shows the current screen in a browser that lacks this one's storage: it has the run or the document
+    /// in its fragment, and the selection in its query. `None` if `route` is to be used as it is.
     fn address(&self, route: &Route) -> Option<Route> {
         let page = &self.page;
         if route.subject.is_practice() || page.runs.progress().is_some() {

@@ -1,4 +1,9 @@
-//! Opens the content that a route names. Content that is already open is left unchanged.
+//! Opens what a [`Route`] names, when the page loads, the user follows a link, or the browser goes back or forward.
+//! Content that is already open is left unchanged.
+//!
+//! A lesson may have to be downloaded, and a run replayed, so arriving has two phases. [`App::load`] or [`App::arrive`]
+//! starts the work and sets `pending_route`. Once the content is there, [`App::finish_arrival`] applies the rest of the
+//! route.
 
 use super::history::Cause;
 use super::{App, Download, PracticePage};
@@ -24,10 +29,11 @@ use crate::practice::Kind;
 use crate::session::Session;
 use crate::text::{Failure, Notice};
 
-/// The per-tab item that holds the query of the last page of *Practice*.
+/// The key in the tab's storage for the URL query of the last page of *Practice*.
 const TAB_PRACTICE: &str = "practice.1";
 
-/// The election by hand that a route names. Any other content of its fragment is left to the sandbox.
+/// Opens the [election by hand](crate::app::stage::election) that a route names. If its fragment holds something else,
+/// this changes the route to the sandbox.
 fn take_election(route: &mut Route) -> Option<Session> {
     if route.subject != Subject::Election {
         return None;
@@ -40,6 +46,7 @@ fn take_election(route: &mut Route) -> Option<Session> {
 }
 
 impl App {
+    /// Opens the route with which the page has loaded.
     pub(super) fn load(&mut self, mut route: Route) {
         self.linked_lesson
             .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
@@ -72,6 +79,7 @@ impl App {
         }
     }
 
+    /// Applies the route's view parameters, such as the selection and the open pane.
     pub(super) fn restore_view(&mut self, route: &Route) {
         // Until its lesson has loaded, the run on the page is not the one that these parameters are about.
         let applies =
@@ -97,6 +105,7 @@ impl App {
         self.open_practice(last.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::Node).into()));
     }
 
+    /// Opens a problem, a worksheet or an assignment, or else shows why its link is invalid.
     pub(super) fn open_practice(&mut self, subject: Subject) {
         self.awaited = None;
         self.send(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
@@ -116,7 +125,7 @@ impl App {
         }
     }
 
-    /// Follows a link or the history. The visitor's own parameters stay.
+    /// Goes to the route of a link or a history entry. The visitor's own parameters, such as `lang`, stay.
     pub(super) fn arrive(&mut self, mut route: Route, cause: Cause) {
         if route.subject.is_practice() {
             return self.open_practice(route.subject);
@@ -130,7 +139,7 @@ impl App {
             && self.page.screen() == Some(Screen::StateEditor)
             && self.page.has_edited(DocumentKind::Table, &route.fragment)
         {
-            // The entry below the editor's still has the link with which the table arrived.
+            // The previous history entry still links to the unedited table, which must not replace the edited one.
             route.fragment.clear();
         }
         self.page.save_run(&mut self.outside);
@@ -164,7 +173,7 @@ impl App {
             .school
             .open_course()
             .zip(link.start())
-            // The rules of the story link to its own chapters.
+            // The story has links to its own chapters, so there the chapter must match too.
             .filter(|(course, start)| course.story().is_none_or(|place| place.index == start.chapter))
             .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
     }
@@ -176,6 +185,7 @@ impl App {
         self.show_screen(route);
     }
 
+    /// Shows the route's run in the sandbox. Following a link reopens the run even if it is already shown.
     fn open_run(&mut self, route: &Route, cause: Cause) {
         if self.page.school.course().is_some() || self.page.runs.election().is_some() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
@@ -189,7 +199,7 @@ impl App {
         }
     }
 
-    /// Completes the awaited route once its lesson or run is there. Returns how the user came to it.
+    /// Completes the pending route if its lesson or run is ready, and then returns how the user came to it.
     pub(super) fn finish_arrival(&mut self) -> Option<Cause> {
         let is_ready = if self.awaits_lesson() {
             self.places.download == Download::Complete || self.linked_lesson.is_some()
@@ -234,7 +244,8 @@ impl App {
         }
     }
 
-    /// Plays the answer, or the choice with a number. Anything else leaves the opening to play.
+    /// Applies the URL parameter `play`, with which an article's figure links to a lesson. `answer` plays the correct
+    /// answer, and a number picks that choice. Any other value only plays the chapter's introduction.
     fn play_choice(&mut self, choice: &str) {
         let count = self.page.school.course().map_or(0, |course| course.words().choices.len());
         let number = choice.parse::<usize>().ok().filter(|number| (1..=count).contains(number));
@@ -248,6 +259,7 @@ impl App {
         self.page.settle(&mut self.outside);
     }
 
+    /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
     fn show_screen(&mut self, Route { screen, experiment, change, .. }: Route) {
         let is_invalid = !self.outside.route.fragment.is_empty() && self.page.session().is_none();
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
@@ -262,6 +274,7 @@ impl App {
         }
     }
 
+    /// Selects the [`RuleChange`] in a URL, or reports that its parameters are invalid.
     fn show_change(&mut self, change: &Parameters) {
         let Some(choice) = Choice::from_parameters(change, self.page.context().run_at_start().protocol.family()) else {
             let given = ["change", "quorum"].map(|name| Some(format!("{name}={}", change.get(name)?)));
@@ -290,6 +303,7 @@ impl App {
         }
     }
 
+    /// Takes the downloaded lessons. `None` means that the download failed, so whatever waited for it stops waiting.
     pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
         if let Some(units) = units {
             self.page.school.translate_units(&units);

@@ -9,15 +9,17 @@ use crate::app::common::model::route::{Parameters, Route, Screen, Subject};
 use crate::app::shell::model::documents::has_shown_document;
 use crate::app::shell::model::places::Place;
 
-/// The query of the unfinished lesson that the user worked on last.
+/// The storage key for the URL query of the unfinished lesson that the user worked on last.
 const LAST_LESSON: &str = "last-lesson.1";
-/// Marks a tab that has shown the sandbox, whose URL is bare. A reload must stay there.
+/// A key in the tab's storage that is set once the tab has shown the sandbox. Its URL can be bare, like that of a new
+/// visit, but a reload must stay there.
 const TAB_SANDBOX: &str = "shown-sandbox.1";
-/// The progress in the lesson with which a first visit began up to version 1.3.
+/// The storage key of the progress in the lesson with which a first visit began up to version 1.3.
 const FIRST_LESSON_PROGRESS: &str = "lesson.1.who-leads.1";
 
 impl App {
-    /// The route to show instead of the one with which the page loaded.
+    /// Redirects a URL that names nothing to the user's unfinished lesson, or a new user to the welcome screen. Any
+    /// other route is returned unchanged.
     pub(super) fn entrance(&self, route: Route) -> Route {
         let outside = &self.outside;
         let is_bare = route.subject == Subject::Sandbox
@@ -37,14 +39,15 @@ impl App {
         }
     }
 
-    /// Notes for the next visit where the user is.
+    /// Stores the lesson that the next visit should resume, once the user is past its first chapter. Finishing it or
+    /// going to the sandbox clears that.
     pub(super) fn remember_place(&mut self) {
         if self.awaited.is_some() || self.outside.has_parameter("embed") {
             return;
         }
         let query = match self.page.school.lesson() {
             Some(course) if course.has_only_challenges_left() => None,
-            Some(course) if course.place().0 > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
+            Some(course) if course.start().chapter > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
             None if self.page.place() == Place::Sandbox => {
                 self.outside.set_tab_item(TAB_SANDBOX, "shown");
                 None

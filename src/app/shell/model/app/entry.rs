@@ -1,25 +1,27 @@
-//! An entry of the browser's history.
+//! An entry of the browser's history: a URL, and the JSON that is stored beside it in `history.state`.
 //!
-//! Its URL must open what is on screen in any browser. This tab has more than a URL can hold, such as the branches of
-//! the user's run, so the entry's state keeps the route and the id that lead back to them.
+//! The URL must work in any browser, so it contains the run on screen. But the user's saved run has more than a URL
+//! holds, such as its branches. *Back* and a reload should return to that saved run instead of opening a copy, so the
+//! state keeps its id, and the route as this tab knows it.
 
 use crate::app::common::model::route::{Route, Screen};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// What the address bar shows.
+    /// What the address bar shows: a route that works in any browser.
     pub address: Route,
-    /// The place in this tab.
+    /// The route to the same content within this tab, which may rely on its storage.
     pub route: Route,
     /// Whether only the address can restore the moment, because the storage does not have it.
     pub needs_address: bool,
-    /// The user's own run, if that is on the stage.
+    /// Set if the run on screen is the user's own work, rather than a lesson's run or an unedited link.
     pub own_run: Option<OwnRun>,
     /// Distinguishes entries with the same content. An entry gets it when it first changes.
     pub serial: Option<u32>,
 }
 
+/// Where the user's own run can be found again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OwnRun {
@@ -57,7 +59,7 @@ impl Entry {
         address.into()
     }
 
-    /// The state to store beside the URL, unless the URL says everything.
+    /// The JSON for `history.state`; `None` if the URL alone describes the entry.
     pub fn state(&self) -> Option<String> {
         let state = State {
             route: self.route.to_url(""),
@@ -68,14 +70,14 @@ impl Entry {
         serde_json::to_string(&state).ok().filter(|_| self.route != self.address || self.serial.is_some())
     }
 
-    /// The route that leads back to the run while the tab has it. The user's own run is not opened by the link with which
-    /// it arrived.
+    /// The route that returns to this entry while the tab has its run. For the user's own run it has no fragment,
+    /// because that would reopen the link from which the run began.
     pub fn place(&self) -> Route {
         let fragment = if self.own_run.is_some() { String::new() } else { self.route.fragment.clone() };
         Route { fragment, ..self.route.clone() }
     }
 
-    /// The route with which a page loads from this entry.
+    /// The route to open when the page loads with this entry.
     pub const fn restored(&self) -> &Route {
         if self.needs_address { &self.address } else { &self.route }
     }

@@ -1,4 +1,8 @@
-//! Decides how the browser's history follows the route.
+//! Decides how the browser's history follows the [`Route`]. Opening a screen or following a link pushes an
+//! [entry](crate::app::shell::model::app::entry::Entry), closing a screen goes back, and anything else replaces the
+//! current entry.
+//!
+//! This file only queues [`HistoryChange`]s, which the root component performs.
 
 use super::entry::Entry;
 use crate::app::common::model::route::{Parameters, Route, Screen};
@@ -28,6 +32,7 @@ pub enum Cause {
     Other,
 }
 
+/// The model's copy of the browser's current entry, and the changes that are yet to be made.
 #[derive(Default)]
 pub struct BrowserHistory {
     /// The current entry, once all changes are performed.
@@ -70,7 +75,7 @@ impl BrowserHistory {
         self.pending.as_ref().unwrap_or(&self.entry)
     }
 
-    /// Sets what the current entry should be. A change begins a new pause.
+    /// Sets what the current entry should become once the user pauses. A different proposal restarts the wait.
     pub fn propose(&mut self, entry: Entry) {
         if *self.latest() != entry && !self.is_going_back {
             (self.pending, self.due_ms) = (Some(entry).filter(|entry| *entry != self.entry), None);
@@ -110,6 +115,7 @@ impl BrowserHistory {
         }
     }
 
+    /// Rewrites the current entry without waiting, if its route differs.
     pub fn replace(&mut self, route: &Route) {
         if self.entry.route != *route && !self.is_going_back {
             self.set_entry(route.clone().into());

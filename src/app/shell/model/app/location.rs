@@ -1,10 +1,12 @@
-//! Derives the route, and the links for others, from the state.
+//! Computes [`Route`]s from the page's state: where the user is, the link that *Share* offers, and the link from an
+//! embed to the full page. [`arrival`](super::arrival) does the reverse.
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
 use crate::app::stage::election::model::election_fragment;
 use crate::app::stage::run::model::ending::Ending;
+use crate::lesson::Course;
 
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
@@ -30,6 +32,8 @@ impl App {
         }
     }
 
+    /// What the run on the [stage](crate::app::stage) belongs to, such as a lesson or the sandbox, even if a screen
+    /// covers it.
     pub(super) fn subject_on_stage(&self) -> Subject {
         let address = &self.outside.route;
         match (self.page.school.course(), &address.subject) {
@@ -44,12 +48,14 @@ impl App {
         }
     }
 
-    /// The design of the experiment that came with the run in the fragment.
+    /// The JSON [design](crate::experiment::Design) of the experiment that a link has opened, as long as that link's
+    /// run is still in the URL.
     pub(super) fn linked_experiment(&self) -> Option<&String> {
         let (design, fragment) = self.page.what_if.link.as_ref()?;
         (*fragment == self.outside.fragment()).then_some(design)
     }
 
+    /// The URL parameters that say how the run is displayed.
     fn view(&self) -> Parameters {
         let page = &self.page;
         let mut view: Parameters = page.view_parameters().into_iter().collect();
@@ -59,11 +65,12 @@ impl App {
         let step = page
             .walkthrough()
             .and(page.school.course())
-            .map(|course| page.school.awaited_step().unwrap_or(course.place().0) + 1);
+            .map(Course::place)
+            .map(|(index, _)| page.school.awaited_step().unwrap_or(index) + 1);
         view.set("step", step.filter(|&step| step > 1));
         view.set(WHY, page.panels.why.parameter());
         view.set(UNTIL, page.look.ending.and_then(Ending::parameter));
-        // A chapter brings its own viewpoint.
+        // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         view.set(
             NODE,
             page.context().viewer().filter(|&node| page.context().references().and_then(|it| it.viewer) != Some(node)),
@@ -77,7 +84,7 @@ impl App {
             || self.page.school.awaited_step().is_some() && self.places.practice_page.is_none()
     }
 
-    /// The link that *Share* offers. `None` beside a run or a document, for which it opens a panel.
+    /// The link that *Share* offers for a screen. `None` if a run or a document is shown, for which it opens a panel.
     pub fn shared_route(&self) -> Option<Route> {
         let Route { subject, screen, change, .. } = self.route();
         let of_screen = |screen| Route { screen: Some(screen), ..Route::default() };

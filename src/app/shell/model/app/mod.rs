@@ -105,7 +105,7 @@ pub struct Surroundings {
     pub is_reload: bool,
 }
 
-/// Components can read it, but can change it only with a message.
+/// The model of the whole page. Components can read it, but can change it only with a message.
 pub struct App {
     page: Page,
     places: Places,
@@ -121,14 +121,15 @@ pub struct App {
     is_address_urgent: bool,
     /// Whether the run in the first address is the user's own, which the storage has rejected.
     is_restoring_unsaved_run: bool,
-    /// The lesson that was downloaded beside the program, until the link to it has opened.
+    /// The lesson that the first URL names, which is downloaded together with the wasm file. Opening it takes it.
     linked_lesson: Option<Unit>,
-    /// A key that leads to another lesson, while the lessons are loading.
+    /// A key press that leads to another lesson, and is repeated once the lessons have loaded.
     awaited_key: Option<Key>,
 }
 
 /// The state of the places that need no run.
 pub struct Places {
+    /// All lessons; empty until they are downloaded.
     pub units: Units,
     pub download: Download,
     /// The text in the search field of *Lessons*.
@@ -140,6 +141,7 @@ pub struct Places {
 }
 
 impl App {
+    /// Opens the history entry with which the page has loaded.
     pub fn new(
         entry: Entry,
         surroundings: Surroundings,
@@ -194,7 +196,7 @@ impl App {
         &self.places
     }
 
-    /// Only the browser knows the system's preference.
+    /// Turns animations off or on. The root component calls this, because only it knows the system's preference.
     pub const fn set_reduced_motion(&mut self, is_reduced: bool) {
         self.page.look.has_reduced_motion = is_reduced;
     }

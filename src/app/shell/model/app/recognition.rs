@@ -1,5 +1,6 @@
-//! Finds the run that a history entry or a bookmark names among the user's own, so that it opens with its branches
-//! and is not stored a second time.
+//! Recognises the user's saved runs in URLs. The address bar holds a copy of the run on screen. When the user returns
+//! to such a URL, by a history [entry](crate::app::shell::model::app::entry::Entry) or a bookmark, the saved original
+//! should open instead: it has the branches, and editing the copy would store the run a second time.
 
 use super::App;
 use super::address::is_unmoved;
@@ -21,7 +22,7 @@ fn linked_run(route: &Route) -> Option<Run> {
     is_plain_run.then(|| single_run(&route.fragment))?
 }
 
-/// A stored run, and the route that shows it once it is the tab's own.
+/// A saved run's id, and the route to show once that run is open.
 pub struct StoredRun {
     id: String,
     route: Route,
@@ -32,7 +33,7 @@ impl StoredRun {
     pub fn at(address: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
         let id = store::find_equal(&linked_run(address)?, environment)?;
         let mut route = Route { fragment: String::new(), ..address.clone() };
-        // Like any link, it overrides the preferred view.
+        // A link that names no view opens in the simple view, whichever view the user prefers.
         route.view.set("view", route.view.get("view").or_else(|| Some("simple".to_owned())));
         Some(Self { id, route })
     }
@@ -102,8 +103,8 @@ impl App {
         self.awaited = Some((Route { other: self.outside.route.other.clone(), ..route }, Cause::History));
     }
 
-    /// Follows up on a run that has opened from the address. If it is the user's unsaved work, the save is tried again,
-    /// which renews the warning. If it is an earlier state of a stored run, a notice offers the latest.
+    /// Compares a run that has opened from the URL with the storage. If it is the user's unsaved work, the save is
+    /// tried again, which renews the warning. If it is an earlier state of a saved run, a notice offers the latest.
     pub(super) fn reconcile_with_storage(&mut self, route: &Route) {
         let was_unsaved = std::mem::take(&mut self.is_restoring_unsaved_run);
         let is_guest = self.page.runs.is_guest() && self.page.session().is_some();

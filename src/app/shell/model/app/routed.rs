@@ -1,4 +1,8 @@
-//! Lets the simulator, whose released interface edits the URL directly, edit a [`Route`] instead.
+//! A [`PageEnvironment`] that redirects reads and writes of the URL to a [`Route`] in memory, and passes everything
+//! else on to the browser.
+//!
+//! The simulator edits the URL through that trait, which is released and cannot change. With this wrapper,
+//! [`App`](super::App) decides when those edits reach the address bar.
 
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::log_import::{Imported, LogRequest};
@@ -6,7 +10,7 @@ use crate::app::common::model::route::{Route, Subject};
 use crate::lesson::LessonStart;
 
 pub struct Routed {
-    /// The simulator's lesson and fragment, and the visitor's parameters.
+    /// The URL as the simulator sees it: its lesson and fragment, and the visitor's parameters, such as `lang`.
     pub route: Route,
     pub browser: Box<dyn PageEnvironment>,
 }

@@ -1,7 +1,8 @@
-//! Remembers, in the tab's storage, what the browser's history has not been told yet.
+//! Remembers, in the tab's storage, the updates that have not yet been written to the browser's history.
 //!
-//! The address waits for a pause, so the user can reload or leave an entry whose URL is a few steps behind. Such an
-//! entry is brought up to date when the user returns to it.
+//! The address bar is updated only when the user pauses, so they can reload or leave a history
+//! [entry](crate::app::shell::model::app::entry::Entry) whose URL is a few steps behind. When they return to it,
+//! [`catch_up`] finds its latest form.
 
 use super::entry::Entry;
 use crate::app::common::model::checksum::checksum;
@@ -29,6 +30,7 @@ impl Update {
 
 #[derive(Default, Serialize, Deserialize)]
 struct Unwritten {
+    /// The update for the entry at which the browser is.
     current: Option<Update>,
     /// The entries that were behind when the user left them, newest first.
     left: Vec<Update>,
@@ -89,8 +91,8 @@ pub fn catch_up(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
     update.filter(|_| entry.state().is_some()).map_or_else(|| entry.clone(), Update::entry)
 }
 
-/// Like [`catch_up`]. If the address changes while a reload is under way, Chromium loads the earlier URL without its
-/// state.
+/// Like [`catch_up`], but also recognises the tab's recent addresses without their states. Chromium loads such an
+/// address if the URL changes while a reload is under way.
 pub fn catch_up_after_reload(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
     let Unwritten { current, addresses, .. } = Unwritten::load(environment);
     let current = current.filter(|_| addresses.contains(&fingerprint(entry)));

@@ -1,4 +1,5 @@
-//! Handles a message, and lets the history follow the route.
+//! [`App::update`], through which every change of the model goes. It handles a message, compares the [`Route`] before
+//! and after, and updates the browser's history accordingly.
 
 use super::history::Cause;
 use super::recognition::StoredRun;
@@ -16,7 +17,7 @@ use crate::app::stage::saved_runs::model::content;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 
 impl App {
-    /// `words` is the length of the current narration.
+    /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.
     pub fn update(&mut self, msg: AppMsg, words: usize) -> Redraw {
         let has_moved = matches!(msg, AppMsg::Moved(_));
         if has_moved
@@ -36,6 +37,7 @@ impl App {
         }
     }
 
+    /// Handles a message, and records the resulting change of the route in the history.
     fn update_route(&mut self, msg: AppMsg, words: usize) -> Redraw {
         // Playback does not change the route.
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.awaited) {
@@ -48,7 +50,7 @@ impl App {
             self.continue_walkthrough();
         }
         if let Some(arrival) = self.finish_arrival().filter(|_| was_arriving && cause == Cause::Other) {
-            // A link got its entry when it was selected.
+            // The history entry was pushed when the link was selected, so finishing must not push another.
             cause = if arrival == Cause::Load { Cause::Load } else { Cause::History };
         }
         let to = self.route();
@@ -66,7 +68,8 @@ impl App {
         Redraw::All
     }
 
-    /// `None` if nothing on screen has changed.
+    /// Passes a message to its handler. Returns how the history should treat any change of the route, or `None` if
+    /// nothing on screen has changed.
     fn dispatch(&mut self, msg: AppMsg, from: &Route, words: usize) -> Option<Cause> {
         let cause = match &msg {
             AppMsg::Moved(_) => Cause::History,
@@ -112,7 +115,7 @@ impl App {
                 }
                 let latest = unwritten::catch_up(&entry, &self.outside);
                 unwritten::leave(&mut self.outside);
-                // Until it is rewritten, the entry has to keep its update.
+                // The browser still has the outdated form of this entry, so the latest form is pending again.
                 self.history.propose(latest.clone());
                 self.return_to(&latest);
             }
@@ -143,6 +146,7 @@ impl App {
         Some(cause)
     }
 
+    /// Passes a message to the simulator. The result is that of [`Self::dispatch`].
     fn update_page(&mut self, msg: PageMsg, mut cause: Cause, words: usize) -> Option<Cause> {
         if self.places.practice_page.is_some() {
             match &msg {
@@ -172,7 +176,7 @@ impl App {
     }
 }
 
-/// A few words that are pasted beside a field are no reason to leave a problem.
+/// Whether pasted text is just a few words that have missed their field, which are no reason to leave a problem.
 fn is_stray(text: &str) -> bool {
     text.len() < 100 && !text.trim().contains('\n') && content::read(text).is_err()
 }

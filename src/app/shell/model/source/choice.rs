@@ -1,4 +1,4 @@
-//! Selects the source of the stage.
+//! Selects the [`Source`] that provides the content of the stage.
 
 use super::election::ElectionSource;
 use super::interface::Source;
@@ -8,7 +8,8 @@ use super::run::RunSource;
 use super::story::StorySource;
 use crate::app::shell::model::page::Page;
 
-/// An imported log hides the run. The story retells either the run or a node's view of it.
+/// An imported log takes precedence, and then an election by hand. Otherwise the source is the run or one node's view
+/// of it, which a [`StorySource`] wraps during the story.
 pub fn choose(page: &Page) -> Box<dyn Source + '_> {
     let run = page.context();
     if let Some(log) = &page.traced {

@@ -1,4 +1,6 @@
-//! An election by hand: the ring, the votes and the steps, in a beginner's words.
+//! The stage's content during an [election by hand](crate::app::stage::election), in which the user delivers each
+//! message. It has only the cluster, the votes and the list of steps, in the simple words of the
+//! [story](crate::lesson::story).
 
 use super::interface::{Side, Source};
 use super::run::RunSource;
@@ -29,8 +31,9 @@ impl Source for ElectionSource<'_> {
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
+        let keeps_tally = true;
         side.session(self.cluster.run)
-            .map(|session| story_badges(session, vocabulary(session), true))
+            .map(|session| story_badges(session, vocabulary(session), keeps_tally))
             .unwrap_or_default()
     }
 

@@ -1,4 +1,5 @@
-//! What a source provides to the regions of the stage.
+//! [`Source`], through which the regions of the [stage](crate::app::stage) (cluster view, table, narration, timeline
+//! and toolbar) get their content, without knowing whether it comes from a run, the story or an imported log.
 
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
@@ -47,12 +48,12 @@ pub trait Source {
         Vec::new()
     }
 
-    /// The clients that are drawn with their names and receipts.
+    /// The clients that are drawn with their names and the results of their requests.
     fn clients(&self) -> Vec<NamedClient> {
         Vec::new()
     }
 
-    /// The groups of nodes that are drawn as bands.
+    /// The coloured bands that mark groups of nodes, such as two majorities.
     fn groups(&self) -> Vec<Band> {
         Vec::new()
     }
@@ -105,7 +106,7 @@ pub trait Source {
 
     fn narration(&self) -> Option<Narration>;
 
-    /// The chapter that replaces the narration, and may quote it.
+    /// The card with a lesson's current chapter. It is shown instead of the narration, and may quote it.
     fn card(&self, _narration: &Narration) -> Option<Card> {
         None
     }
@@ -122,7 +123,9 @@ pub trait Source {
         Tools::default()
     }
 
+    /// Which controls the stage offers.
     fn controls(&self) -> Controls;
 
+    /// The state of the playback buttons.
     fn playback(&self) -> Playback;
 }

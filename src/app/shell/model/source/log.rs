@@ -1,4 +1,5 @@
-//! The replay of an imported log. It has the same scene type as a simulation, and offers no actions.
+//! The stage's content while it replays the logs of a real cluster. They are drawn like a simulated run, but the user
+//! cannot act on them.
 
 use super::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::panels::{Contents, Widths};

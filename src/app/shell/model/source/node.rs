@@ -1,4 +1,5 @@
-//! A run as one node sees it. The content comes from that node's state and observations alone.
+//! The stage's content while the user sees a run as one node. It comes from that node's state and observations alone,
+//! so it shows how little a node knows about the others.
 
 use super::interface::{Side, Source};
 use super::run::RunSource;
@@ -24,10 +25,12 @@ use crate::session::Session;
 use std::rc::Rc;
 
 pub struct NodeSource<'a> {
-    /// Provides the layout and the chapter, and a compared run that lacks the node.
+    /// The source for the whole cluster. It provides the layout and the chapter's card, and shows the compared run if
+    /// that does not have this node.
     pub cluster: RunSource<'a>,
     pub session: &'a Session,
     pub view: &'a NodeView,
+    /// The same node's view of the run that is shown side by side.
     pub compared: Option<&'a NodeView>,
 }
 
@@ -59,7 +62,8 @@ impl Source for NodeSource<'_> {
 
     fn contents(&self, _shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
         let run = self.cluster.run;
-        let table = known_table(self.session, self.view.seen.node, widths.table, run.school.course().is_none());
+        let has_votes = run.school.course().is_none();
+        let table = known_table(self.session, self.view.seen.node, widths.table, has_votes);
         Contents {
             inspection: known_card(run, self.view).map(Rc::new),
             table: Some(Rc::new(table)),

@@ -1,4 +1,4 @@
-//! The whole cluster of a simulated run, in the sandbox or a lesson.
+//! The stage's usual content: the whole cluster of a simulated run, in the sandbox or a lesson.
 
 use super::interface::{Side, Source};
 use crate::app::common::view::rpc::MessageId;
@@ -36,7 +36,9 @@ pub struct RunSource<'a> {
     pub run: RunContext<'a>,
     /// The cluster that is being set up, which replaces the run in the scene.
     pub preview: Option<&'a Session>,
+    /// The data of the pane that compares executor modes.
     pub modes: &'a ModeComparison,
+    /// The estimated share of each outcome of an election.
     pub sampling: &'a Sampling,
 }
 
@@ -143,7 +145,7 @@ impl Source for RunSource<'_> {
         Some(Timeline { reigns: Rc::new(reigns), branches: other_branches(session), ..Timeline::default() })
     }
 
-    /// The protocol view has its own list, with every event.
+    /// Only the sandbox's simple view lists the steps. The protocol view has its own list, with every event.
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let run = self.run;
         let session = run.session.filter(|_| run.is_sandbox() && !run.look.is_close)?;
@@ -163,7 +165,7 @@ impl Source for RunSource<'_> {
             has_selectable_entries: true,
             has_first_difference: true,
             has_timeline_bar: true,
-            // A lesson's text may be about any one of the outcomes.
+            // A lesson does not merge similar events, because its text may be about any one of them.
             groups_repeats: self.run.is_sandbox() && self.run.is_free_run() && !self.run.look.is_close,
             has_fitted_table: !self.run.look.is_close,
             hides_footer: false,

@@ -1,4 +1,9 @@
-//! A run in the story, limited to the ideas and the words that have been introduced.
+//! The stage's content during the [story](crate::lesson::story), the lesson that invents Raft step by step for an
+//! online auction.
+//!
+//! The story plays ordinary runs, but must not show an idea, such as terms, before it has introduced it. So this source
+//! wraps another, and reduces its content to the current [`Vocabulary`]. It also draws the clients as the auction's
+//! [`Bidder`]s, and labels log entries with the prices that they bid.
 
 use super::interface::{Side, Source};
 use crate::app::common::view::replay::Transition;
@@ -33,30 +38,34 @@ use crate::session::Session;
 use std::rc::Rc;
 
 pub struct StorySource<'a> {
-    /// The source that the story retells: the run, or a node's view of it.
+    /// The source whose content is simplified: the run, or one node's view of it.
     pub base: Box<dyn Source + 'a>,
     pub run: RunContext<'a>,
     pub session: &'a Session,
+    /// The student's current chapter, and the recorded part of a run (the clip) that it shows.
     pub place: StoryPlace<'a>,
 }
 
 impl StorySource<'_> {
+    /// The ideas that the story has introduced so far.
     const fn vocabulary(&self) -> Vocabulary {
         self.place.clip.vocabulary
     }
 
+    /// The node table, reduced to the logs. While the run is paused, it marks what the last event changed.
     fn table(&self, room: LogSpace) -> NodeTable {
         let last = if self.run.is_moving { None } else { Transition::last(self.session) };
-        let before = last.as_ref().map(|last| &last.before);
-        only_logs(run_table(self.run, self.session, before, room, false), self.session.sim())
+        let (before, has_votes) = (last.as_ref().map(|last| &last.before), false);
+        only_logs(run_table(self.run, self.session, before, room, has_votes), self.session.sim())
     }
 
-    /// The two runs of a comparison have no room for bidders.
+    /// Whether the bidders are drawn. Two runs side by side leave no room for them.
     const fn has_bidders(&self) -> bool {
         self.run.beside.is_none()
     }
 
-    /// Whether the picture stands still at the stall that the chapter is about.
+    /// Whether the run is paused in a state where the cluster makes no progress, and the chapter is about that flaw: it
+    /// either asks the student to cause it (an attack), or demonstrates it.
     fn has_bidding_stopped(&self) -> bool {
         let is_subject = |flaw| match &self.place.chapter.activity {
             Activity::Attack { challenge, .. } => challenge.goal.contains(&Check::Flaw(flaw)),
@@ -66,7 +75,8 @@ impl StorySource<'_> {
             && [Flaw::Stuck, Flaw::NoWinner].into_iter().any(|it| is_subject(it) && it.holds(self.session))
     }
 
-    /// Whether the picture stands still, in a design that is about its timers.
+    /// Whether each timer is labelled with its remaining time. That is for the chapters on heartbeats and terms, whose
+    /// failures depend on timing, and only while playback rests.
     fn shows_times(&self) -> bool {
         let has_timeouts = self.session.base().protocol.longest_timeout_us() <= TAKEOVER_MAX_US;
         let is_still = self.run.reached_beat().is_some() || !self.run.is_moving;
@@ -152,7 +162,7 @@ impl Source for StorySource<'_> {
         Contents { table, ..Contents::default() }
     }
 
-    /// The card replaces it on screen, but its length still paces the playback.
+    /// The narration is not displayed, because the chapter's card replaces it, but its length still paces playback.
     fn narration(&self) -> Option<Narration> {
         self.base.narration()
     }
@@ -165,7 +175,8 @@ impl Source for StorySource<'_> {
         None
     }
 
-    /// The protocol view and the timeline would show terms and leaders before the story introduces them.
+    /// Offers neither the protocol view nor the timeline, which would show terms and leaders before the story
+    /// introduces them.
     fn controls(&self) -> Controls {
         Controls { hides_footer: true, ..Controls::default() }
     }

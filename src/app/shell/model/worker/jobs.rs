@@ -1,4 +1,7 @@
-//! Shares the one worker between the features. A new job replaces the running one.
+//! Shares the page's one web worker between four features: *What if?*, *Find a violation* (`Page::hunting`), the state
+//! editor's search for a run that leads to its table, and the sampling of election outcomes.
+//!
+//! [`PageEnvironment::hunt`] sends the worker a task, which replaces the running one. An empty task stops it.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::Screen;
@@ -17,6 +20,8 @@ pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, outside: &mut dyn PageEnv
     page.apply_all(effect, outside);
 }
 
+/// Handles a message of *Find a violation*. Starting to search (`Go`) or to shrink (`Small`) interrupts the job of
+/// *What if?*.
 pub fn update_search(page: &mut Page, msg: HuntMsg, outside: &mut dyn PageEnvironment) {
     if matches!(msg, HuntMsg::Go(..) | HuntMsg::Small) {
         page.what_if.interrupt();
@@ -61,7 +66,7 @@ pub fn receive(page: &mut Page, json: &str, now_ms: f64, outside: &mut dyn PageE
         }
         Some(Report::History(result)) if is_searching => page.edit_table(StateEditorMsg::History(result), outside),
         None if is_searching => page.edit_table(StateEditorMsg::History(Err(label!("search-failed"))), outside),
-        // The outcomes are still right without their shares.
+        // The worker crashed while sampling. The list of outcomes is still right without their frequencies.
         None if page.outcomes.is_waiting() => {}
         report if page.what_if.activity == Activity::Idle => page.hunting.receive(report, now_ms),
         report => {

@@ -1,4 +1,5 @@
-//! Runs the worker's tasks.
+//! The code that runs inside the web worker. It performs one long [`Task`], such as a search or an experiment, and
+//! sends [`Report`]s of its progress and its result to the page.
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::app::common::view::{counterexample, wording};
@@ -17,7 +18,7 @@ use crate::setup::history;
 /// The number of events between two reports.
 const REPORT_EVENTS: u64 = 50_000;
 
-/// Fails if the task is invalid, which the page has ruled out before sending it.
+/// Performs a task. Fails if it is invalid, which the page has ruled out before sending it.
 pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
@@ -48,11 +49,13 @@ pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), Li
     Ok(())
 }
 
+/// Looks up the name of a rule change among those of both protocols.
 fn change(name: &str, family: Family) -> Result<&'static str, InputError> {
     let mut names = [family, family.other()].into_iter().flat_map(ProtocolSettings::possible_changes).chain([QUORUM]);
     names.find(|it| *it == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
+/// Plays random runs until one meets the search's criteria, or `events_max` events have been simulated.
 fn search(hunt: &mut RandomSearch, limit: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
     let mut found = None;
     while found.is_none() && hunt.events() < limit {
@@ -62,8 +65,9 @@ fn search(hunt: &mut RandomSearch, limit: u64, report: &mut dyn FnMut(Report)) -
     found
 }
 
+/// Reports a run in which the chosen rule change violates safety, or that none was found.
 fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
-    // A prepared run uses only what the bug needs, and random faults almost never produce some of them.
+    // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
     if let Some(found) = counterexample::stored(choice.family(family), choice.name) {
         report(Report::Shrunk(describe(&found)));
         return Ok(());
@@ -76,7 +80,7 @@ fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Re
     Ok(())
 }
 
-/// Reports each improvement, and the result.
+/// Simplifies a found run as far as possible. Reports each change in its number of actions, and the result.
 fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
     report(Report::Shrinking(describe(&found)));
     let mut shrink = RunShrinker::of(found);

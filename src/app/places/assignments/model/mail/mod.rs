@@ -1,4 +1,8 @@
-//! Finds the results in mail, which `mail-parser` decodes. Only the worker calls this, so the page does not contain it.
+//! Finds students' [results](crate::app::places::assignments::model::submission::Submission) in the raw source of a
+//! mail or a mailbox, including its attachments. Each result is returned as its
+//! [symbols](crate::app::places::assignments::model::submission), with a description of where it was found.
+//!
+//! `mail-parser` does the decoding. Only the log worker calls this module, so the page's wasm file does not contain it.
 
 mod split;
 
@@ -18,7 +22,8 @@ const NAME_MAX: usize = 60;
 /// The sender, subject and attachment that a result came from, and its symbols.
 type Item = (String, String);
 
-/// Decoding the result would add the page's translations to the worker.
+/// Whether a result is complete and has the right checksum. Decoding it fully would add the page's translations to the
+/// worker.
 fn is_intact(symbols: &str) -> bool {
     symbols.strip_suffix(END).and_then(verified).is_some()
 }
@@ -27,7 +32,8 @@ fn in_text(bytes: &[u8]) -> Vec<Item> {
     scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
 }
 
-/// Names the mail or attachment that the items came from. Without items, it becomes one itself.
+/// Puts the name of a mail or an attachment before the origin of its items. If it has none, this adds a placeholder, so
+/// that the lecturer sees that it had no result.
 fn within(name: &str, mut items: Vec<Item>) -> Vec<Item> {
     if items.is_empty() {
         items.push((String::new(), NO_RESULT.to_owned()));
@@ -38,7 +44,8 @@ fn within(name: &str, mut items: Vec<Item>) -> Vec<Item> {
     items
 }
 
-/// The library leaves a Base64 part undecoded if it is truncated or followed by other text, such as a list's footer.
+/// Decodes a Base64 part that the library has left undecoded, because it is truncated or followed by other text, such
+/// as a mailing list's footer.
 fn salvaged(part: &MessagePart<'_>) -> Option<Vec<u8>> {
     part.content_transfer_encoding().filter(|it| part.is_encoding_problem && it.eq_ignore_ascii_case("base64"))?;
     let is_base64 = |line: &&str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
@@ -84,7 +91,8 @@ fn in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
     let mut items = Vec::<Item>::new();
     // The text and the HTML version repeat each other.
     for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| in_part(part, depth)) {
-        if item.1 == NO_RESULT || !items.contains(&item) {
+        let (_, symbols) = &item;
+        if symbols == NO_RESULT || !items.contains(&item) {
             items.push(item);
         }
         if items.len() > ENTRIES_MAX {
@@ -113,6 +121,7 @@ fn in_mail(source: &[u8], depth: usize) -> Vec<Item> {
     within("", items)
 }
 
+/// The results in a text that may hold several mails, and other text before them.
 fn in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
     let bytes = split::normalized(bytes);
     let mut starts = split::starts(&bytes).peekable();

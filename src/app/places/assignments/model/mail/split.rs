@@ -1,4 +1,5 @@
-//! Finds where each mail starts: in a mailbox, or among other text when sources were pasted one after another.
+//! Finds where each mail starts, in a mailbox file or in a text into which a lecturer has pasted the sources of several
+//! mails. A mail's *source* is its raw text, with all headers.
 
 use mail_parser::decoders::charsets::map::charset_decoder;
 use mail_parser::{MessageParser, MimeHeaders};

@@ -1,7 +1,11 @@
-//! A beat ties one sentence of a chapter to one event of its run.
+//! Keeps the narration of a lesson's [chapter](super::Chapter) in step with its run.
+//!
+//! The text appears one sentence at a time. For each sentence, the run plays to the event that the sentence describes,
+//! and the picture highlights what it mentions. Such a pair of a sentence and an event is a [`Beat`].
 
 use serde::{Deserialize, Serialize};
 
+/// The event that one sentence of a chapter describes, and what the picture highlights while that sentence is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Beat {
@@ -15,10 +19,10 @@ pub struct Beat {
     /// The offset of the entry to frame in the logs of those nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offset: Option<u64>,
-    /// The card to mark in the executor lanes of those nodes.
+    /// The task to mark in the drawing of those nodes' executor queues.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub task: Option<TaskMark>,
-    /// Whether the sentence is about the event's decision, which then gets a callout.
+    /// Whether the sentence is about what a node decided in the event. A callout at that node then gives the reason.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_decision: bool,
     /// Whether the run waits here for the reader. It always does at the last beat.
@@ -26,6 +30,7 @@ pub struct Beat {
     pub stops: bool,
 }
 
+/// The kind of executor task that a beat highlights.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TaskMark {
@@ -42,11 +47,14 @@ pub enum TaskMark {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Beats {
-    /// One for each sentence of `says`. The last is at the chapter's position.
+    /// The beats before the question, one for each sentence of [`says`](super::ChapterWording::says). The last is at
+    /// the chapter's position.
     pub opening: Vec<Beat>,
-    /// One for each sentence of `shows`. The last is at the position of the answer.
+    /// The beats after the student has responded, one for each sentence of [`BeatWording::shows`]. The last is at the
+    /// position that reveals the answer.
     pub answer: Vec<Beat>,
-    /// The moment of the follow-up question, unless it is that of the answer.
+    /// The moment at which the [follow-up question](super::unit::FollowUp) is asked. `None` if the run stays at the
+    /// answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub follow_up: Option<Beat>,
 }

@@ -1,4 +1,5 @@
-//! The goals that a link or a step of a walkthrough can set. Their names never change.
+//! The goals that the author of a shared link or a [walkthrough](super::walkthrough) can set for its reader, such as
+//! `elect-2`: make node 2 the leader. Links store the names of the goals, so those never change.
 
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::{Condition, Jump, Session};
@@ -11,6 +12,7 @@ const GENERAL: [(&str, Condition); 5] = [
     ("violation", Condition::Broken),
 ];
 
+/// All goals for a cluster of these nodes, with their names.
 fn for_nodes(ids: impl Iterator<Item = ReplicaId>) -> impl Iterator<Item = (String, Condition)> {
     let elect = |node| (format!("elect-{node}"), Condition::Role { node, role: RoleKind::Leader });
     GENERAL.into_iter().map(|(name, goal)| (name.to_owned(), goal)).chain(ids.map(move |id| elect(id.0 + 1)))

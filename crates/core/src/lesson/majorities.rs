@@ -1,4 +1,8 @@
-//! Builds the run for two majorities that a student has chosen: one stores an entry, and the other is asked for votes.
+//! An exercise that shows why a committed entry survives an election: any two majorities overlap.
+//!
+//! The student chooses three of five nodes to store an entry (the *holders*), and then three to take part in an
+//! election (the *voters*), trying to elect a leader that lacks the entry. This module builds the run for any such
+//! choice.
 
 use crate::decision::{Decision, Outcome};
 use crate::raft::classic::ClassicSettings;
@@ -10,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 pub const NODES: u8 = 5;
 pub const MAJORITY: u32 = 3;
-/// The value of x in the entry that the student attacks.
+/// The value that the entry writes to the key x.
 pub const VALUE: u64 = 7;
 /// Bounds each phase of the run.
 const STEPS_MAX: usize = 200;
@@ -20,16 +24,18 @@ const STEPS_MAX: usize = 200;
 pub enum Group {
     /// The nodes that store the entry.
     Holders,
+    /// The nodes that take part in the next election.
     Voters,
 }
 
+/// The nodes that the student has selected so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Majorities {
     pub holders: ReplicaSet,
     pub voters: ReplicaSet,
 }
 
-/// The part of a run that shows a choice.
+/// A run, and the range of positions that shows the result of the student's choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Demonstration {
     pub link: String,
@@ -105,7 +111,7 @@ impl Majorities {
         self.holders.intersection(self.voters)
     }
 
-    /// A voter without the entry, if there is one.
+    /// The voter that starts the election. It is one without the entry, if there is any.
     pub fn candidate(self) -> Option<ReplicaId> {
         self.voters.without(self.holders).iter().last().or_else(|| self.voters.iter().last())
     }
@@ -154,7 +160,8 @@ impl Majorities {
         Some(Demonstration { link: session.run().rewound().to_link(), start, end })
     }
 
-    /// Returns the positions before the election and after its deciding event.
+    /// Restarts the leader, and holds an election among the voters. Returns the positions before the election and after
+    /// its deciding event.
     fn elect(self, session: &mut Session, leader: ReplicaId) -> Option<(u64, u64)> {
         let has_applied =
             |run: &Session, id| run.sim().replica(id).is_some_and(|node| node.listener().value(0) == Some(VALUE));

@@ -1,8 +1,17 @@
-//! Lessons: ordinary runs with chapters and questions.
+//! Lessons: recorded runs that are narrated to a student, with questions on the way.
 //!
-//! Each choice carries a condition, so the run decides which one is correct. `crates/course/` generates
-//! `lessons/all.json` from scripts and checks their claims. The text is in one file for each language, such as
-//! `lessons/en.json`. A [`Lesson`] and its [`LessonWording`] ignore the fields that only a `unit::Unit` holds.
+//! - A [`Lesson`] answers one question about Raft or KRaft, such as how a leader is elected.
+//! - A [`Chapter`] is one screen of a lesson. It plays a run up to some position, and may then ask a [`Question`]. A
+//!   choice usually carries a condition, so the run itself decides which one is correct.
+//! - A [beat](beat::Beat) is one sentence of a chapter, together with the event that it describes.
+//! - A [challenge] ends a lesson: the student has to reach a goal on a live cluster.
+//! - The [story] is the introductory lesson, in which the student invents Raft.
+//! - A [walkthrough] is a presentation that a user puts together from their own runs.
+//! - A [`Course`] tracks one student's progress through a lesson, the story or a walkthrough.
+//!
+//! `crates/course/` generates `lessons/all.json` from scripts and checks their claims. The text is in one file for each
+//! language, such as `lessons/en.json`. The released [`Lesson`] and [`LessonWording`] hold only part of these files,
+//! and a [`unit::Unit`] holds everything.
 
 #[doc(hidden)]
 pub mod beat;
@@ -31,9 +40,12 @@ pub use course::{Ordering, Origin, StoryPlace};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// The lesson of a first visit. It is compiled in, so that it needs no download.
 const FIRST: &str = include_str!("first.json");
 
-/// A lesson without its text. An entry without chapters is a plain run or a walkthrough in the list of lessons.
+/// A lesson without its text, which is in a [`LessonWording`]: its chapters, and the runs that they show.
+///
+/// The list of lessons also offers plain runs and walkthroughs. Those have no chapters, and `still` is their link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
     /// The id that links use. It never changes.
@@ -57,7 +69,7 @@ pub struct Lesson {
 }
 
 impl Lesson {
-    /// The URL fragment of a card that has no chapters. A walkthrough takes its title and notes from `words`.
+    /// The URL fragment that opens an entry without chapters. A walkthrough takes its title and notes from `wording`.
     #[doc(hidden)]
     #[must_use]
     pub fn fragment(&self, words: &LessonWording) -> String {
@@ -70,7 +82,8 @@ impl Lesson {
     }
 }
 
-/// One step of a lesson.
+/// One screen of a lesson: a moment of a run, and perhaps a question about it. The position of that moment depends on
+/// the seed, so it is in [`Variant::places`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Chapter {
@@ -193,7 +206,7 @@ pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, LessonWording)>> {
     lessons.into_iter().map(|lesson| words.remove(&lesson.name).map(|words| (lesson, words))).collect()
 }
 
-/// The lesson of a first visit, which is embedded in the page. `words` is its text as JSON.
+/// The lesson of a first visit, which is embedded in the page. `wording_json` is its text.
 #[must_use]
 pub fn first(words: &str) -> Option<(Lesson, LessonWording)> {
     Some((serde_json::from_str(FIRST).ok()?, serde_json::from_str(words).ok()?))

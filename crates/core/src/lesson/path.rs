@@ -1,13 +1,14 @@
-//! The numbered path, which leads from the story to the last lesson that every student should take.
+//! The learning path: the lessons that every student should take, numbered in the recommended order. It begins with the
+//! introductory [story](super::story).
 
-/// The step that is a practice run. All others are the names of lessons.
+/// The only step that is not a lesson: a [practice](crate::practice) run, in which the student acts as one node.
 pub const PLAY_A_NODE: &str = "play-a-node";
 
 /// The seed of that run. It gives one of the shortest runs, which starts with a vote and then an append without a
 /// conflict.
 pub const NODE_SEED: u64 = 1_515;
 
-/// The chapters that only repeat the story, counted from 1.
+/// The chapters that only repeat the story, each as the lesson's name and the chapter's number from 1.
 pub(super) const REPEATED_CHAPTERS: [(&str, usize); 3] = [("who-leads", 4), ("who-leads", 5), ("what-a-node-knows", 2)];
 /// The chapters whose exercise has the same solution as the challenge that follows it.
 pub(super) const REPEATED_EXERCISES: [(&str, usize); 1] = [("no-answer", 3)];

@@ -1,4 +1,7 @@
-//! A lesson with the parts that the released [`Lesson`] and [`LessonWording`] cannot hold. Both are read from the same files.
+//! Loads complete [lessons](super), by joining `lessons/all.json` with the text file of one language.
+//!
+//! The released [`Lesson`] and [`LessonWording`] cannot gain fields. A [`Unit`] therefore wraps them, and adds what
+//! else those files hold, such as the final challenge and the explanations of wrong answers.
 
 use super::beat::{BeatWords, Beats};
 use super::challenge::Challenge;
@@ -9,9 +12,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+/// Everything that is needed to play one lesson in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unit {
-    /// Set for the story, whose chapters have their runs there.
+    /// Set if this lesson is the [story](super::story). It then holds the runs, and `lesson` has only placeholder
+    /// chapters.
     pub story: Option<Arc<Story>>,
     pub lesson: Lesson,
     pub words: LessonWording,
@@ -24,10 +29,11 @@ pub struct Unit {
     pub follow_ups: Vec<Option<FollowUp>>,
     /// For each chapter, the exercise that follows it.
     pub exercises: Vec<Option<Exercise>>,
-    /// The majorities that the student chooses in the first chapters.
+    /// For each of the first chapters, the [majority](super::majorities) whose nodes the student selects in it.
     pub groups: Vec<Group>,
     pub answers: Vec<Answer>,
-    /// For each variant, the beats of each chapter. Empty if the lesson has none.
+    /// For each [variant](super::Variant) and each chapter, the [events that its sentences describe](super::beat).
+    /// Empty if the lesson has none.
     pub beats: Vec<Vec<Beats>>,
     pub beat_words: Vec<BeatWords>,
 }
@@ -44,6 +50,7 @@ pub struct Answer {
     pub answer: String,
 }
 
+/// A second question after a chapter's own, which asks for the reason behind the answer.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct FollowUp {
     #[serde(flatten)]
@@ -63,6 +70,7 @@ pub struct OutlineLine {
     pub chapters: [usize; 2],
     /// The text until those chapters are finished.
     pub question: String,
+    /// The text that replaces the question afterwards.
     pub result: String,
     /// Whether it is a case of the closest preceding line that is not itself a case.
     #[serde(default)]
@@ -93,26 +101,31 @@ pub struct Notes {
     pub outline: Vec<OutlineLine>,
 }
 
+/// The lesson that replaces an unlisted one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Successor {
     pub name: String,
     pub title: String,
 }
 
+/// The text of a [`Challenge`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ChallengeWords {
+    /// The description of the initial situation.
     pub says: String,
+    /// The task.
     pub asks: String,
-    /// The headline above `then`, if the goal is not a success.
+    /// The headline above the closing text, if reaching the goal is not a success, as in "The attack fails."
     pub verdict: String,
+    /// The closing text, which is shown once the goal is reached.
     pub then: String,
     pub hints: Vec<String>,
     /// For each check of [`Challenge::goal`], the text to show while that check does not hold.
     pub lacks: Vec<String>,
-    /// One for each of [`Challenge::failures`].
+    /// The explanation for each of [`Challenge::failures`].
     pub failures: Vec<String>,
-    /// One for each of [`Challenge::runs`], if there are several.
+    /// The label for each of [`Challenge::runs`], if the student can choose among several.
     pub settings: Vec<String>,
 }
 

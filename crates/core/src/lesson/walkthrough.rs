@@ -1,6 +1,10 @@
-//! A walkthrough: a list of moments, each with a note, a question or a goal, and of references to lessons. Each moment
-//! holds its own run, so steps can come from different branches in any order. These types are the file format; see
-//! `docs/reference/walkthrough-format.md`.
+//! A walkthrough: a presentation that a user, such as a teacher, puts together and shares as a link or a file.
+//!
+//! Most of its steps are *moments*: a run paused at some position, with a note, a question or a goal for the reader.
+//! Each moment holds its own run, so steps can come from different branches in any order. A step can instead include
+//! chapters of a built-in lesson.
+//!
+//! These types are the file format; see `docs/reference/walkthrough-format.md`.
 
 use super::goal;
 use crate::scenario::document::Document;
@@ -19,6 +23,7 @@ pub const LINE_MAX: usize = 120;
 /// A step is replayed without a progress bar, so its run must be short.
 pub const EVENTS_MAX: u64 = 100_000;
 
+/// One step of a walkthrough: a moment of a run with the author's text, or a reference to a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Step {
@@ -50,9 +55,11 @@ pub struct Step {
     pub chapters: Option<[u16; 2]>,
 }
 
+/// A presentation of annotated moments of runs, which a user has put together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Walkthrough {
+    /// The version of the format. Its key also identifies a JSON file as a walkthrough.
     raftwerk_walkthrough: u16,
     #[serde(default)]
     pub title: String,
@@ -122,6 +129,7 @@ impl Step {
         self.choices.iter().map(|choice| choice.trim()).enumerate().filter(|(_, choice)| !choice.is_empty())
     }
 
+    /// The first problem with the step's text or choices.
     #[must_use]
     pub fn error(&self) -> Option<StepError> {
         if !self.goal.is_empty() && self.options().next().is_some() {

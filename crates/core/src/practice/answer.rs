@@ -1,10 +1,13 @@
-//! The correct answer to a problem.
+//! Computes the correct answer to a [practice problem](super), and compares a student's answer with it.
+//!
+//! An answer is a form with several [`Field`]s, such as voteGranted and currentTerm. Every field's value is a list of
+//! numbers, so that all kinds of problems are graded alike. A student's answer, `given`, has one list for each field.
 
 use super::case::Kind;
 use super::problem::{Problem, Question};
 use crate::raft::RoleKind;
 
-/// A part of an answer. Each value is a list of numbers.
+/// One input of the answer form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
     /// 1 for true, 0 for false.
@@ -15,15 +18,15 @@ pub enum Field {
     /// The term of each entry.
     Log,
     CommitIndex,
-    /// Node numbers from 1, ascending.
+    /// The nodes that can win an election, as ascending numbers from 1.
     Winners,
-    /// The number of a listed event, from 1.
+    /// In a [`Kind::Bug`] problem, which of the listed events violates a rule, from 1.
     Event,
-    /// The number of one of the [rules](Kind::rules) of `bug`, from 1.
+    /// Which of that kind's [rules](Kind::rules) the event violates, from 1.
     Rule,
     /// An index into [`Field::ROLES`].
     Role,
-    /// For the sender of a response.
+    /// The leader's new nextIndex for the follower that has responded.
     NextIndex,
 }
 
@@ -34,7 +37,8 @@ impl Field {
 pub type Answer = Vec<(Field, Vec<u64>)>;
 
 impl Problem {
-    /// Pairs each decision with its part of an answer, as far as the answer reaches.
+    /// Pairs each [question of the problem](Self::decisions) with its fields in `given`. It ends at the first question
+    /// that has not been answered.
     pub fn split<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
         self.decisions().iter().map_while(move |decision| Some((decision, given.split_off(..decision.answer().len())?)))
     }

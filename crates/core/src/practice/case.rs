@@ -1,21 +1,28 @@
-//! The kinds of problems, and the cases that each kind covers.
+//! The kinds of [practice problems](super) that a student can choose, the situations (*cases*) that each kind asks
+//! about, and the rule of Raft that decides each case.
 
 use super::random::RandomStream;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
+/// The type of question. Its discriminant selects the generator's random stream, so it must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
+    /// How does a node handle this RequestVote?
     Vote = 0,
+    /// How does a follower handle this AppendEntries?
     Append = 1,
+    /// Which nodes can win an election?
     Election = 2,
+    /// What is the leader's commitIndex after this acknowledgement?
     Commit = 3,
+    /// Which of these events violates a rule, and which rule?
     Bug = 4,
-    /// *Play a node*: a run of decisions.
+    /// *Play a node*: the student makes a series of decisions for one node in a run.
     Node = 5,
 }
 
-/// The circumstance that decides a problem.
+/// The situation that determines a problem's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Case {
     // RequestVote. Each rejection has exactly one reason.
@@ -34,12 +41,15 @@ pub enum Case {
     Conflict,
     NewEntries,
     KnownEntries,
+    /// leaderCommit is beyond the last new entry.
     CommitLimited,
     // A successful AppendEntries response.
     NoMajority,
     OldTermEntry,
     MajorityReached,
+    /// A majority stores new entries, but not all of the acknowledged ones.
     MajorityBehind,
+    /// An entry of the current term also commits entries of earlier terms.
     IndirectCommit,
     // An election.
     LongerLogLoses,
@@ -126,6 +136,7 @@ impl Kind {
         self.start(seed).0
     }
 
+    /// Draws the case of a seed. Also returns the stream, from which the rest of the problem is drawn.
     pub(super) fn start(self, seed: u64) -> (Case, RandomStream) {
         let mut draws = RandomStream::new(seed, self as u8);
         (self.cases()[draws.index(self.cases().len())], draws)

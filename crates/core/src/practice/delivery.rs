@@ -1,4 +1,8 @@
-//! One message delivery in the terms of Figure 2, and the case that it illustrates.
+//! Turns the delivery of a message into a [practice problem](super): given a node's state and a message, what does the
+//! node do?
+//!
+//! The state and the message are reduced to the variables of the paper's Figure 2. The delivery is then classified as a
+//! [`Case`], such as "the candidate's log is shorter", and skipped if no single rule decides it.
 
 use super::case::Case;
 use super::random::NoJitter;
@@ -37,7 +41,15 @@ impl NodeState {
     /// The term and the index of the last entry.
     #[must_use]
     pub fn last(&self) -> (u32, u64) {
-        (self.log.last().copied().unwrap_or(0), self.log.len() as u64)
+        (self.last_term(), self.last_index())
+    }
+
+    pub(super) fn last_term(&self) -> u32 {
+        self.log.last().copied().unwrap_or(0)
+    }
+
+    pub(super) const fn last_index(&self) -> u64 {
+        self.log.len() as u64
     }
 
     #[must_use]
@@ -107,7 +119,7 @@ pub struct Delivery {
     pub from: ReplicaId,
     pub message: Message,
     pub before: NodeState,
-    /// The outcome in the run.
+    /// The outcome in the run, which may have a rule disabled.
     pub actual: Outcome,
     /// The outcome with every rule enabled.
     pub correct: Outcome,
@@ -115,7 +127,8 @@ pub struct Delivery {
 }
 
 impl Delivery {
-    /// The run's next event, if it makes a clear problem. Copies of the receiver compute the outcomes.
+    /// The run's next event, if it is a delivery of a wanted case to a node with at least two entries and a term of at
+    /// least 2. The run does not advance: copies of the receiver compute the outcomes.
     pub(super) fn next(run: &Run, is_wanted: impl Fn(Case) -> bool) -> Option<Self> {
         let sim = &run.sim;
         let EventName::Delivery { from, to, number, .. } = sim.next_event()?.name else { return None };
@@ -161,14 +174,15 @@ fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case
 
 fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -> Option<Case> {
     let (ours, has_rival) = (node.last(), node.voted_for.is_some_and(|id| id != from));
+    let (their_term, their_index) = theirs;
     match term.cmp(&node.term) {
-        _ if theirs.1 == 0 => None,
+        _ if their_index == 0 => None,
         Ordering::Less => (theirs >= ours).then_some(Case::StaleCandidate),
         Ordering::Equal if has_rival => (theirs >= ours).then_some(Case::AlreadyVoted),
         Ordering::Equal if node.voted_for.is_some() => (theirs >= ours).then_some(Case::RepeatedRequest),
-        _ if theirs.0 < ours.0 => (theirs.1 >= ours.1).then_some(Case::OlderLastTerm),
-        _ if theirs.0 > ours.0 => (theirs.1 <= ours.1).then_some(Case::NewerLastTerm),
-        _ if theirs.1 < ours.1 => Some(Case::ShorterLog),
+        _ if their_term < node.last_term() => (their_index >= node.last_index()).then_some(Case::OlderLastTerm),
+        _ if their_term > node.last_term() => (their_index <= node.last_index()).then_some(Case::NewerLastTerm),
+        _ if their_index < node.last_index() => Some(Case::ShorterLog),
         _ if has_rival => Some(Case::VoteInNewTerm),
         _ => Some(Case::LongEnoughLog),
     }
@@ -193,14 +207,14 @@ fn append_case(
         None => Some(Case::MissingEntry),
         Some(own) if own != prev_term => Some(Case::TermMismatch),
         _ if conflicts => Some(Case::Conflict),
-        _ if end < node.last().1 => Some(Case::KnownEntries),
+        _ if end < node.last_index() => Some(Case::KnownEntries),
         _ if commit > end && end > node.commit_index => Some(Case::CommitLimited),
-        _ => (end > node.last().1).then_some(Case::NewEntries),
+        _ => (end > node.last_index()).then_some(Case::NewEntries),
     }
 }
 
 fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
-    if index <= node.commit_index.max(*node.match_index.get(from.index())?) || index > node.last().1 {
+    if index <= node.commit_index.max(*node.match_index.get(from.index())?) || index > node.last_index() {
         return None;
     }
     let mut updated = node.clone();

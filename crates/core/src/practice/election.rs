@@ -1,4 +1,7 @@
-//! Which nodes can win an election. Each running node holds one on its own copy of the run.
+//! Generates the [practice problem](super) "which of these nodes can win an election?".
+//!
+//! The logs come from a random run. To find the answer, each running node holds an election on its own copy of that
+//! run.
 
 use super::case::Case;
 use super::delivery::NodeState;
@@ -8,6 +11,7 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario;
 use crate::sim::Command;
 
+/// The result of an election with one node as the only candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidacy {
     pub id: ReplicaId,
@@ -25,7 +29,7 @@ pub struct Election {
     pub nodes: Vec<NodeState>,
     pub crashed: ReplicaSet,
     pub candidacies: Vec<Candidacy>,
-    /// The index of the candidacy that illustrates the case.
+    /// The index of the candidacy that illustrates the problem's [`Case`], such as a longer log that loses.
     pub example: usize,
 }
 
@@ -55,7 +59,7 @@ fn candidacy(mut run: Run, id: ReplicaId, term: u32) -> Option<Candidacy> {
     Some(Candidacy { id, votes, wins: run.is_leader(id), record: run.record(), position })
 }
 
-/// A running node whose log illustrates the case.
+/// The index of a running node whose log illustrates the case.
 fn example(running: &[&NodeState], case: Case) -> Option<usize> {
     const MAJORITY: usize = 3;
     let support = |node: &NodeState| running.iter().filter(|voter| voter.last() <= node.last()).count();
@@ -63,8 +67,8 @@ fn example(running: &[&NodeState], case: Case) -> Option<usize> {
     running.iter().position(|node| {
         let ((term, index), votes) = (node.last(), support(node));
         match case {
-            Case::LongerLogLoses => votes < MAJORITY && winners().any(|winner| winner.1 < index),
-            Case::ShorterLogLoses => votes < MAJORITY && winners().any(|winner| winner.0 == term),
+            Case::LongerLogLoses => votes < MAJORITY && winners().any(|(_, winner_index)| winner_index < index),
+            Case::ShorterLogLoses => votes < MAJORITY && winners().any(|(winner_term, _)| winner_term == term),
             Case::WinsDespiteRejection => (MAJORITY..running.len()).contains(&votes),
             _ => votes < MAJORITY && 2 * votes > running.len(),
         }
@@ -72,7 +76,8 @@ fn example(running: &[&NodeState], case: Case) -> Option<usize> {
 }
 
 impl Election {
-    /// Crashes some nodes of a copy of the run and restarts its leaders, if the logs then illustrate the case.
+    /// Makes a problem from the run's current logs, with some nodes crashed and the leaders restarted as followers.
+    /// `None` if the logs do not illustrate the case.
     pub(super) fn from(run: &Run, case: Case, draws: &mut RandomStream) -> Option<Self> {
         let ids = || run.sim.ids();
         let state = |id| Some(NodeState::of(id, run.replica(id).filter(|it| it.last_index() > 0)?));
@@ -80,7 +85,7 @@ impl Election {
         let crashes = if case == Case::TooFewRunning { 2 } else { draws.below(2) };
         let crashed: ReplicaSet = (0..crashes).filter_map(|_| draws.pick(ids())).collect();
         let running: Vec<_> = nodes.iter().filter(|node| !crashed.contains(node.id)).collect();
-        let has_one_last_term = nodes.iter().all(|node| node.last().0 == nodes[0].last().0);
+        let has_one_last_term = nodes.iter().all(|node| node.last_term() == nodes[0].last_term());
         // A timer that is due right now would start a second election.
         if has_one_last_term || run.sim.next_due_us() == run.sim.now_us() {
             return None;

@@ -1,4 +1,8 @@
-//! Grades an answer by rule: each field counts for the rule that determines its value.
+//! Grades the answer to a [practice problem](super) rule by rule, so that students see which of Raft's rules they get
+//! wrong.
+//!
+//! Each field of the answer counts for the rule that determines its value. The code names a rule by one of the
+//! [`Case`]s that it decides: [`Case::TermMismatch`], for example, stands for the consistency check.
 
 use super::answer::Field;
 use super::case::{Case, Kind};
@@ -8,7 +12,7 @@ use super::problem::{Problem, Question};
 use crate::raft::ReplicaId;
 use crate::raft::checks::ProtocolRule;
 
-/// A rule that an answer had to apply.
+/// Whether the student has applied one rule correctly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
     pub rule: &'static ProtocolRule,
@@ -33,8 +37,11 @@ impl Kind {
 }
 
 impl Problem {
-    /// One mark for each rule, in the order of the fields. The answer is correct if all marks are. A run has one
-    /// mark for each decision: its first mistake, or else its deciding rule.
+    /// Grades `given`, the student's values for each [`Field`]. There is one mark for each rule, in the order of the
+    /// fields, and the answer is correct if all marks are.
+    ///
+    /// A [`Kind::Node`] problem is a series of questions. It gets one mark for each: for its first mistake, or else for
+    /// its deciding rule.
     pub fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
         if self.kind == Kind::Node {
             let mark = |(decision, given): (&Self, _)| {
@@ -103,13 +110,14 @@ fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
         let ids = election.candidacies.iter().map(|it| it.id);
         ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last)
     };
-    let worst = logs(true).min()?;
-    if logs(false).any(|other| other >= worst) {
+    let (selected, omitted) = (|| logs(true), || logs(false));
+    let worst = selected().min()?;
+    if omitted().any(|other| other >= worst) {
         // A selected log is no better than one that was left out, which no count of votes explains.
         Some(Case::LongerLogLoses)
     } else {
         // Only the most up-to-date log is selected, as if a candidate needed every vote.
-        (logs(true).all(|log| log == worst) && given.len() < election.candidacies.iter().filter(|it| it.wins).count())
+        (selected().all(|log| log == worst) && given.len() < election.candidacies.iter().filter(|it| it.wins).count())
             .then_some(Case::WinsDespiteRejection)
     }
 }

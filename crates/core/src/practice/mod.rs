@@ -1,6 +1,8 @@
-//! Generated practice problems for the paper's Raft, without text.
+//! Generates exam-style practice problems for the paper's Raft, such as "does this node grant its vote?", and grades
+//! the answers. The page supplies their text.
 //!
-//! A seed selects a [`Case`]. The generator then plays runs with random faults until that case occurs, and takes the
+//! A [`Problem`] is identified by its [`Kind`] and a seed. The seed selects a [`Case`]: the situation to test, such
+//! as a candidate with a shorter log. The generator plays runs with random faults until that case occurs, and takes the
 //! answer from the engine.
 //!
 //! **The generator is frozen.** Teachers assign seeds, so no draw, constant, order or filter in this module may change;

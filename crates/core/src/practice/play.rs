@@ -1,7 +1,11 @@
-//! Generates a run in which one node is a follower, then a candidate, then the leader, and is finally deposed.
+//! Generates the [practice problem](super) *Play a node*, in which the student acts as one node throughout a run. That
+//! node is a follower, then a candidate, then the leader, and is finally deposed.
 //!
-//! A message to that node either is a decision, or is routine and changes nothing that a decision would change. The
-//! network loses all others, so that nothing is decided for the student.
+//! A *decision* is a message to that node which the student has to handle. Any other message to it is delivered only if
+//! it is routine, and changes nothing that a decision would change. The network loses the rest, so that nothing is
+//! decided for the student.
+//!
+//! The run is built in random phases. A phase returns `None` if it does not work out, and is then tried again.
 
 use super::case::{Case, Kind};
 use super::delivery::{Delivery, Message, NodeState};
@@ -12,6 +16,7 @@ use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::{Command, EventName, Groups};
 use std::ops::RangeInclusive;
 
+/// How many decisions a problem has in total, and before the node becomes a candidate.
 const DECISIONS: RangeInclusive<usize> = 8..=12;
 const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
 /// The maximum number of events in one phase, and how often a phase is tried from the same state.
@@ -55,6 +60,7 @@ impl Decision {
     }
 }
 
+/// A problem under construction.
 #[derive(Clone)]
 struct Play {
     run: Run,
@@ -73,6 +79,7 @@ fn elect(run: &mut Run, id: ReplicaId) {
     deliver_all(run);
 }
 
+/// Partitions these nodes from the others.
 fn separate(run: &mut Run, nodes: &[ReplicaId]) {
     let mut groups = Groups::default();
     nodes.iter().for_each(|&id| groups.put(id, 1));
@@ -107,7 +114,8 @@ impl Play {
         self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.is_positive_reply() { 1 } else { -1 }).sum()
     }
 
-    /// Lets the next event happen, or loses its message. No case is asked twice.
+    /// Runs the next event. A message to the student becomes a decision if it `is_wanted`, and its [`Case`] has not
+    /// been asked yet. Otherwise it is dropped, unless it is routine.
     fn step(&mut self, is_wanted: impl Fn(&Self, &Decision) -> bool) -> Option<()> {
         let (from, to, number, is_copy) = match self.run.sim.next_event()?.name {
             EventName::Delivery { from, to, number, is_copy } if to == self.node => (from, to, number, is_copy),
@@ -127,7 +135,7 @@ impl Play {
         Some(())
     }
 
-    /// Returns false unless the next event is a delivery to the student.
+    /// Duplicates the message of the next event, if that is a delivery to the student. Returns whether it is.
     fn duplicate_next(&mut self, after_us: u32) -> bool {
         let name = self.run.sim.next_event().map(|event| event.name).filter(|name| name.place() == self.node);
         let Some(EventName::Delivery { from, to, number, .. }) = name else { return false };
@@ -159,7 +167,7 @@ impl Play {
         };
         separate(&mut self.run, &[old_leader]);
         self.run.time_out(leader);
-        while self.run.flights().iter().any(|it| (it.0, it.1) == (leader, self.node)) && !self.run.is_leader(leader) {
+        while self.run.flights().iter().any(|&(from, to, ..)| (from, to) == (leader, self.node)) && !self.run.is_leader(leader) {
             self.step(|_, it| it.case() == case)?;
         }
         separate(&mut self.run, &[old_leader, self.node]);
@@ -167,8 +175,8 @@ impl Play {
         Some(())
     }
 
-    /// The history until the node rejoins the cluster. With `has_conflict`, the node stores entries that the next
-    /// leader lacks.
+    /// Plays the opening, in which the student's node misses some elections and then rejoins the cluster. With
+    /// `has_conflict`, the node stores entries that the next leader lacks.
     fn prepare(&mut self, draws: &mut RandomStream, has_conflict: bool) -> Option<()> {
         let first = draws.pick(self.others())?;
         let second = draws.pick(self.others().filter(|&id| id != first))?;
@@ -242,14 +250,16 @@ impl Play {
     fn catch_up(mut self, draws: &mut RandomStream) -> Option<Self> {
         for _ in 0..EVENTS_MAX {
             self.follow(draws)?;
-            if self.state(self.node)?.last().0 == self.run.sim.leader()?.1 {
+            let (_, leader_term) = self.run.sim.leader()?;
+            if self.state(self.node)?.last_term() == leader_term {
                 return Some(self);
             }
         }
         None
     }
 
-    /// Ends when the node has decided enough, could win an election, and would then have a follower to repair.
+    /// Lets other nodes ask for votes. Ends when the student has made enough decisions, could win an election, and
+    /// would then have a follower to repair.
     fn vote(mut self, draws: &mut RandomStream) -> Option<Self> {
         let (lead_max, earlier_votes) = (draws.pick([0, 0, 1])?, self.count(Kind::Vote));
         for event in 0..EVENTS_MAX / 2 {
@@ -277,6 +287,7 @@ impl Play {
         None
     }
 
+    /// Starts the student's election, and ends when they have won it.
     fn campaign(mut self, draws: &mut RandomStream) -> Option<Self> {
         self.run.apply(Command::Heal);
         // Entries that are still in flight would spoil the election.
@@ -320,7 +331,7 @@ impl Play {
             self.step(|_, it| it.case() == Case::StepsDown)?;
             if self.has(Case::StepsDown) {
                 let own = self.state(self.node)?;
-                let is_short = own.term <= NUMBER_MAX && own.last().1 <= NUMBER_MAX.into();
+                let is_short = own.term <= NUMBER_MAX && own.last_index() <= NUMBER_MAX.into();
                 return (is_short && DECISIONS.contains(&self.decisions.len())).then_some(self);
             }
         }

@@ -1,4 +1,5 @@
-//! The search for a seed's problem.
+//! Generates the [practice problem](super) for a seed. The seed selects a [`Case`], the situation to ask about, and
+//! random runs are played until it occurs.
 
 use super::case::{Case, Kind};
 use super::delivery::Delivery;
@@ -23,15 +24,17 @@ const ELECTION_INTERVAL: u64 = 8;
 pub enum Question {
     /// What does the receiver do?
     Delivery(Box<Delivery>),
+    /// Which nodes can win an election?
     Election(Election),
     /// Which of these events violates a rule? Exactly one does.
     Bug {
         events: Vec<Delivery>,
         violation: usize,
     },
-    /// What does a candidate or a leader do with this response? It occurs only within a run.
+    /// What does a candidate or a leader do with this response? It is only asked as part of [`Question::Run`].
     Response(Box<Response>),
-    /// The decisions of one node. Each has the kind under which it is reviewed.
+    /// The student acts as this node throughout a run. Each decision is a problem of its own, whose kind is the one
+    /// that practises the same rule.
     Run {
         node: ReplicaId,
         decisions: Vec<Problem>,
@@ -82,18 +85,19 @@ impl Problem {
         })
     }
 
+    /// Wraps the decision with this index in a [`Kind::Node`] problem as a problem of its own.
     fn of_decision(decision: Decision, run: &Run, seed: u64, index: u64) -> Self {
         let (kind, case) = (decision.kind(), decision.case());
         let (position, question) = match decision {
             Decision::Delivery(it) => (it.position, Question::Delivery(it)),
             Decision::Response(it) => (it.position, Question::Response(it)),
         };
-        // The stored progress recognises a repeated answer by its seed.
+        // The stored progress recognises a repeated answer by its seed, so each decision gets a distinct one.
         let seed = !seed.wrapping_mul(16).wrapping_add(index);
         Self { kind, seed, case, question, record: scenario::Run { position, ..run.record() } }
     }
 
-    /// The decisions of a run, or else the problem itself.
+    /// The individual questions: the decisions of a [`Question::Run`], or else just this problem.
     #[must_use]
     pub fn decisions(&self) -> &[Self] {
         if let Question::Run { decisions, .. } = &self.question { decisions } else { std::slice::from_ref(self) }

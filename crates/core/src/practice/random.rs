@@ -1,13 +1,16 @@
-//! The generator's random numbers.
+//! The random numbers from which [practice problems](super) are generated. A seed must give the same problem in every
+//! release.
 
 use crate::raft::{Purpose, Random, ReplicaId};
 use crate::sim::{Stream, scale};
 
-/// One of the engine's frozen streams, on a link that no cluster has.
+/// A reproducible sequence of random numbers. It reuses the engine's generator for a network link, whose values never
+/// change, with a sender that no cluster has.
 #[derive(Clone, Debug)]
 pub struct RandomStream(Stream);
 
 impl RandomStream {
+    /// Each `purpose` gives a different sequence for the same seed.
     pub fn new(seed: u64, purpose: u8) -> Self {
         Self(Stream::of_link(seed, ReplicaId(u8::MAX), ReplicaId(purpose)))
     }
@@ -26,7 +29,7 @@ impl RandomStream {
     }
 }
 
-/// For a copy of a replica, whose timeouts do not matter.
+/// A source that always returns 0. It serves a temporary copy of a replica, whose random timeouts do not matter.
 pub(super) struct NoJitter;
 
 impl Random for NoJitter {

@@ -1,4 +1,5 @@
-//! A response that decides the role of a candidate or a leader, or a leader's nextIndex.
+//! Turns the delivery of a response into a question for a student who acts as its receiver in a [practice
+//! problem](super): what is the candidate's or leader's role afterwards, or what is the leader's nextIndex?
 
 use super::case::Case;
 use super::delivery::NodeState;
@@ -20,6 +21,7 @@ pub struct Response {
     pub position: u64,
     pub from: ReplicaId,
     pub reply: Reply,
+    /// The receiver's state before and after the delivery.
     pub before: NodeState,
     pub after: NodeState,
     /// The votes that a candidate had counted before.
@@ -30,14 +32,14 @@ pub struct Response {
 }
 
 impl Response {
-    /// The run's next event, if it is such a response. `later` is the run after that event.
+    /// The run's next event, if it delivers a response that makes such a question. `later` is the run after that event.
     pub(super) fn next(run: &Run, later: &Run) -> Option<Self> {
         let EventName::Delivery { from, to, number, .. } = run.sim.next_event()?.name else { return None };
         let (_, flight) = run.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
         let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, later.replica(to)?));
         let votes = run.replica(to)?.votes().granted;
-        let next = |run: &Run| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
+        let next_index_in = |run: &Run| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
         let case = match (message, before.role) {
             (ClassicMessage::Vote { .. }, RoleKind::Candidate)
             | (ClassicMessage::Appended { .. }, RoleKind::Leader)
@@ -55,14 +57,14 @@ impl Response {
             }
             // Figure 2 does not say what to do with the rejection of an earlier request.
             (&ClassicMessage::Appended { outcome: AppendOutcome::Refused { prev, .. }, .. }, RoleKind::Leader)
-                if next(run)? == prev + 1 && next(later)? == prev =>
+                if next_index_in(run)? == prev + 1 && next_index_in(later)? == prev =>
             {
                 Case::Backtracks
             }
             _ => return None,
         };
         let reply = if before.role == RoleKind::Leader { Reply::AppendEntries } else { Reply::RequestVote };
-        let next_index = next(later).filter(|_| case == Case::Backtracks);
+        let next_index = next_index_in(later).filter(|_| case == Case::Backtracks);
         Some(Self { position: run.sim.steps(), from, reply, before, after, votes: votes.len(), next_index, case })
     }
 }

@@ -1,4 +1,5 @@
-//! A run of five nodes under random faults, with short logs and single-digit terms.
+//! The simulated cluster from which [practice problems](super) are taken: five nodes under random faults. Logs stay
+//! short and terms have one digit, so that a student can take in the state at a glance.
 
 use super::random::RandomStream;
 use crate::raft::classic::{ClassicMessage, ClassicReplica, ClassicSettings, RuleOptions};
@@ -20,6 +21,7 @@ pub(super) fn correct_settings() -> &'static ClassicSettings {
     settings
 }
 
+/// A simulation that records its commands, so that the student can replay it.
 #[derive(Clone)]
 pub(super) struct Run {
     pub sim: Sim,
@@ -83,7 +85,8 @@ impl Run {
         self.value += u64::from(count);
     }
 
-    /// A node is down only if a disabled rule made it fail.
+    /// Whether the run has too many steps or terms, or a node is down. That happens only if a disabled rule made it
+    /// fail.
     pub fn is_over(&self) -> bool {
         self.sim.steps() >= STEPS_MAX || self.sim.ids().any(|id| self.replica(id).is_none_or(|it| it.term() > TERM_MAX))
     }
@@ -95,6 +98,7 @@ impl Run {
         }
     }
 
+    /// A random write, timeout or network fault, or most often `None`. The ranges are percentages.
     pub fn draw_command(&mut self, draws: &mut RandomStream) -> Option<Command> {
         let ids = self.sim.ids();
         Some(match draws.below(100) {
@@ -111,7 +115,8 @@ impl Run {
             7..9 => Command::RunNow { event: self.sim.campaign(draws.pick(ids)?)? },
             9..12 => {
                 let mut groups = Groups::default();
-                groups.put(self.sim.leader()?.0, 1);
+                let (leader, _) = self.sim.leader()?;
+                groups.put(leader, 1);
                 groups.put(draws.pick(ids)?, 1);
                 Command::Partition { groups }
             }

@@ -1,4 +1,8 @@
-//! Links to documents that contain runs: walkthroughs and state tables.
+//! Encodes a document that contains runs, such as a [walkthrough](crate::lesson::walkthrough) or a [state
+//! table](crate::setup::Table), as one shareable URL fragment.
+//!
+//! In memory, a document holds each run as a [link](super::link) of its own. Those links would compress badly as text,
+//! so they are taken out of the document's JSON, and their binary payloads are stored beside it in a [`Bundle`].
 
 use super::json::read_json;
 use super::link::{FRAGMENT_MAX, LinkError, fragment_of, payload_error, seal, unseal};
@@ -12,6 +16,7 @@ pub(crate) trait Document: Clone + Serialize + DeserializeOwned {
     /// The fields that hold the link of a run.
     fn links(&mut self) -> impl Iterator<Item = &mut String>;
 
+    /// The document's URL fragment. It fails if a link is damaged, or the result is too long.
     fn encode(&self) -> Result<String, LinkError> {
         let mut rest = self.clone();
         let payload = |link: &mut String| unseal(fragment_of(&std::mem::take(link)))?.ok_or(LinkError::Damaged);

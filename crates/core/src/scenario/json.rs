@@ -1,4 +1,6 @@
-//! Runs as JSON.
+//! Reads and writes a [`Run`] as a JSON scenario file. Errors name the field at fault, as in `commands[0].step`.
+//!
+//! The JSON is that of the *wire* types in [`v1`], which are converted to and from the simulation's types.
 
 use super::plain::plain;
 use super::run::Run;
@@ -26,9 +28,10 @@ impl Run {
         Self::read("file", text)
     }
 
-    /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `what`.
+    /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `root_path`.
     #[doc(hidden)]
     pub fn read(what: &str, text: &str) -> Result<Self, InputError> {
+        // A rejected file may be from the preview release, whose extra fields can be removed.
         let run = from_current(
             read_json(what, text)
                 .or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
@@ -55,7 +58,7 @@ fn omits_behaviour(text: &str) -> bool {
     matches!(serde_json::from_str(text), Ok(Header { behaviour: None }))
 }
 
-/// Deserialises JSON text. Errors that belong to no field have the path `what`.
+/// Deserialises JSON text. Errors that belong to no field have the path `root_path`.
 ///
 /// # Errors
 /// As with [`from_json`](super::from_json).
@@ -96,6 +99,7 @@ fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> O
     rest.trim_start().starts_with(':').then_some(name)
 }
 
+/// Converts a deserialised scenario to a run, and validates it.
 #[doc(hidden)]
 pub fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
     let run = v1::into_run(wire)?;

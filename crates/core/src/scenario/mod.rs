@@ -1,4 +1,4 @@
-//! A run as data, and its encodings.
+//! Stores and shares runs. A *run* is one execution of a simulated cluster, and a *scenario* is its stored form.
 //!
 //! A [`Run`] holds the settings, the seed, the actions and the moment to show. It is encoded as a [`link`] or as JSON.
 //! All input passes [`Run::validate`], whose errors name the field.

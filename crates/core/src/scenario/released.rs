@@ -1,5 +1,8 @@
-//! [`Record`] and its functions, as released in version 1.2. They convert to and from [`Run`], and reject a run that
-//! uses an extension.
+//! Keeps the Rust API of version 1.2 working. It described a simulation with a [`Record`], which cannot gain fields
+//! without breaking its users, and which [`Run`] has replaced.
+//!
+//! The functions here convert to and from `Run`. They reject a run that uses an *extension*: a setting or an action
+//! that was added later, such as [disk timing](Extensions).
 
 #![expect(deprecated, reason = "these are the released calls")]
 
@@ -241,7 +244,7 @@ pub fn from_json(text: &str) -> Result<Record, InputError> {
     Run::from_json(text)?.try_into()
 }
 
-/// Like [`from_json`]. Errors that belong to no field have the path `what`.
+/// Like [`from_json`]. Errors that belong to no field have the path `root_path`.
 ///
 /// # Errors
 /// As with [`from_json`].

@@ -1,4 +1,11 @@
-//! A run as data.
+//! A [`Run`] describes one execution of a simulated cluster, as links and files store it.
+//!
+//! The simulation is deterministic, so the settings, the seed and the user's actions are enough to reproduce every
+//! event. A [`Session`](crate::session::Session) replays them.
+//!
+//! A change to the simulated rules would alter stored runs. Each run therefore names its *revision* of the rules, which
+//! files call `behaviour`: a [`Behaviour`] for KRaft, or a [`Revision`] for Raft. If a file names none, several are
+//! tried.
 
 use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
@@ -32,7 +39,11 @@ pub struct Chapter {
     pub right: Option<u8>,
 }
 
-/// Everything that determines a run, and the moment at which it opens. It succeeds [`Record`](super::Record).
+/// One execution of a simulated cluster, as data: the settings, the seed and the actions that determine all its events,
+/// and the moment at which it opens.
+///
+/// An *extension* is a setting or an action that the deprecated [`Record`](super::Record) cannot hold: any of the
+/// [`Extensions`], and any [`Action`] that is not a [`Command`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Run {
@@ -50,11 +61,11 @@ pub struct Run {
     pub client: ClientSettings,
     /// The protocol.
     pub protocol: ProtocolSettings,
-    /// The settings that version 1.2 does not have.
+    /// The disk settings, and the number of nodes that can be added during the run.
     pub extensions: Extensions,
     /// One initial state per replica, or none if all start empty.
     pub starts: Vec<Start>,
-    /// The actions, in order.
+    /// The actions that have been performed, such as crashes and writes, each with its position.
     pub commands: Vec<Placed<Action>>,
     /// The scheduled actions, ordered by time.
     pub plans: Vec<Plan<Action>>,
@@ -66,7 +77,8 @@ pub struct Run {
     pub tasks: u32,
     /// The playhead at that position, in microseconds. It is between the times of the previous and the next step.
     pub playhead_us: u64,
-    /// The upper 32 bits of the state digest at that position. If it is `None`, the replayed state is not verified.
+    /// The upper 32 bits of the state's [digest](crate::sim::Digests) at that position. If it is `None`, the replayed
+    /// state is not verified.
     pub digest: Option<u32>,
 }
 
@@ -112,7 +124,7 @@ impl Run {
         self.with_latest_behaviour()
     }
 
-    /// Whether there is anything to replay or compare.
+    /// Whether the run has any actions, progress or digest that a replay has to reproduce.
     fn is_recorded(&self) -> bool {
         !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
     }
@@ -134,8 +146,8 @@ impl Run {
             })
     }
 
-    /// Leaves the revision of the rules to the replay. A Raft run with disabled rules keeps the original one.
-    /// The choice is frozen as in version 1.3: a file gets a later revision only by naming it.
+    /// Marks the run as naming no revision of the rules, so that the replay selects one. A Raft run with disabled rules
+    /// keeps the original one. The choice is frozen as in version 1.3: a file gets a later revision only by naming it.
     #[doc(hidden)]
     pub fn with_unspecified_behaviour(self) -> Self {
         let kraft = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };

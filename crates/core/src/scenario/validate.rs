@@ -1,4 +1,8 @@
-//! Validates all external input: runs, commands and actions.
+//! Validates the runs and actions that come from links, files and the JavaScript package, before they reach the
+//! simulation.
+//!
+//! The checks cover ranges, sizes, references to nodes, and contradictions. Each takes the `path` of its value in a
+//! scenario file, such as `commands[3].command`, so that the error can name the field.
 
 use super::run::{Run, Start};
 use crate::raft::classic::{ClassicSettings, Reads, Rule, Variant};
@@ -130,7 +134,8 @@ fn check_kraft(path: &str, k: &KRaftSettings) -> Result<(), InputError> {
 }
 
 /// The range of clock rates: from a tenth to ten times the global rate.
-const RATE_PPM: (u32, u32) = (PPM / 10, PPM * 10);
+const RATE_PPM_MIN: u32 = PPM / 10;
+const RATE_PPM_MAX: u32 = PPM * 10;
 /// The highest group number of a partition. With group 0, there is one group for each letter of the alphabet.
 const GROUPS_MAX: u64 = 25;
 /// The minimum interval between a client's continuous writes: one millisecond.
@@ -215,7 +220,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         }
         Command::SetClock { replica, rate_ppm } => {
             exists("replica", *replica)?;
-            check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM.0.into(), RATE_PPM.1.into())
+            check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM_MIN.into(), RATE_PPM_MAX.into())
         }
         Command::RunNow { event: name } => event(name),
         Command::PushBack { event: name, by_us } => {
@@ -237,9 +242,9 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             link(*from, *to)?;
             later("by_us", *by_us)
         }
-        Command::Swap { one, other } => {
-            link(one.0, one.1)?;
-            link(other.0, other.1)
+        Command::Swap { one: (from, to, ..), other: (other_from, other_to, ..) } => {
+            link(*from, *to)?;
+            link(*other_from, *other_to)
         }
         Command::Duplicate { from, to, after_us, .. } => {
             link(*from, *to)?;
@@ -562,8 +567,9 @@ fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
 /// Like [`validate_command`], for any action.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), InputError> {
-    if action.as_command().is_none() && action.place().0 >= replicas {
-        let says = format!("there is no node {}", action.place());
+    let replica = action.place();
+    if action.as_command().is_none() && replica.0 >= replicas {
+        let says = format!("there is no node {replica}");
         return Err(InputError::new(Code::NoSuch, format!("{path}.replica"), says));
     }
     match action {
@@ -609,17 +615,16 @@ fn check_run(record: &Run) -> Result<(), InputError> {
     if record.commands.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
-    let mut before = (0, 0);
+    let (mut earliest_step, mut earliest_us) = (0, 0);
     for (index, placed) in record.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
-        let at_least = if index == 0 { 0 } else { before.0 + 1 };
-        if placed.step < at_least || placed.at_us < before.1 {
+        if placed.step < earliest_step || placed.at_us < earliest_us {
             return Err(InputError::new(Code::Contradiction, path, "commands must be in chronological order"));
         }
         check_range(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
         check_range(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
         check_range(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
-        before = (placed.step, placed.at_us);
+        (earliest_step, earliest_us) = (placed.step + 1, placed.at_us);
         validate_action(&format!("{path}.command"), &placed.command, capacity)?;
     }
     if record.plans.len() > COMMANDS_MAX {

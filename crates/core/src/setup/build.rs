@@ -1,8 +1,11 @@
-//! Builds the run that starts in a table's state.
+//! Builds the run that starts in the state that the user has described in a [state table](Table).
+//!
+//! Logs, terms and votes become the nodes' initial disks. Faults, timeouts and roles are then set by commands at the
+//! start of the run. A KRaft leader cannot be set, so it is elected.
 
 use super::finding::{Cell, Finding, Problem};
-use super::invariants::check;
-use super::parse::{NO_VOTE, Node, State, last, parse};
+use super::invariants::{check, check_logs_and_roles};
+use super::parse::{NO_VOTE, Node, State, last_term, parse};
 use super::table::{Column, Role, Row, Table};
 use crate::raft::{Family, StateEdit};
 use crate::scenario::{Code, InputError, Run, Start};
@@ -18,13 +21,15 @@ pub struct Outcome {
     pub defaults: Vec<Row>,
 }
 
+/// Parses and checks a table, and builds its run if that is possible.
 #[must_use]
 pub fn evaluate(table: &Table) -> Outcome {
     let state = match parse(table) {
         Ok(state) => state,
         Err(findings) => return Outcome { findings, ..Outcome::default() },
     };
-    let (mut findings, run) = (check(&state, table.has_fixed_voters()), build(table, &state));
+    let mut findings = if table.has_fixed_voters() { check(&state) } else { check_logs_and_roles(&state) };
+    let run = build(table, &state);
     if findings.is_empty() {
         findings.extend(run.as_ref().err().cloned());
     }
@@ -51,6 +56,7 @@ fn progress(state: &State, node: &Node) -> Option<(u32, u32)> {
     Some((next, node.matched.unwrap_or(0).min(next - 1)))
 }
 
+/// A run with the table's settings, names and disks, but no commands yet.
 fn initial_record(table: &Table, state: &State) -> Run {
     let mut record = table.settings();
     let is_paper = record.protocol.family() == Family::PAPER;
@@ -58,7 +64,7 @@ fn initial_record(table: &Table, state: &State) -> Run {
         let (epoch, voted) = match state.leader() {
             // KRaft elects its leader, so the nodes start in the epoch before, if the logs allow that.
             Some(leader) if !is_paper && node.term == leader.term => {
-                ((node.term - 1).max(last(&leader.log).0).max(last(&node.log).0), None)
+                ((node.term - 1).max(last_term(&leader.log)).max(last_term(&node.log)), None)
             }
             _ => (node.term, node.vote),
         };
@@ -80,6 +86,7 @@ fn initial_record(table: &Table, state: &State) -> Run {
     record.at_start(record.seed)
 }
 
+/// The commands that set up the table's link delays, blocked links, partition and crashes.
 pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
     let links = state.links.iter().map(|&(from, to, ref latency)| match latency {
         Some(us) => Command::SetLink {
@@ -100,6 +107,7 @@ pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
     links.chain((groups.last() > 0).then_some(Command::Partition { groups })).chain(crashes).collect()
 }
 
+/// The commands that make Raft's leaders and candidates, and set nextIndex and matchIndex.
 fn roles(state: &State) -> Vec<Command> {
     // The safety checks would compare a stale leader with any later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
@@ -129,6 +137,7 @@ fn build(table: &Table, state: &State) -> Result<Run, Finding> {
         let named = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
         Problem::Invalid(error).at(named.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))
     })?;
+    // If logs conflict, their entries get distinct values, so that the user can tell them apart.
     let conflicts =
         |one: &Node| state.nodes.iter().any(|other| one.common_prefix(other) < one.log.len().min(other.log.len()));
     apply(&mut session, state.nodes.iter().any(conflicts).then_some(Command::NumberEntries))?;

@@ -1,4 +1,5 @@
-//! Fills a table from a run.
+//! Fills a [state table](Table) with the nodes' logs, terms and roles at some moment of a run, so that the user can
+//! edit that state and start a new run from it.
 
 use super::build::evaluate;
 use super::finding::Problem;
@@ -28,8 +29,9 @@ impl Table {
         table
     }
 
-    /// A run cannot start with every state that it can reach: KRaft has to elect its leader, and commit indexes and
-    /// replication progress must fit the initial voters and the logs.
+    /// Clears the values that would keep the table from starting a run. Not every reachable state can be an initial
+    /// one: KRaft has to elect its leader, and commit indexes and replication progress must fit the initial voters and
+    /// the logs.
     fn omit_what_cannot_start(&mut self) {
         let has =
             |table: &Self, test: fn(&Problem) -> bool| evaluate(table).findings.iter().any(|it| test(&it.problem));
@@ -93,7 +95,8 @@ fn role(sim: &Sim, id: ReplicaId) -> Role {
     }
 }
 
-/// The time left on the election timer. A timer that was just drawn at the start is left to the settings.
+/// The time left on a node's election timer. At the very start it is `None` unless a command has set it, so that the
+/// new run draws its own timeout.
 fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
     let is_typed =
         || setup(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id));
@@ -102,6 +105,8 @@ fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
     u32::try_from(deadline_us.saturating_sub(session.playhead_us())).ok()
 }
 
+/// Describes one node. The delay of a link is only listed if it differs from `default_conditions` or from the opposite
+/// direction.
 fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     let (sim, mut row) = (session.sim(), Row::default());
     row.choose_role(Some(role(sim, id)));

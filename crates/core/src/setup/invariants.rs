@@ -1,28 +1,33 @@
-//! Necessary conditions for a state that Raft reaches with a fixed voter set and intact disks. A finding proves that
-//! the state is unreachable. The absence of findings does not prove the opposite.
+//! Checks whether Raft could reach the state that the user has described in a [state table](super::Table).
+//!
+//! Each check is a necessary condition, given a fixed voter set and intact disks. A finding therefore proves that the
+//! state is unreachable, but the absence of findings does not prove the opposite.
 
 use super::finding::{Cell, Finding, Problem};
-use super::parse::{Node, State, last};
+use super::parse::{Node, State, last, last_term};
 use super::table::{Column, Role};
 use crate::raft::ReplicaSet;
 
 type Check = fn(&State, &Node) -> Option<Finding>;
 
+pub(super) fn check(state: &State) -> Vec<Finding> {
+    first_findings(state, &[&[logs, term], &[role, vote, commit, progress], &[elections]])
+}
+
+/// Only the checks that rely neither on majorities nor on intact disks.
+pub(super) fn check_logs_and_roles(state: &State) -> Vec<Finding> {
+    first_findings(state, &[&[logs, term], &[role]])
+}
+
 /// The findings of the first group of checks that has any, because later groups assume that the earlier ones pass.
-/// Without `has_fixed_voters`, the checks that rely on majorities and on intact disks are left out.
-pub(super) fn check(state: &State, has_fixed_voters: bool) -> Vec<Finding> {
-    let groups: &[&[Check]] = if has_fixed_voters {
-        &[&[logs, term], &[role, vote, commit, progress], &[elections]]
-    } else {
-        &[&[logs, term], &[role]]
-    };
+fn first_findings(state: &State, groups: &[&[Check]]) -> Vec<Finding> {
     let run = |checks: &[Check]| -> Vec<Finding> {
         state.nodes.iter().flat_map(|node| checks.iter().filter_map(move |check| check(state, node))).collect()
     };
     groups.iter().copied().map(run).find(|findings| !findings.is_empty()).unwrap_or_default()
 }
 
-/// Two logs that contain a term are identical up to its first entry.
+/// Log Matching: two logs that contain a term are identical up to its first entry.
 fn logs(state: &State, node: &Node) -> Option<Finding> {
     let compare = |other: &Node| {
         let common = node.common_prefix(other);
@@ -42,10 +47,11 @@ fn logs(state: &State, node: &Node) -> Option<Finding> {
 }
 
 fn term(_: &State, node: &Node) -> Option<Finding> {
-    let term = last(&node.log).0;
+    let term = last_term(&node.log);
     (node.term < term).then(|| Problem::TermBelowLog { term }.at(node.cell(Column::Term)))
 }
 
+/// A term has one leader, which has all entries of that term. A candidate has none of its own term.
 fn role(state: &State, node: &Node) -> Option<Finding> {
     let term = node.term;
     let against = |other: &Node| {
@@ -61,12 +67,13 @@ fn role(state: &State, node: &Node) -> Option<Finding> {
     };
     let problem = match node.role {
         Role::Leader => state.nodes.iter().find_map(against)?,
-        Role::Candidate if last(&node.log).0 == term => Problem::CandidateKnowsLeader { term },
+        Role::Candidate if last_term(&node.log) == term => Problem::CandidateKnowsLeader { term },
         _ => return None,
     };
     Some(problem.at(Cell::Role(node.id.index())))
 }
 
+/// Leaders and candidates have voted for themselves, and any other vote is for a candidate of that term.
 fn vote(state: &State, node: &Node) -> Option<Finding> {
     if matches!(node.role, Role::Leader | Role::Candidate) && node.vote != Some(node.id) {
         return Some(Problem::NoOwnVote.at(node.cell(Column::Vote)));
@@ -77,6 +84,7 @@ fn vote(state: &State, node: &Node) -> Option<Finding> {
     was_no_candidate.then(|| Problem::VoteWithoutCandidate { other: other.id, term }.at(node.cell(Column::Vote)))
 }
 
+/// Committed entries agree on all nodes, are on a majority, and are on every node that can be the leader.
 fn commit(state: &State, node: &Node) -> Option<Finding> {
     let index = node.commit;
     let lacks = |other: &Node| node.common_prefix(other) < index;
@@ -98,6 +106,7 @@ fn commit(state: &State, node: &Node) -> Option<Finding> {
     Some(problem.at(node.cell(Column::Commit)))
 }
 
+/// matchIndex covers only entries that the follower can have acknowledged.
 fn progress(state: &State, node: &Node) -> Option<Finding> {
     let leader = state.leader().filter(|leader| leader.id != node.id)?;
     // A later leader may have truncated the follower's log since it acknowledged.
@@ -106,6 +115,7 @@ fn progress(state: &State, node: &Node) -> Option<Finding> {
 }
 
 /// Nodes in later terms, each of which accounts for a voter that must have rejected the leader of `term`.
+/// `witness` is that leader or has one of its entries, so its earlier entries are the leader's log at the election.
 ///
 /// Such a node may have received a more up-to-date log after voting. But that log came from a node which already had it
 /// when `term` began, and one node cannot have had two diverging logs. So each of them accounts for one rejection.

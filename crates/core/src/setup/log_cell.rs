@@ -1,11 +1,12 @@
-//! Splits the text of a log cell into entries. Stored tables depend on these rules.
+//! Splits the text in the log column of a [state table](super::Table) into one word for each entry. For example, `[T1,
+//! T1, T2]` and `1 1 2` give the same words. Stored tables depend on these rules.
 
 const SEPARATORS: [char; 6] = ['|', '\t', ',', ';', '，', '、'];
 const DECORATION: [char; 12] = ['[', ']', '(', ')', '{', '}', '"', '\'', '*', '`', '\u{feff}', '\u{200b}'];
 const EMPTY_WORDS: [&str; 10] = ["_", "-", "–", "—", ".", "·", "∅", "empty", "none", "空"];
 pub(super) const GAP: &str = "_";
 
-/// The entries of one log. A missing entry is [`GAP`], unless it is at the end.
+/// The words for the entries of one log. A missing entry becomes [`GAP`], and is dropped if it is at the end.
 pub(super) fn entries(text: &str) -> Vec<String> {
     let text = text.replace(DECORATION, " ");
     let cells = text.split(SEPARATORS).map(|cell| if cell.trim().is_empty() { GAP } else { cell });

@@ -1,5 +1,10 @@
-//! Turns a typed state table into a run. The table is text; it is parsed, checked against Raft's invariants, and built
-//! from initial disks and ordinary commands, so that the result can be shared like any other run.
+//! Starts a run in a state that the user describes, such as one from an exam question or a figure of the paper.
+//!
+//! The description is a *state table*, a [`Table`] with one row for each node, and columns for its log, term, vote,
+//! commit index and so on. Its cells are text. [`evaluate`] parses them, checks them against Raft's invariants, and
+//! builds the run from initial disks and ordinary commands, so that it can be shared like any other run.
+//!
+//! [`paste`] fills a table from copied text, and [`history`] searches for events that lead to a table's state.
 
 mod build;
 mod capture;

@@ -1,4 +1,6 @@
-//! Parses the cells of a table, and chooses values for the empty ones.
+//! Parses the text cells of a [state table](Table), the user's description of a cluster, into a [`State`].
+//!
+//! Users often type only the logs. Empty terms and votes therefore get values that are consistent with the rest.
 
 use super::finding::{Cell, Finding, Problem};
 use super::log_cell::{GAP, entries};
@@ -12,13 +14,16 @@ const TERM_MAX: u32 = 999_999_999;
 const INDEX_MAX: u32 = 1_000_000;
 const TIME_US_MAX: u32 = 600_000_000;
 pub(super) const NO_VOTE: &str = "-";
+/// In place of a delay, this blocks the link.
 pub(super) const BLOCKED: &str = "x";
 
+/// A parsed row. Each `has_` flag says whether the user has specified that value, instead of leaving it to the default.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     pub id: ReplicaId,
     pub role: Role,
     pub has_role: bool,
+    /// The term of each entry.
     pub log: Vec<u32>,
     pub term: u32,
     pub has_term: bool,
@@ -29,12 +34,17 @@ pub(super) struct Node {
     pub next: Option<u32>,
     pub matched: Option<u32>,
     pub timeout_us: Option<u32>,
+    /// The node's side of a network partition, from 1.
     pub side: u32,
 }
 
 /// The last term and the length, which order logs by how up-to-date they are.
 pub(super) fn last(log: &[u32]) -> (u32, usize) {
-    (log.last().copied().unwrap_or(0), log.len())
+    (last_term(log), log.len())
+}
+
+pub(super) fn last_term(log: &[u32]) -> u32 {
+    log.last().copied().unwrap_or(0)
 }
 
 impl Node {
@@ -47,8 +57,9 @@ impl Node {
         self.log.iter().zip(&other.log).take_while(|(ours, theirs)| ours == theirs).count()
     }
 
-    /// Whether this node's log allowed it to vote for the leader of `term`, whose earlier entries `witness` holds. A
-    /// node in a later term may have received its log afterwards.
+    /// Whether this node's log allowed it to vote for the leader of `term`. The entries of `witness` from before that
+    /// term are the leader's log at its election. A node in a later term always qualifies, because it may have received
+    /// its log afterwards.
     pub fn could_elect(&self, witness: &Self, term: u32) -> bool {
         self.term > term || last(self.before(term)) <= last(witness.before(term))
     }
@@ -82,7 +93,7 @@ impl State {
     /// Sets the empty terms to the highest term in the table, or to the next one if the logs require another election.
     fn fill_terms(&mut self) {
         let newest = self.nodes.iter().max_by_key(|node| last(&node.log)).expect("a table has rows");
-        let log_term = last(&newest.log).0;
+        let log_term = last_term(&newest.log);
         let is_new_leader =
             |node: &Node| node.role == Role::Leader && !node.has_term && (log_term == 0 || node.log != newest.log);
         let needs_election =
@@ -111,11 +122,12 @@ impl State {
         {
             node.vote = Some(node.id);
         }
+        // A term with entries had a leader, even if no row has that role. Its votes matter if a rival can still run.
         let is_contested =
             |term| self.nodes.iter().any(|it| it.term < term || it.term == term && it.role == Role::Candidate);
         let has_led = |it: &Node| {
             it.term > 0
-                && last(&it.log).0 == it.term
+                && last_term(&it.log) == it.term
                 && it.vote.is_none_or(|vote| vote == it.id)
                 && is_contested(it.term)
         };
@@ -160,7 +172,7 @@ pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
     // Text that is not a term is reported first, because it may be the cause of an apparent violation.
     let terms = words.iter().map(|word| (word != GAP).then(|| number(word, 1, TERM_MAX)).transpose());
     for (index, term) in (1..).zip(terms.collect::<Result<Vec<_>, _>>()?) {
-        let (term, previous) = (term.ok_or(Problem::Gap { index })?, last(&log).0);
+        let (term, previous) = (term.ok_or(Problem::Gap { index })?, last_term(&log));
         if term < previous {
             return Err(Problem::TermDecreases { index, term, previous });
         }
@@ -180,6 +192,7 @@ fn vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
     }
 }
 
+/// Parses a latency in milliseconds, such as `10` or `10-20`, into microseconds. `None` for a blocked link.
 fn delay(text: &str) -> Result<Option<RangeInclusive<u32>>, Problem> {
     if text.eq_ignore_ascii_case(BLOCKED) {
         return Ok(None);

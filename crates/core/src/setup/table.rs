@@ -1,4 +1,7 @@
-//! The state table as it was typed. This is also its stored form.
+//! The state table, in which the user describes the state that a run starts in, with one row for each node.
+//!
+//! Cells hold the text as it was typed, even if it is invalid, and an empty cell stands for a default. Links store a
+//! table in this form. [`evaluate`](super::evaluate) turns it into a run.
 
 use crate::raft::REPLICAS_MAX;
 use crate::scenario::document::Document;
@@ -12,13 +15,18 @@ use std::collections::BTreeMap;
 #[serde(rename_all = "snake_case")]
 pub enum Column {
     Name,
+    /// The term of each entry, as in `1 1 2`.
     Log,
     Term,
     Vote,
     Commit,
+    /// The leader's nextIndex for this node.
     Next,
+    /// The leader's matchIndex for this node.
     Match,
+    /// The time left on the election timer, in milliseconds.
     Timeout,
+    /// The node's side of a network partition, from 1.
     Side,
 }
 
@@ -34,6 +42,7 @@ pub enum Role {
     Spare,
 }
 
+/// The state of one node.
 #[derive(Clone, Debug, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Row {
@@ -59,7 +68,8 @@ impl PartialEq for Row {
 }
 
 impl Row {
-    /// `None` if it is unspecified: the node starts as a follower, but a history may leave it in any role.
+    /// The role that the user has chosen. Without one, the node starts as a follower, but the [search for a
+    /// history](super::history) may leave it in any role.
     #[must_use]
     pub fn chosen_role(&self) -> Option<Role> {
         Some(self.role).filter(|&role| role != Role::Follower || !self.any_role)
@@ -69,7 +79,7 @@ impl Row {
         (self.role, self.any_role) = (role.unwrap_or_default(), role.is_none());
     }
 
-    /// Whether both rows start the same node.
+    /// Whether both rows give a node the same initial state. A default role equals a chosen "follower".
     pub fn starts_like(&self, other: &Self) -> bool {
         (self.role, &self.cells, &self.delays) == (other.role, &other.cells, &other.delays)
     }
@@ -85,6 +95,7 @@ impl Row {
     }
 }
 
+/// A state table: the user's description of each node's log, term, vote and role at the start of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Table {

@@ -1,4 +1,7 @@
-//! A student's attempt at a challenge: its case and seed, its setting, the hint on display and its failure.
+//! A student's attempt at a [challenge](super), the task on a live cluster that ends a lesson.
+//!
+//! An [`Attempt`] selects the version of the task that the student gets, tracks hints, and notices when the student has
+//! succeeded or failed. The cluster itself is a [`Session`], which the caller owns.
 
 use super::{Challenge, Help, Outcome, is_manual};
 use crate::executor::NEVER;
@@ -6,7 +9,7 @@ use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// The definition that this attempt uses.
+    /// The [case](Challenge::cases) that the student is working on, or the challenge itself if no cases are used.
     pub challenge: Challenge,
     seed: u64,
     /// The challenge with all its cases.
@@ -16,8 +19,9 @@ pub struct Attempt {
     /// Selects one of [`Challenge::rounds`].
     round: usize,
     pub help: Help,
+    /// The protocol configuration that the student has chosen, as an index into [`Challenge::runs`].
     pub setting: usize,
-    /// The number of the hint on display, from 1.
+    /// The number of the hint on display, from 1; 0 if none is shown.
     pub hint: usize,
     failure: Option<Failure>,
 }
@@ -27,10 +31,11 @@ pub struct Attempt {
 struct Failure {
     outcome: Outcome,
     position: u64,
-    /// The position after the decision that stopped the attempt.
+    /// See [`Attempt::obstacle_position`].
     obstacle: Option<u64>,
     /// The number of the student's actions.
     actions: usize,
+    /// The index of the first check of the goal that did not hold.
     unmet: Option<usize>,
 }
 
@@ -51,6 +56,7 @@ impl Attempt {
         attempt
     }
 
+    /// Switches to the case and seed of a round. After the last round, they repeat.
     fn select(&mut self, round: usize, is_fixed: bool) {
         let rounds = self.whole.rounds(is_fixed);
         if let Some((challenge, seed)) = round.checked_rem(rounds.len()).map(|index| rounds[index]) {
@@ -60,7 +66,7 @@ impl Attempt {
 
     fn select_seed(&mut self, seed: u64) {
         for is_fixed in [false, true] {
-            if let Some(round) = self.whole.rounds(is_fixed).iter().position(|it| it.1 == seed) {
+            if let Some(round) = self.whole.rounds(is_fixed).iter().position(|&(_, other)| other == seed) {
                 return self.select(round, is_fixed);
             }
         }
@@ -103,6 +109,7 @@ impl Attempt {
         self.help.hints = self.help.hints.max(self.hint);
     }
 
+    /// The cluster as the student receives it.
     pub fn start(&self) -> Option<Session> {
         self.challenge.start(self.setting, self.seed())
     }
@@ -138,7 +145,8 @@ impl Attempt {
         self.failure.map(|failure| failure.outcome)
     }
 
-    /// The position after the decision that stopped a failed attempt, unless that is where it failed.
+    /// The position after the decision that best explains a failed attempt, such as a rejected vote. It is only sought
+    /// if the student ran out of time or actions.
     pub fn obstacle(&self) -> Option<u64> {
         self.failure?.obstacle
     }
@@ -154,7 +162,7 @@ impl Attempt {
         let (position, actions) =
             (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
         self.failure.take_if(|failure| {
-            let is_earlier = position < failure.position.min(failure.obstacle.unwrap_or(u64::MAX));
+            let is_earlier = position < failure.position && failure.obstacle.is_none_or(|obstacle| position < obstacle);
             let is_still_stuck =
                 failure.outcome == Outcome::OutOfActions && self.challenge.actions_left(session) == Some(0);
             actions < failure.actions || is_earlier && !is_still_stuck
@@ -183,9 +191,11 @@ impl Attempt {
         Some(outcome)
     }
 
-    /// The position to which the run plays after an action: to the goal if no further action is needed, to a failure
-    /// that only waits for messages, and otherwise for one turn.
-    /// A new setting plays to its outcome, unless the student has a number of actions to take.
+    /// The position to which the run plays after the student has acted. That is normally [`Challenge::turn_ms`] later.
+    ///
+    /// The run plays further, to the outcome, if waiting is enough to reach the goal, or if a failure only awaits
+    /// messages in flight. A newly chosen setting also plays to its outcome, unless the challenge limits the number of
+    /// actions.
     pub fn turn_end(&self, session: &Session) -> u64 {
         let Challenge { actions, turn_ms, .. } = self.challenge;
         let is_new_setting = actions == 0 && session.to_undo().is_none();

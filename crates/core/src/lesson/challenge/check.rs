@@ -1,4 +1,5 @@
-//! The conditions of a challenge's goal and of its failures. They extend the released [`Condition`].
+//! The conditions that decide whether a student has solved or failed a [challenge](super), such as "node 2 is down".
+//! They extend the released [`Condition`].
 
 use crate::decision::Decision;
 use crate::lesson::story::{Flaw, Status, receipts};
@@ -11,7 +12,8 @@ const SECOND_US: u64 = 1_000_000;
 /// The period over which [`Check::Commits`] counts.
 const RATE_WINDOW_US: u64 = 5 * SECOND_US;
 
-/// Nodes count from 1. Only events after the start of the challenge count.
+/// A condition on a run at its current position. A `u8` is a node's number, from 1. Only events after the start of the
+/// challenge count.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Check {
@@ -36,17 +38,19 @@ pub enum Check {
     Sent(u64),
     /// This many seconds have passed.
     Elapsed(u64),
+    /// The protocol has failed its clients in this way.
     Flaw(Flaw),
     /// Exactly this many nodes are running.
     Running(usize),
     /// The node is alone on its side of a partition.
     Isolated(u8),
-    /// A leader of the story has a bid that it has not saved.
+    /// In the [story](crate::lesson::story), a leader has a client's write that it has not committed.
     BidWaits,
     /// In the last event, a node refused something because of the rule with this name.
     Refusal(String),
 }
 
+/// The decision of the last event, if a node refused a request in it.
 fn last_refusal(session: &Session) -> Option<Decision> {
     let is_refusal = |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
     // Finding the decision repeats the event, so the trace is examined first.
@@ -56,6 +60,7 @@ fn last_refusal(session: &Session) -> Option<Decision> {
 }
 
 impl Check {
+    /// Whether the condition holds now, in a challenge that started at `start_us`.
     #[must_use]
     pub fn holds(&self, session: &Session, start_us: u64) -> bool {
         let (sim, now_us) = (session.sim(), session.sim().now_us());

@@ -1,4 +1,5 @@
-//! The help that a student has had with a challenge, and their failures, over all attempts.
+//! Counts the hints and solutions that a student has seen for a [challenge](super), and their failures, over all
+//! attempts.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,11 +1,16 @@
 //! The challenge that ends a lesson: a goal to reach on a live cluster, with a limited set of actions.
 //!
-//! A challenge is a run of scheduled actions, so it works with any seed. The actions before `start_ms` set up the
-//! cluster. The later ones are either faults that the student has to handle, or the solution. [`Challenge::evaluate`]
-//! examines only the run, so any valid solution counts.
+//! A challenge is stored as a run whose actions are scheduled by time, so it works with any seed. The actions before
+//! `start_ms` set up the cluster. The later ones are either faults that the student has to handle, or the model
+//! solution, which is removed before the student gets the run.
 //!
-//! The page, the generator and the grading of assignments therefore agree. A run's seed identifies the challenge's
-//! case.
+//! - A *setting* is one of several protocol configurations, in a challenge that lets the student choose one.
+//! - A *case* is the same task with other nodes in the key roles, so that a solution cannot just be copied. A run's
+//!   seed identifies its case.
+//! - A *turn* is the period for which the run plays after each of the student's actions.
+//!
+//! [`Challenge::evaluate`] examines only the run. Any valid solution therefore counts, and the page, the lesson
+//! generator and the grading of assignments agree.
 
 mod attempt;
 mod check;
@@ -24,6 +29,7 @@ use crate::session::Session;
 use crate::sim::{Action, Command, Placed, Plan};
 use serde::{Deserialize, Serialize};
 
+/// A task on a live cluster: its initial state, the goal, and the actions and time that the student may use.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Challenge {
     /// A link for each setting that the student can choose. The first is the initial one.
@@ -35,6 +41,7 @@ pub struct Challenge {
     pub limit_ms: u64,
     /// How long the run plays after each action.
     pub turn_ms: u64,
+    /// The kinds of action that the student may use.
     pub tools: Vec<Tool>,
     /// The maximum number of actions; 0 for no limit.
     pub actions: usize,
@@ -48,8 +55,9 @@ pub struct Challenge {
     /// arrived, and a failure counts only once they have.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub settles: bool,
-    /// The solution's setting, and the indexes of its actions among the scheduled ones.
+    /// The index in `runs` of the setting that the model solution uses.
     pub setting: usize,
+    /// The indexes of the model solution's actions in [`Run::plans`].
     pub solution: Vec<usize>,
     /// The same task with other roles and logs, each with a seed of its own. If there are cases, the fields above serve
     /// only the assignments and the attempts that predate them.
@@ -69,7 +77,7 @@ pub enum Outcome {
     /// The run has an action that the challenge does not allow.
     Forbidden,
     Violation,
-    /// One of [`Challenge::failures`] holds.
+    /// The check with this index in [`Challenge::failures`] holds.
     Failed(usize),
 }
 
@@ -82,7 +90,8 @@ impl Challenge {
         (self.start_ms + self.limit_ms) * 1_000
     }
 
-    /// The definition and the seed of each attempt in turn. `is_fixed` ignores the cases.
+    /// The case and the seed for the first attempt, the second one, and so on. With `ignores_cases`, only the seeds of
+    /// the challenge itself are used.
     #[must_use]
     pub fn rounds(&self, is_fixed: bool) -> Vec<(&Self, u64)> {
         let all = if is_fixed || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
@@ -114,7 +123,7 @@ impl Challenge {
         Some(session)
     }
 
-    /// Plays the solution up to its outcome.
+    /// Plays the model solution up to its outcome.
     #[must_use]
     pub fn solve(&self, seed: u64) -> Option<(Session, Outcome)> {
         let mut session = self.start(self.setting, seed)?;
@@ -211,7 +220,7 @@ impl Challenge {
         session.actions().iter().any(is_manual)
     }
 
-    /// `None` if there is no limit.
+    /// How many more actions the student may take. `None` if there is no limit.
     pub fn actions_left(&self, session: &Session) -> Option<usize> {
         (self.actions > 0).then(|| self.actions.saturating_sub(actions_used(session)))
     }
@@ -222,7 +231,8 @@ const fn is_uncounted(action: Action) -> bool {
     matches!(action, Action::Command(Command::AddClient { .. }))
 }
 
-/// Numbering the initial entries belongs to the setup, but cannot be scheduled.
+/// Whether the student took this action. `NumberEntries` is excluded: it belongs to the setup, although it cannot be
+/// scheduled.
 fn is_manual(placed: &Placed<Action>) -> bool {
     !placed.is_planned && placed.command != Command::NumberEntries.into()
 }

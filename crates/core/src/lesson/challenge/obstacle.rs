@@ -1,11 +1,14 @@
-//! Finds the decision that stopped an attempt.
+//! Explains why a student has run out of time or actions in a [challenge](super).
+//!
+//! It searches the run for the *obstacle*: the [decision](Decision) of a node that kept the goal from being reached. If
+//! node 3 was to become the leader, for example, that may be another node's refusal to vote for it.
 
 use super::{Challenge, Check, is_manual};
 use crate::decision::{Decision, Outcome};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::{Condition, Session};
 
-/// The decision without which a goal stays unmet.
+/// What the cluster has to do to meet a goal: elect a certain leader, elect any leader, or commit.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RequiredDecision {
     Leader(ReplicaId),

@@ -1,4 +1,7 @@
-//! Takes the messages in flight into account, so that their delivery cannot contradict a verdict.
+//! Keeps the messages in flight from contradicting the verdict on a [challenge](super).
+//!
+//! A run has *settled* when no message is in flight. If [`Challenge::settles`] is set, the goal must still hold at that
+//! point, and a failure is not reported earlier.
 
 use super::Challenge;
 use crate::session::Session;
@@ -23,6 +26,7 @@ impl Challenge {
         future
     }
 
+    /// Whether a goal that holds now will still hold once the run has settled.
     pub(super) fn stays_solved(&self, session: &Session) -> bool {
         !self.is_unsettled(session) || self.unmet(&self.settled(session)).is_none()
     }

@@ -1,4 +1,4 @@
-//! The kinds of action that a challenge can allow.
+//! The kinds of action that a [challenge](super) can allow the student to use. Any other action fails the attempt.
 
 use crate::raft::StateMachineRequest;
 use crate::sim::{Action, Command, EventName};
@@ -19,11 +19,14 @@ pub enum Tool {
     Read,
     /// Deliver, hold, drop, delay or duplicate a message.
     Messages,
+    /// Transfer the leadership.
     Transfer,
+    /// Change the membership.
     Voters,
     Snapshot,
     Shutdown,
     Resume,
+    /// Change the speed of a node's clock.
     Clock,
     Durations,
     SyncInterval,
@@ -31,7 +34,7 @@ pub enum Tool {
 }
 
 impl Tool {
-    /// `None` for an action that no challenge allows.
+    /// The kind to which an action belongs. `None` for an action that no challenge allows.
     #[must_use]
     pub const fn of(action: Action) -> Option<Self> {
         let command = match action {

@@ -1,4 +1,5 @@
-//! The steps of a course that are challenges.
+//! The methods of a lesson in progress for steps that are [challenges](crate::lesson::challenge): tasks that the
+//! student solves on a live cluster. Each such step keeps its state in an [`Attempt`].
 
 use super::step::Prompt;
 use super::{Course, Stage, StudentResponse};
@@ -23,7 +24,8 @@ impl Course {
         if let Prompt::Challenge(attempt) = &mut self.current_mut().prompt { Some(attempt) } else { None }
     }
 
-    /// Sets up the lesson's challenge for a student, with the help that they have had so far.
+    /// Sets up the lesson's challenge for a student, with the help that they have had so far. With `ignores_cases`,
+    /// they get the original task, not one of its [variations](crate::lesson::challenge::Challenge::cases).
     #[doc(hidden)]
     pub fn assign_challenge(&mut self, is_fixed: bool, help: Help) {
         if let Some(step) = self.steps.last_mut()
@@ -34,8 +36,8 @@ impl Course {
         }
     }
 
-    /// Records that a solution is about to be shown. Before a new attempt, skips the cases whose solutions have been
-    /// shown.
+    /// Updates the attempt before its run is opened. If the student has asked for the solution, that is recorded. If
+    /// they are about to try, the variations whose solutions they have seen are skipped.
     #[doc(hidden)]
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {

@@ -1,5 +1,7 @@
-//! The follow-up of a chapter: a question that asks why, or an exercise. It has no number of its own, because links and
-//! stored progress count chapters.
+//! Adds follow-ups to the chapters of a lesson, and moves the student into them.
+//!
+//! A follow-up is an extra step after a chapter: a question that asks for the reason behind its answer, or an exercise
+//! on a live cluster. It has no number of its own, because links and stored progress count chapters.
 
 use super::step::{Prompt, Step};
 use super::{Course, Ordering, Stage, StudentResponse};
@@ -64,19 +66,21 @@ impl Course {
             .filter_map(|(index, step)| step.follow_up.as_ref().map(|it| (index, &it.words, it.given)))
     }
 
-    /// The questions of both kinds, in order.
+    /// The chapters' own questions and their follow-ups, in the order in which they are asked.
     #[doc(hidden)]
     pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         (0..self.steps.len())
-            .flat_map(|index| self.questions().chain(self.follow_ups()).filter(move |it| it.0 == index))
+            .flat_map(|index| self.questions().chain(self.follow_ups()).filter(move |&(chapter, ..)| chapter == index))
     }
 
+    /// Whether a chapter's follow-up question was answered wrongly or skipped.
     #[doc(hidden)]
     pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
         let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.answer(None).is_some());
         question.is_some_and(|step| step.given.is_some() && step.given != step.answer(None))
     }
 
+    /// Adopts the stored response to each chapter's follow-up, unless it does not fit the question.
     #[doc(hidden)]
     pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {

@@ -1,4 +1,6 @@
-//! The steps in which the student chooses a majority by selecting nodes.
+//! The steps of a lesson in which the student selects two [majorities](crate::lesson::majorities), to see that they
+//! always overlap: first the nodes that store an entry (the holders), and then those that elect the next leader (the
+//! voters).
 
 use super::step::Prompt;
 use super::{Course, StudentResponse};
@@ -43,7 +45,8 @@ impl Course {
         true
     }
 
-    /// Builds the run of the current choice. Skipping the task completes the choice.
+    /// Builds the run that shows the result of the selection. If the student has skipped the task, the missing nodes
+    /// are selected for them.
     #[doc(hidden)]
     pub fn prepare_majorities(&mut self) {
         self.demonstration = None;
@@ -52,7 +55,8 @@ impl Course {
             majorities.complete(group);
         }
         self.majorities = majorities;
-        self.demonstration = majorities.demonstration(group, self.variant as u64 + 1);
+        let seed = self.variant as u64 + 1;
+        self.demonstration = majorities.demonstration(group, seed);
     }
 
     pub(super) fn demonstration(&self) -> Option<&Demonstration> {

@@ -1,4 +1,7 @@
-//! Finds a lost write that was made directly on a node. `Condition::Vanished` follows only the requests of clients.
+//! Helps to grade a task in which the student has to make the cluster lose a write.
+//!
+//! `Condition::Vanished` follows only the requests of simulated clients. This module covers *direct* writes, which the
+//! student makes on a node with [`Command::Append`].
 
 use crate::raft::{Entry, Payload};
 use crate::session::Session;

@@ -1,4 +1,14 @@
-//! The student's progress through a list of steps. The released methods call a step a chapter.
+//! Tracks a student's progress through a [lesson](super), a [walkthrough] or the goal that a shared link sets.
+//!
+//! All three are converted to a list of [`Step`]s, each with a run, some text and perhaps a question. The released
+//! methods call a step a chapter. A step is *open* until the student has answered its question or solved its task.
+//!
+//! A [`Course`] does not play runs itself. For each step, its caller:
+//!
+//! 1. gets the run from [`Course::open`];
+//! 2. passes the student's response to [`Course::guess`];
+//! 3. plays the run to [`Course::position`], and calls [`Course::arrive`] to grade the response;
+//! 4. continues with [`Course::go_on`].
 
 mod challenge;
 mod follow_up;
@@ -46,26 +56,31 @@ enum Source {
     Goal,
 }
 
-/// A lesson in progress.
+/// A lesson in progress: its steps, the current one, and the student's responses so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Course {
     source: Source,
     title: String,
     steps: Vec<Step>,
+    /// The index of the lesson's [variant](super::Variant), which determines the seed.
     variant: usize,
     /// The index of the current step.
     index: usize,
     is_at_follow_up: bool,
     stage: Stage,
-    outcome: (Option<StudentResponse>, bool),
-    /// Whether more nodes are correct than the one in `outcome`.
+    /// The answer to the question that was graded last, and whether the student's response was correct.
+    correct_answer: Option<StudentResponse>,
+    was_correct: bool,
+    /// Whether more nodes are correct than `correct_answer`.
     has_other_answers: bool,
     /// Whether a class votes first, so that an answer is shown only on request.
     has_class: bool,
-    /// The groups that the student has chosen, and their run.
+    /// The nodes that the student has selected in the exercise on [majorities](super::majorities), and the resulting
+    /// run.
     majorities: Majorities,
     demonstration: Option<Demonstration>,
     ordering: Ordering,
+    /// Whether chapters that repeat earlier material are left out; see [`repeats`].
     skips_repeats: bool,
     skipped_chapters: usize,
 }
@@ -141,7 +156,7 @@ impl Course {
             Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
-        self.current().corrections.get(index).filter(|_| !self.outcome.1).map(String::as_str)
+        self.current().corrections.get(index).filter(|_| !self.was_correct).map(String::as_str)
     }
 
     /// Whether the question of a chapter was answered wrongly or skipped.
@@ -318,6 +333,7 @@ impl Course {
         is_done
     }
 
+    /// Closes the current task as solved by the student.
     #[doc(hidden)]
     pub fn solve(&mut self) {
         self.stage = Stage::Shown(StudentResponse::Did);
@@ -400,7 +416,8 @@ impl Course {
         if let Stage::Guessed(guess) = self.stage
             && session.position() >= self.target(session)
         {
-            self.outcome = (self.current().answer(Some(session)), self.current().is_correct(guess, session));
+            self.correct_answer = self.current().answer(Some(session));
+            self.was_correct = self.current().is_correct(guess, session);
             let correct =
                 session.sim().ids().filter(|&id| self.current().is_correct(StudentResponse::Node(id), session));
             self.has_other_answers = self.is_about_nodes() && correct.count() > 1;
@@ -458,6 +475,6 @@ impl Course {
     /// The correct answer, and whether the guess was correct. Valid only in [`Stage::Shown`].
     #[must_use]
     pub const fn outcome(&self) -> (Option<StudentResponse>, bool) {
-        self.outcome
+        (self.correct_answer, self.was_correct)
     }
 }

@@ -1,4 +1,5 @@
-//! A follow-up in which the student puts the steps of an argument in order.
+//! A question in a lesson that asks the student to put the statements of an argument in order, by selecting them one
+//! after the other. A statement that is selected too early is marked as a mistake, and the student tries again.
 
 use super::step::Prompt;
 use super::{Course, Stage};

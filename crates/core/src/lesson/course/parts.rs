@@ -1,4 +1,7 @@
-//! Converts a walkthrough into steps. Each of its parts is a moment, or some chapters of a lesson.
+//! Converts a [walkthrough], a presentation that a user has put together, into a playable [`Course`].
+//!
+//! Each [`walkthrough::Step`] becomes one *part* of the course. An annotated moment of a run gives a part with one
+//! [`Step`], and a reference to a lesson gives a step for each included chapter.
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Source};
@@ -21,7 +24,8 @@ impl Course {
         Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
     }
 
-    /// Replaces the text of the included lessons, unless different ones are missing now.
+    /// Switches the included lessons to the language of `units`. It does nothing if that would change which lessons or
+    /// chapters are missing, because the steps would no longer correspond.
     #[doc(hidden)]
     pub fn translate_parts(&mut self, units: &[Unit]) {
         let translated = self.walkthrough().and_then(|it| Self::of_walkthrough(it.clone(), units));
@@ -42,7 +46,7 @@ impl Course {
         self.steps[self.index].title.as_ref().unwrap_or(&self.title)
     }
 
-    /// The steps of each part, and its lesson's title or its own text.
+    /// The table of contents: for each part, the indexes of its steps, and its lesson's title or the author's note.
     #[doc(hidden)]
     pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
         self.steps.chunk_by(|step, next| step.part == next.part).scan(0, |end, steps| {
@@ -97,6 +101,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     steps.into_iter().map(|step| Step { title: Some(unit.words.title.clone()), ..step }).collect()
 }
 
+/// Converts a moment with the author's note, question or goal. `None` if its link is invalid.
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
     let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();

@@ -1,11 +1,11 @@
-//! Skips the chapters and exercises that repeat other material on the numbered path. A class, a lecture or a link still
-//! gets the whole lesson.
+//! Skips the chapters and exercises that a student on the [learning path](crate::lesson::path) would otherwise see
+//! twice. A class, a lecture or a link still gets the whole lesson.
 
 use super::Course;
 use crate::lesson::path::{REPEATED_CHAPTERS, REPEATED_EXERCISES};
 
 impl Course {
-    /// Call this for a student who has finished the story.
+    /// Turns skipping on. Call this for a student who has finished the introductory [story](crate::lesson::story).
     #[doc(hidden)]
     pub const fn skip_repeats(&mut self) {
         self.skips_repeats = !self.has_class;

@@ -1,4 +1,5 @@
-//! Answers that the student gives by selecting something in the picture.
+//! Lets the student answer a lesson's question by selecting a node or a log entry in the picture, instead of pressing
+//! the button of a choice. Each choice is a [`Condition`], which tells what node or entry it is about.
 
 use super::step::Prompt;
 use super::{Course, StudentResponse};

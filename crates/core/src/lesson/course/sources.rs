@@ -1,4 +1,5 @@
-//! Converts a lesson or the goal of a link into steps.
+//! Creates a [`Course`], a list of steps for a student to work through, from a [lesson](crate::lesson) or from the goal
+//! that a shared link sets. It also replaces the text of those steps when the language changes.
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Ordering, Source, Stage};
@@ -17,7 +18,6 @@ impl Course {
 
     pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
         let LessonStart { variant, chapter: index, has_class } = start;
-        let (stage, outcome) = (Stage::Told, (None, false));
         (index < steps.len()).then_some(Self {
             source,
             title,
@@ -25,8 +25,9 @@ impl Course {
             variant,
             index,
             is_at_follow_up: false,
-            stage,
-            outcome,
+            stage: Stage::Told,
+            correct_answer: None,
+            was_correct: false,
             has_other_answers: false,
             has_class,
             majorities: Majorities::default(),
@@ -37,7 +38,8 @@ impl Course {
         })
     }
 
-    /// Like [`new`](Self::new), with the challenge as the last step.
+    /// Like [`new`](Self::new), for a complete lesson. Each chapter becomes a step with its follow-up and narration,
+    /// and the challenge becomes the last step.
     #[doc(hidden)]
     pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
         if let Some(story) = &unit.story {
@@ -152,6 +154,7 @@ impl Course {
 }
 
 impl Step {
+    /// Takes the text from the same step in another language, and keeps the student's progress.
     fn adopt_text(&mut self, mut translated: Self) {
         let mut follow_up = self.follow_up.take();
         if let Some((own, translated)) = follow_up.as_mut().zip(translated.follow_up.take()) {
@@ -161,7 +164,8 @@ impl Step {
         self.fill_role_placeholders();
     }
 
-    /// Makes the text of a challenge name the nodes of its current case.
+    /// Fills the node numbers into the text of a challenge. They differ between its
+    /// [cases](crate::lesson::challenge::Challenge::cases).
     pub(super) fn fill_role_placeholders(&mut self) {
         if let Prompt::Challenge(attempt) = &self.prompt
             && attempt.has_cases()

@@ -1,4 +1,5 @@
-//! One step of a lesson, a walkthrough or a goal, and how its answer is graded.
+//! One screen of a lesson in progress: the run and the text that it shows, the input that it expects, and how the
+//! student's response is graded. [Walkthroughs](walkthrough) and the goals of shared links use the same [`Step`].
 
 use crate::lesson::beat::{BeatWords, Beats};
 use crate::lesson::challenge::Attempt;
@@ -69,9 +70,10 @@ pub enum Origin {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Step {
     pub origin: Origin,
-    /// The index of the walkthrough's step that this one belongs to. An included lesson is one part.
+    /// In a walkthrough, the index of the author's step that produced this one. All chapters of an included lesson
+    /// share it.
     pub part: usize,
-    /// The title of the included lesson.
+    /// In a walkthrough, the title of the included lesson that this step comes from.
     pub title: Option<String>,
     pub notes: Notes,
     /// The story, if this is one of its chapters.
@@ -80,6 +82,7 @@ pub(super) struct Step {
     pub run: String,
     /// The link to the lesson's next run, which the chapter may show beside its own.
     pub next_run: String,
+    /// The position of the run at which the question is asked.
     pub position: u64,
     /// The position at which the run shows the answer.
     pub answer_position: Option<u64>,
@@ -88,7 +91,8 @@ pub(super) struct Step {
     pub words: ChapterWording,
     pub beats: Beats,
     pub beat_words: BeatWords,
-    /// In the story, the beats and their text for each choice. They replace `beats` and `beat_words` once it is chosen.
+    /// In the story, each choice can play a run of its own. These are the narrations of those runs, and the chosen one
+    /// replaces `beats` and `beat_wording`.
     pub trials: Vec<(Beats, BeatWords)>,
     /// Why each choice is wrong.
     pub corrections: Vec<String>,
@@ -109,7 +113,8 @@ impl Step {
         replay(&self.run, self.answer_position?)
     }
 
-    /// The correct answer, given the run that shows it.
+    /// The correct answer; `None` for a task. Unless the author has specified it, this needs the [session at the
+    /// answer](Self::session_at_answer).
     pub fn answer(&self, session: Option<&Session>) -> Option<StudentResponse> {
         match (&self.prompt, session) {
             (Prompt::Node(condition), Some(session)) => {

@@ -1,6 +1,8 @@
-//! The steps of a course that are chapters of the story.
+//! Plays the [story](crate::lesson::story), in which the student invents Raft by breaking and repairing simpler
+//! protocols, as a [`Course`] with one step for each chapter.
 //!
-//! The story is one lesson, in which a choice can lead to a run of its own.
+//! Unlike in other lessons, each choice can lead to a run of its own, its *trial*, which shows whether a repair works.
+//! After the correct repair comes an optional *retest*, in which the student tries to break the protocol again.
 
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Stage, StudentResponse};
@@ -14,19 +16,22 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub struct StoryPlace<'a> {
     pub story: &'a Story,
+    /// The index of the chapter.
     pub index: usize,
     pub chapter: &'a Chapter,
     pub text: &'a ChapterText,
     /// The index of the trial that the student has chosen.
     pub trial: Option<usize>,
-    /// The clip whose design is on display.
+    /// The excerpt of a run that determines which protocol is on display: the chosen trial, the correct one during a
+    /// retest, or else the chapter's opening.
     pub clip: &'a Clip,
-    /// Whether the student is attacking the repaired design.
+    /// Whether the student is trying to break the repaired protocol.
     pub is_retest: bool,
     /// Whether the chapter has ended, and not with a wrong repair.
     pub is_complete: bool,
 }
 
+/// The prompt for the first attempt at a challenge.
 fn attack(challenge: &Challenge) -> Prompt {
     Prompt::Challenge(Box::new(Attempt::new(challenge.clone(), 0)))
 }
@@ -45,7 +50,7 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         Activity::Rematch(_) => (Prompt::Authored { correct: None }, Vec::new()),
     };
     let beats = |answer| Beats { opening: opening.beats.clone(), answer, follow_up: None };
-    let words = |shows: &[String]| BeatWords { shows: prose(shows), marked: Vec::new(), ends_with_result: true };
+    let narration = |shows: &[String]| BeatWords { shows: prose(shows), marked: Vec::new(), ends_with_result: true };
     let trials = chapter.trials().iter().zip(&text.trials);
     let mut step = Step {
         origin: Origin::Chapter(story.name.to_owned(), index),
@@ -55,8 +60,8 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         position: opening.end,
         words: text.words(chapter.correct_trial()),
         beats: beats(answer),
-        beat_words: words(&text.shows),
-        trials: trials.map(|(clip, text)| (beats(clip.beats.clone()), words(&text.shows))).collect(),
+        beat_words: narration(&text.shows),
+        trials: trials.map(|(clip, text)| (beats(clip.beats.clone()), narration(&text.shows))).collect(),
         prompt,
         ..Step::default()
     };
@@ -104,6 +109,7 @@ impl Course {
         self.story().map_or(self.place(), |place| (place.chapter.part, place.story.text.parts.len()))
     }
 
+    /// Where the student is in the story. `None` if the current step belongs to another lesson.
     #[doc(hidden)]
     pub fn story(&self) -> Option<StoryPlace<'_>> {
         let (story, (_, index)) = self.current().story.as_deref().zip(self.chapter())?;

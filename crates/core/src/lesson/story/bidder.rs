@@ -1,11 +1,12 @@
-//! The two clients of the auction.
+//! Alice and Bob, the two clients of the auction that the cluster hosts in the [story](super). Each write is a bid by
+//! one of them.
 //!
 //! A run records only the node and the value of a bid, so its bidder is derived from those.
 
 use crate::raft::ReplicaId;
 use crate::sim::Groups;
 
-/// The discriminant is the bidder's client number.
+/// A client of the story's auction. The discriminant is its client number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bidder {
     /// She is drawn on the left, and bids the even values.
@@ -16,14 +17,15 @@ pub enum Bidder {
 impl Bidder {
     pub const ALL: [Self; 2] = [Self::Alice, Self::Bob];
 
-    /// A node on the bidder's side of a partition. With two sides, each side has one bidder.
+    /// A node on the bidder's side of the partition `groups`. With two sides, each side has one bidder.
     #[must_use]
     pub fn neighbour(self, groups: &Groups) -> ReplicaId {
         let [first, second, third] = [0, 1, 2].map(ReplicaId);
+        let is_partitioned = groups.last() != 0;
         match self {
-            Self::Alice if groups.last() == 0 || groups.are_apart(first, second) => first,
+            Self::Alice if !is_partitioned || groups.are_apart(first, second) => first,
             Self::Alice => third,
-            Self::Bob if groups.last() == 0 => first,
+            Self::Bob if !is_partitioned => first,
             Self::Bob => second,
         }
     }

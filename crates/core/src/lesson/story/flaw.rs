@@ -1,4 +1,7 @@
-//! The ways in which a design can fail its clients.
+//! Detects how a protocol has failed its clients. In the [story](super), the student provokes these flaws in incomplete
+//! versions of Raft.
+//!
+//! A write is *saved* once a leader has committed it, and so has promised the client to keep it.
 
 use super::receipt::{Status, committed_values, latest_term, leaders, receipts};
 use crate::raft::RoleKind;
@@ -32,7 +35,7 @@ fn recovers(sim: &Sim) -> bool {
     let (mut future, known) = (sim.clone(), leaders(sim).collect::<Vec<_>>());
     while future.next_due_us() <= sim.now_us() + RECOVERY_US && future.step() {
         if future.committed_log().end_offset() > sim.committed_log().end_offset()
-            || leaders(&future).any(|it| !known.contains(&it))
+            || leaders(&future).any(|leader| !known.contains(&leader))
         {
             return true;
         }
@@ -74,7 +77,7 @@ impl Flaw {
             Self::Disagreement => sim.ids().any(|one| {
                 sim.ids().any(|other| committed_values(sim, one).zip(committed_values(sim, other)).any(|(a, b)| a != b))
             }),
-            Self::TwoLeaders => leaders(sim).any(|one| leaders(sim).any(|other| one.0 != other.0 && one.1 == other.1)),
+            Self::TwoLeaders => leaders(sim).any(|(id, term)| leaders(sim).any(|(other, other_term)| id != other && term == other_term)),
             Self::Stuck => is_stuck(session),
             Self::NoWinner => {
                 latest_term(sim) >= last_won_term(session) + FAILED_ELECTIONS && sim.flights().next().is_none()

@@ -1,7 +1,19 @@
-//! *Invent Raft*: a lesson in which the student breaks a design, repairs it, and so arrives at Raft.
+//! The story, *Invent Raft*: a lesson in which the student starts with one server, and arrives at Raft by repeatedly
+//! breaking the system and repairing it.
 //!
-//! Every design is Raft with some rules disabled or changed. `crates/course/src/story` generates the runs in
-//! `lessons/story.json`, and the text is in `lessons/<language>-story.json`.
+//! The servers host an auction. Its two clients are the [bidders](Bidder), and their writes are [bids](Bid).
+//!
+//! - A *design* is the protocol as far as it has been invented. It is simulated as Raft with some rules disabled or
+//!   changed.
+//! - An *attack* is a series of actions, such as bids, crashes and partitions, that is meant to expose a design's
+//!   [`Flaw`].
+//! - A [`Clip`] is a narrated excerpt of a recorded run. Every chapter opens with one.
+//! - A *trial* is the clip that plays when the student picks an answer, such as a repair, and shows whether it works.
+//! - A *retest* is the student's own, optional attack on the repaired design.
+//! - A *part* is a group of consecutive chapters under one title.
+//!
+//! `crates/course/src/story` generates the runs in `lessons/story.json`, and the text is in
+//! `lessons/<language>-story.json`.
 //!
 //! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It has one run, and plays by
 //! itself.
@@ -47,10 +59,10 @@ pub enum Vocabulary {
     Rpcs,
 }
 
-/// A part of a run, narrated in beats.
+/// An excerpt of a recorded run, from the position `start` to `end`, that is narrated with one sentence per [`Beat`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clip {
-    /// The fragment of a link.
+    /// The run, encoded as the fragment of a link.
     pub run: String,
     pub start: u64,
     /// The position of the last beat.
@@ -59,12 +71,13 @@ pub struct Clip {
     /// The failure at the end of the clip, if there is one.
     pub flaw: Option<Flaw>,
     pub beats: Vec<Beat>,
-    /// The index of the beat at which a guarantee is violated or a new rule takes effect. The article shows this beat.
+    /// The index of the beat at which a guarantee is violated or a new rule takes effect. The article version of the
+    /// story shows this beat.
     pub deciding: usize,
 }
 
 impl Clip {
-    /// `None` if the file is damaged.
+    /// The clip's run, replayed to a position. `None` if the file is damaged.
     #[must_use]
     pub fn at(&self, position: u64) -> Option<Session> {
         super::replay(&self.run, position)
@@ -76,13 +89,13 @@ impl Clip {
 #[serde(rename_all = "snake_case")]
 pub enum Activity {
     Watch,
-    /// Breaks the design.
+    /// Breaks the current design on a live cluster, or asks to see the `solution`.
     Attack {
         challenge: Box<Challenge>,
         solution: Clip,
     },
-    /// Tries to distinguish the chapter's clip from this one, as node 2 sees them. The last choice says that node 2
-    /// cannot.
+    /// Tries to tell the chapter's clip from this one, seeing only what node 2 sees. The last choice, which is correct,
+    /// says that node 2 cannot.
     Compare(Clip),
     /// Chooses among repairs. The trial without a flaw is correct, and `retest` attacks its design. The goal of that
     /// challenge is the moment at which the new rule stops the attack.
@@ -98,16 +111,18 @@ pub enum Activity {
     Summary,
 }
 
+/// One screen of the story: an opening clip, and then an activity.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
-    /// The key of its text.
+    /// Its key in [`Text::chapters`].
     pub id: String,
-    /// The index of its part.
+    /// The index of its part in [`Text::parts`].
     pub part: usize,
     /// The opening, which precedes any question or task.
     pub clip: Clip,
     pub activity: Activity,
-    /// Whether its rule suspends the previous one, until there is another.
+    /// Whether the [rule](ChapterText::rule) that this chapter adds suspends the previous rule, until a later chapter
+    /// adds another.
     pub suspends_rule: bool,
 }
 
@@ -125,6 +140,7 @@ impl Chapter {
     }
 }
 
+/// The story or the tour, with its text in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
     /// [`NAME`] or [`TOUR`].
@@ -134,7 +150,7 @@ pub struct Story {
 }
 
 impl Story {
-    /// `None` if a file is damaged, or the two do not match.
+    /// Parses the JSON files of the chapters and of their text. `None` if a file is damaged, or the two do not match.
     #[must_use]
     pub fn read(name: &str, chapters: &str, text: &str) -> Option<Self> {
         let name = [NAME, TOUR].into_iter().find(|&known| known == name)?;

@@ -1,7 +1,8 @@
-//! Tracks the status of each bid.
+//! Tracks what has become of each bid in the auction that the cluster hosts in the [story](super). The page shows this
+//! as a receipt for the bidder, such as "$5 saved".
 //!
-//! A bidder sends a bid directly to a leader, and is told "saved" when a leader commits it. All values are distinct, so
-//! a value identifies its bid.
+//! A bid is a write that a client sends directly to a leader. The client is told "saved" when a leader commits it. All
+//! values are distinct, so a value identifies its bid.
 
 use super::bidder::Bidder;
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind};
@@ -11,10 +12,12 @@ use crate::sim::{Command, Groups, Sim};
 /// The latency of a bid or its response. The messages between the story's nodes have the same latency.
 pub const BID_LATENCY_US: u64 = 50_000;
 
+/// What has become of a bid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// It is not saved, but a running leader has it.
     Waiting,
+    /// It is not saved, and no running leader has it.
     Unanswered,
     Saved,
     /// It was saved, but no running node has it.
@@ -33,6 +36,7 @@ impl Status {
     }
 }
 
+/// A write of the price `value`, which a bidder sends to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bid {
     pub bidder: Bidder,

@@ -1,5 +1,6 @@
-//! The payload of a link that holds a document: JSON text and the runs that it refers to. They are compressed together,
-//! so runs with a common beginning take little space.
+//! The binary payload of a link that holds a [document](crate::scenario::document), such as a walkthrough: its JSON
+//! text, and the runs that it refers to. They are compressed together, so runs with a common beginning take little
+//! space.
 
 use super::bounds::at_most;
 use super::layout::{PayloadError, UNPACKED_MAX, compress, decompress};
@@ -21,6 +22,7 @@ pub struct Bundle {
 }
 
 impl Bundle {
+    /// Encodes the bundle. Each run is decompressed first, so that the compression can exploit what the runs share.
     pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, PayloadError> {
         let runs = self.runs.iter().map(|run| decompress(run)).collect::<Result<_, _>>()?;
         let plain = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| PayloadError::Senseless)?;

@@ -1,5 +1,9 @@
-//! Converts between the wire types and the simulation's types. The conversions are explicit, so renaming or adding a
-//! field in the simulation causes a compile error here instead of breaking existing files.
+//! Converts between the [`wire`] types, which files and links store, and the simulation's types. The conversions are
+//! explicit, so renaming or adding a field in the simulation causes a compile error here instead of breaking existing
+//! files.
+//!
+//! A function named `…_in` reads a wire value, and reports an error at `path`, the value's place in the file. One named
+//! `…_out` produces a wire value. Nodes count from 1 on the wire, and from 0 in the simulation.
 
 use super::wire::{self, Big};
 use crate::raft::classic::{
@@ -698,6 +702,8 @@ const VARIANTS: [(Variant, wire::Variant); 22] = [
     (Variant::NoResetOnRejectedAppend, wire::Variant::NoResetOnRejectedAppend),
 ];
 
+/// Reads Raft's disabled and changed rules. `behaviour` is the file's [revision of the
+/// rules](wire::Scenario::behaviour).
 fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
     let disabled = RULES.iter().filter(|(_, name)| settings.off.contains(name));
     let mut options: RuleOptions = disabled.map(|(rule, _)| *rule).collect();

@@ -37,6 +37,9 @@ pub enum PayloadError {
 }
 
 /// Encodes a struct as a list of the fields that differ from their defaults, so that fields can be added later.
+///
+/// It defines an enum with one variant per field. `of` lists the changed fields, and `set` applies one. A field after
+/// `and` is left out, because it has a list of its own.
 macro_rules! sparse {
     ($options:ident of $wire:ident { $($name:ident($field:ident: $type:ty),)* } $(and $rest:ident)?) => {
         #[derive(Serialize, Deserialize)]
@@ -150,13 +153,13 @@ struct Commands {
     times: Vec<u64>,
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     commands: Vec<wire::Command>,
-    /// For each command within a step, its index and the number of preceding tasks.
+    /// For each command that interrupts a step, its index and the number of that step's executor tasks that precede it.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     within: Vec<(u32, u32)>,
     /// The indexes of the commands that were scheduled.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     planned: Vec<u32>,
-    /// The indexes of the commands without a check byte.
+    /// The indexes of the commands without a [check byte](wire::Placed::check).
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     unchecked: Vec<u32>,
     /// The check bytes of the others.
@@ -320,7 +323,7 @@ fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
         let place = index(place);
         wire::Placed {
             step: Big(step),
-            tasks: within.next_if(|within| within.0 == place).map_or(0, |within| within.1),
+            tasks: within.next_if(|&&(other, _)| other == place).map_or(0, |&(_, tasks)| tasks),
             at_us: Big(at_us),
             command,
             is_planned: planned.next_if(|&&planned| planned == place).is_some(),
@@ -461,7 +464,7 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
 /// Encodes a scenario as a payload.
 ///
 /// # Panics
-/// Never: every record has a binary form.
+/// Never: every scenario has a binary form.
 pub fn pack(record: wire::Scenario) -> Vec<u8> {
     let plain = postcard::to_allocvec(&into_layout(record)).expect("every record has a binary form");
     compress(plain)

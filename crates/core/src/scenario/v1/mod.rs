@@ -1,4 +1,5 @@
-//! Format 1. It is only ever extended, so every link and file written in it still opens and gives the same run.
+//! Version 1 of the format in which links and scenario files store a [run](super::Run). It is only ever extended, so
+//! every link and file written in it still opens and gives the same run.
 //!
 //! | File | Content |
 //! | --- | --- |

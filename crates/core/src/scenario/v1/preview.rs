@@ -1,4 +1,5 @@
-//! Rewrites the links and files of the preview release in the layout of format 1.
+//! Keeps the links and files of Raftwerk's preview release readable, by rewriting them in the [current
+//! layout](super::layout).
 //!
 //! The preview also stored the selection and the open panel of its page, which are discarded, and its `add_client`
 //! command had no `writes`. `session::preview` migrates the run itself.
@@ -26,6 +27,8 @@ const CHAPTERS: u8 = 7;
 const PAGE_STATE: u8 = 9;
 const ADD_CLIENT: u8 = 25;
 
+/// Reads postcard values from `input`, and either copies their bytes to `output` or skips them. Its methods return
+/// `None` for malformed input.
 struct Rewriter<'a> {
     input: &'a [u8],
     output: Vec<u8>,
@@ -49,6 +52,7 @@ impl Rewriter<'_> {
         (0..self.copy::<u32>()?).try_for_each(|_| self.copy::<T>().map(drop))
     }
 
+    /// Copies a list of times and a list of commands, and appends the default `writes` to each `add_client`.
     fn timed_commands(&mut self) -> Option<()> {
         self.copy_list::<u64>()?;
         for _ in 0..self.copy::<u32>()? {
@@ -66,12 +70,15 @@ impl Rewriter<'_> {
 /// Rewrites the bytes of a link. `Protocol` and `Section` parse the parts whose layout did not change.
 pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned>(input: &[u8]) -> Option<Vec<u8>> {
     let mut it = Rewriter { input, output: Vec::new() };
+    // The header: the format and the revision of the rules, then the protocol, the number of nodes and the seed.
     it.copy::<(u16, u16)>().filter(|&versions| versions == (1, 1))?;
     it.copy::<(Protocol, u8, u64)>()?;
+    // The sections. Each starts with its variant number.
     for _ in 0..it.copy::<u32>()? {
         match *it.input.first()? {
             COMMANDS => {
                 it.copy::<u8>()?;
+                // The columns of `layout::Commands`, in order.
                 it.copy_list::<u64>()?;
                 it.timed_commands()?;
                 it.copy_list::<(u32, u32)>()?;

@@ -1,5 +1,8 @@
-//! The scenario types as released in version 1.1. They cannot gain fields, so they convert to and from their
-//! successors in `wire`, and later options are lost on the way.
+//! The Rust types of a scenario file as version 1.1 exported them, which are kept so that its users' code still
+//! compiles.
+//!
+//! They cannot gain fields, so the product uses their successors in [`wire`]. Converting from those loses the later
+//! options.
 
 use super::bounds::at_most;
 use super::released_commands::{Placed, Plan};

@@ -1,4 +1,8 @@
-//! The command types as released in version 1.2. Their successors in `wire` have the same names.
+//! The Rust types for the commands in a scenario file as version 1.2 exported them, which are kept so that its users'
+//! code still compiles.
+//!
+//! They cannot gain variants, so the product uses the types of the same names in [`wire`]. This file converts between
+//! the two.
 
 use super::bounds::at_most;
 use super::wire::{self, Alarm, Big, Flight, Links, MemberChange, TimerKind, Writes, writes};
@@ -357,7 +361,8 @@ pub struct Placed {
     /// Whether it was scheduled.
     #[serde(default)]
     pub is_planned: bool,
-    /// A byte of the run's digest right after it; without one nothing is compared.
+    /// One byte of the run's [digest](crate::sim::Digests) after the command, which a replay must match if it is
+    /// present.
     #[serde(default)]
     pub check: Option<u8>,
 }
@@ -381,7 +386,7 @@ macro_rules! conversions {
         }
 
         impl Command {
-            /// `None` for a later command.
+            /// `None` for a command that version 1.2 does not have.
             pub(in crate::scenario) fn of(command: wire::Command) -> Option<Self> {
                 match command {
                     $(wire::Command::$name { $($field),* } => Some(Self::$name { $($field),* }),)*

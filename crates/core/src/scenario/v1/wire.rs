@@ -1,4 +1,5 @@
-//! The types of format 1, as they appear in JSON and in the JavaScript package.
+//! A stored [run](crate::scenario::Run) as it appears in a JSON file and in the JavaScript package. [`Scenario`] is the
+//! root. The doc comments also become the descriptions in the JSON schema and the TypeScript declarations.
 //!
 //! The types are frozen, and so are the defaults of omitted fields. A new field needs a default that preserves the
 //! meaning of old files, and a new command goes at the end. 64-bit numbers are strings, because JavaScript would round
@@ -1080,7 +1081,7 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Disk::is_default")]
     pub disk: Disk,
     /// How many nodes can be added, up to a total of 25. `restart` starts the next one, which is not a voter.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub reserve_nodes: u8,
     /// One initial state per node, or none if all start empty.
     #[serde(default)]
@@ -1214,9 +1215,4 @@ pub enum ProtocolName {
 
 impl ProtocolName {
     pub const ALL: [Self; 2] = [Self::Classic, Self::Kraft];
-}
-
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-const fn is_zero(count: &u8) -> bool {
-    *count == 0
 }

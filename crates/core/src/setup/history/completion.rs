@@ -1,9 +1,13 @@
-//! Other values for a table's empty terms than the editor's defaults.
+//! Tries other values for the terms that the user has left empty in a [state table](crate::setup::Table).
+//!
+//! The editor fills empty terms with defaults, but Raft may reach the rest of the table only with different ones.
+//! [`completions`] offers such alternatives to the [search for a history](super), and [`refutation`] proves that none
+//! can work. In both, `typed` is the parsed table, whose `has_term` and `has_vote` flags tell input from defaults.
 
 use crate::raft::ReplicaId;
 use crate::setup::finding::Finding;
 use crate::setup::invariants::check;
-use crate::setup::parse::{Node, State, last};
+use crate::setup::parse::{Node, State, last_term};
 use crate::setup::table::Role;
 use crate::sim::{Stream, scale};
 use std::collections::BTreeSet;
@@ -18,12 +22,12 @@ const fn campaigns(node: &Node) -> bool {
 /// The typed term, or the lowest that the rest of the row allows.
 fn lowest_term(node: &Node) -> u32 {
     let has_voted = campaigns(node) || node.has_vote && node.vote.is_some();
-    let lowest = (last(&node.log).0 + u32::from(node.role == Role::Candidate)).max(has_voted.into());
+    let lowest = (last_term(&node.log) + u32::from(node.role == Role::Candidate)).max(has_voted.into());
     if node.has_term { node.term } else { lowest }
 }
 
 fn highest_term(state: &State) -> u32 {
-    state.nodes.iter().map(|node| lowest_term(node).max(last(&node.log).0)).max().unwrap_or(0)
+    state.nodes.iter().map(|node| lowest_term(node).max(last_term(&node.log))).max().unwrap_or(0)
 }
 
 fn without_default_votes(state: &State) -> State {
@@ -38,7 +42,7 @@ fn without_default_votes(state: &State) -> State {
 ///
 /// A later term only weakens the checks of a node that does not lead, so just the terms of leaders are enumerated.
 pub(super) fn refutation(typed: &State) -> Option<Finding> {
-    check(typed, true).first()?;
+    check(typed).first()?;
     let mut state = without_default_votes(typed);
     let leaders = state.nodes_where(|node| node.role == Role::Leader && !node.has_term);
     let end = highest_term(&state) + leaders.len() + 1;
@@ -52,23 +56,25 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
     leaders.iter().for_each(|id| without_leaders.nodes[id.index()].role = Role::Candidate);
     // Replication progress belongs to the newest leader, which is now unknown.
     without_leaders.nodes.iter_mut().for_each(|node| node.matched = node.matched.filter(|_| leaders.is_empty()));
-    if let Some(finding) = check(&without_leaders, true).into_iter().next() {
+    if let Some(finding) = check(&without_leaders).into_iter().next() {
         return Some(finding);
     }
     let choices = |id: ReplicaId| end - lowest_term(&typed.nodes[id.index()]);
     let count = leaders.iter().map(choices).try_fold(1, u32::checked_mul).filter(|&it| it <= COMBINATIONS_MAX)?;
     let mut finding = None;
+    // Each combination is a mixed-radix number with one digit per leader. All of them must fail a check.
     for mut number in 0..count {
         for id in leaders.iter() {
             state.nodes[id.index()].term = lowest_term(&typed.nodes[id.index()]) + number % choices(id);
             number /= choices(id);
         }
-        finding = Some(check(&state, true).into_iter().next()?);
+        finding = Some(check(&state).into_iter().next()?);
     }
     finding
 }
 
-/// The first draws keep the terms low and equal, which gives the shortest histories.
+/// Fills the empty terms at random, mostly with one common term. Low seeds keep the terms low and equal, which gives
+/// the shortest histories.
 fn draw(typed: &State, number: u32) -> State {
     let mut random = Stream::of_link(number.into(), ReplicaId(1), ReplicaId(0));
     let mut below = |end: u32| if number == 0 { 0 } else { scale(random.draw(), end) };
@@ -83,6 +89,7 @@ fn draw(typed: &State, number: u32) -> State {
             None => common,
         };
     }
+    // A node that has voted is usually in its candidate's term.
     for index in 0..state.nodes.len() {
         if let Node { has_term: false, vote: Some(candidate), .. } = state.nodes[index]
             && below(4) > 0
@@ -98,6 +105,6 @@ pub(super) fn completions(typed: &State) -> impl Iterator<Item = State> {
     let draws = if typed.nodes.iter().all(|node| node.has_term) { 0 } else { COMBINATIONS_MAX };
     let mut seen = BTreeSet::new();
     (0..draws).map(|number| draw(typed, number)).filter(move |state| {
-        seen.insert(state.nodes.iter().map(|node| node.term).collect::<Vec<_>>()) && check(state, true).is_empty()
+        seen.insert(state.nodes.iter().map(|node| node.term).collect::<Vec<_>>()) && check(state).is_empty()
     })
 }

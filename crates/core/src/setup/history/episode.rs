@@ -1,4 +1,8 @@
-//! Replays a history, and divides it into episodes: each election, the rest of each term, and the final faults.
+//! Summarises a [history](super), the run that was found to lead to the user's state table, so that the page can
+//! caption it.
+//!
+//! The run is replayed and divided into *episodes*: each election, the rest of each term, and the final faults. An
+//! [`Episode`] lists what changed in it.
 
 use super::plan::common_prefix;
 use super::strategy::{History, Stage, commit, log};
@@ -19,14 +23,16 @@ pub struct Entries {
 #[derive(Clone, Debug, Default)]
 pub struct Episode {
     pub position: u64,
-    /// `None` after the last term.
+    /// The term to which the episode belongs. `None` for the final faults.
     pub stage: Option<Stage>,
     pub is_election: bool,
     pub restarted: ReplicaSet,
     pub crashed: ReplicaSet,
     /// The winner's earlier elections, which have failed.
     pub failed_elections: u32,
+    /// The entries that the leader has added to its own log.
     pub appended: Option<Entries>,
+    /// The followers that have gained entries, grouped by those entries.
     pub received: BTreeMap<Entries, ReplicaSet>,
     /// The nodes whose commit index has risen, by its new value.
     pub committed: BTreeMap<usize, ReplicaSet>,
@@ -70,6 +76,7 @@ impl Episode {
         }
     }
 
+    /// Advances the session to the position `end`, or until `is_over` holds, and records the changes.
     fn play(mut self, session: &mut Session, end: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
         let before = session.sim().clone();
         while session.position() < end && !is_over(session.sim()) && session.step() {
@@ -107,14 +114,16 @@ impl History {
         self.run.position - commands.take_while(is_setup).count() as u64
     }
 
+    /// Two episodes for each term, and one for the final faults.
     pub fn episodes(&self) -> Vec<Episode> {
         let Ok(mut session) = Session::from_run(self.run.clone().rewound()) else { return Vec::new() };
         let ends = self.stages.iter().skip(1).map(|stage| stage.event).chain([self.end_of_terms()]);
         let mut episodes = Vec::new();
         for (stage, end) in self.stages.iter().zip(ends) {
-            let episode = |is_election| Episode { stage: Some(*stage), is_election, ..Episode::default() };
-            episodes.push(episode(true).play(&mut session, end, |sim| is_elected(stage, sim)));
-            episodes.push(episode(false).play(&mut session, end, |_| false));
+            let replication = Episode { stage: Some(*stage), ..Episode::default() };
+            let election = Episode { is_election: true, ..replication.clone() };
+            episodes.push(election.play(&mut session, end, |sim| is_elected(stage, sim)));
+            episodes.push(replication.play(&mut session, end, |_| false));
         }
         episodes.push(Episode::default().play(&mut session, self.run.position, |_| false));
         episodes

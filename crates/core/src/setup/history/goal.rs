@@ -1,4 +1,7 @@
-//! The state in which a history must leave each node.
+//! The targets of the [search for a history](super), a run that ends in the state that the user has described in a
+//! table.
+//!
+//! Each row becomes a [`Goal`]. An empty cell can require the editor's default, or be left *open* to any value.
 
 use crate::raft::ReplicaId;
 use crate::setup::parse::{Node, State};
@@ -11,12 +14,14 @@ pub(super) enum Vote {
     For(ReplicaId),
 }
 
+/// The state in which one node must end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Goal<'a> {
     pub id: ReplicaId,
     pub role: Role,
     /// Whether the node may remain a leader or a candidate instead.
     pub is_role_open: bool,
+    /// The term of each entry.
     pub log: &'a [u32],
     pub term: u32,
     pub vote: Vote,
@@ -25,7 +30,7 @@ pub(super) struct Goal<'a> {
 }
 
 impl<'a> Goal<'a> {
-    /// Unless `has_defaults`, an empty vote or commit index matches any value.
+    /// With `has_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
     fn new(node: &'a Node, has_defaults: bool) -> Self {
         let is_vote_fixed = has_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
         Self {

@@ -1,8 +1,13 @@
-//! Finds a history of plain Raft that leads from empty nodes to the state in a table.
+//! Answers "how could this state arise?" for a [state table](Table). The answer is a *history*: a run of plain Raft
+//! that leads from empty nodes to the logs, terms and votes in the table.
 //!
-//! `plan` searches term by term for leaders and replicated prefixes that give the logs, terms and votes. `strategy`
-//! plays a plan in the simulator, and also steers the commit indexes. Only a run that ends in the state is an answer.
-//! `completion` supplies other terms for empty cells, and `episode` divides the run for its captions.
+//! 1. `goal` states how each node must end.
+//! 2. `plan` searches for a *plan*: the leader of each term, and the entries that each follower receives in it.
+//! 3. `strategy` plays the plan in the simulator, and also steers the commit indexes. Only a run that ends in the state
+//!    is an answer.
+//!
+//! If the editor's defaults for the empty cells lead nowhere, `completion` supplies other terms for them. `episode`
+//! divides the resulting run for its captions.
 
 mod completion;
 mod episode;
@@ -29,7 +34,8 @@ pub const ENTRIES_MAX: usize = 50;
 pub const ATTEMPTS_MAX: u32 = 480;
 /// The maximum number of partial plans that are examined.
 pub const STATES_MAX: u32 = 800_000;
-/// The shares of one completion. The editor's defaults get half of each limit.
+/// How much of the two limits above may be spent on one alternative filling of the empty terms. The editor's defaults
+/// get half of each limit.
 const COMPLETION_ATTEMPTS: u32 = 12;
 const COMPLETION_STATES: u32 = 20_000;
 
@@ -42,6 +48,7 @@ pub enum Answer {
     Invalid(Finding),
     /// The table is not one of Raft with fixed voters, or exceeds a limit of size.
     Unsupported,
+    /// The search gave up. The state may still be reachable.
     NotFound,
 }
 
@@ -54,6 +61,7 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
+    /// Plays plans for these goals until one succeeds, or a limit is reached. Each plan is played in two ways.
     fn attempt(&mut self, goals: &[Goal<'_>], attempts: u32, states: u32) -> Option<History> {
         let states = states.min(STATES_MAX - self.examined);
         let mut planner = Planner::new(goals, states);
@@ -70,7 +78,8 @@ impl Search<'_> {
     }
 }
 
-/// `progress` is called with the number of plans that have been played.
+/// Searches for a history, or for a proof that there is none. `report_progress` is called with the number of plans that
+/// have been played.
 pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
     let state = match parse(table) {
         Ok(state) => state,
@@ -94,7 +103,7 @@ pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
         return Answer::Unsupported;
     }
     let mut search = Search { table, state: &state, progress, played: 0, examined: 0 };
-    let defaults = if check(&state, true).is_empty() { default_goals(&state) } else { Vec::new() };
+    let defaults = if check(&state).is_empty() { default_goals(&state) } else { Vec::new() };
     let share = 2 * u32::try_from(defaults.len()).unwrap_or(1);
     let found = defaults.iter().find_map(|goals| search.attempt(goals, ATTEMPTS_MAX / share, STATES_MAX / share));
     let found = found.or_else(|| {

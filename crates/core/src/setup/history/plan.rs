@@ -1,15 +1,20 @@
-//! Searches, term by term, for a leader and the prefix of its log that each follower receives.
+//! Plans a [history](super): a way for Raft to get from empty nodes to the state that the user has described in a
+//! table.
 //!
-//! Every log in a plan is a prefix of a log in the table. A history whose only way needs an entry that was later lost
-//! everywhere is therefore not found.
+//! A plan names the leader of each term, and the prefix of its log that each follower receives. It involves no messages
+//! or timers. The [`Planner`] finds one by depth-first search, so that each node ends at its [`Goal`].
+//!
+//! Every log in a plan is a prefix of a log in the table. A history that needs an entry which was later lost everywhere
+//! is therefore not found.
 
 use super::goal::{Goal, Vote};
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
-use crate::setup::parse::last;
+use crate::setup::parse::{last, last_term};
 use crate::setup::table::Role;
 use crate::sim::{Stream, scale};
 use std::collections::BTreeSet;
 
+/// Several logs, each as the terms of its entries.
 type Logs<'a> = Vec<&'a [u32]>;
 
 #[derive(Clone, Debug)]
@@ -30,6 +35,7 @@ pub(super) struct Planner<'a> {
     goals: &'a [Goal<'a>],
     /// The states from which no plan continues.
     dead_ends: BTreeSet<Vec<u32>>,
+    /// How many more states may be examined.
     budget: u32,
     /// Varies the order of the choices; `None` for the most direct plan.
     random: Option<Stream>,
@@ -61,7 +67,8 @@ impl<'a> Planner<'a> {
         }
     }
 
-    /// Whether a node can be elected in a term, and then end it with the log `own`.
+    /// Whether a node can be elected in a term, and then end it with `leader_log`. That is `None` if the term has no
+    /// entries.
     fn can_lead(&self, leader: &Goal<'_>, term: &Term<'_>, own: Option<&[u32]>) -> bool {
         let (id, log) = (leader.id, term.logs[leader.id.index()]);
         let is_voter = |voter: &&Goal<'_>| {
@@ -77,7 +84,8 @@ impl<'a> Planner<'a> {
             && (leader.term > term.term || leader.role != Role::Candidate && own.unwrap_or(log) == leader.log)
     }
 
-    /// Plans a term and all later ones.
+    /// Chooses the leader of a term that starts with these logs, and plans everything after that. Returns whether it
+    /// succeeded.
     fn elect(&mut self, term: u32, logs: &[&'a [u32]]) -> bool {
         let goals = self.goals;
         if goals.iter().all(|goal| goal.term < term) {
@@ -92,7 +100,7 @@ impl<'a> Planner<'a> {
             plan.candidates.insert(candidate);
         }
         let own =
-            goals.iter().map(|goal| goal.through(term)).filter(|log| last(log).0 == term).max_by_key(|log| log.len());
+            goals.iter().map(|goal| goal.through(term)).filter(|log| last_term(log) == term).max_by_key(|log| log.len());
         let typed = goals.iter().find(|goal| (goal.role, goal.term) == (Role::Leader, term));
         let mut leaders: Vec<&Goal<'_>> = goals
             .iter()
@@ -120,6 +128,8 @@ impl<'a> Planner<'a> {
         let is_deaf = follower.term < term.term || (follower.term, follower.role) == (term.term, Role::Candidate);
         let Some(source) = term.leader.filter(|_| !is_deaf).map(|id| term.logs[id.index()]) else { return vec![own] };
         let shared = common_prefix(source, own);
+        // Only some prefixes are tried: the shortest that overwrites a conflict, those that end a term, and those at
+        // which a log of the table ends or diverges.
         let is_landmark = |&length: &usize| {
             length == shared + 1 && shared < own.len()
                 || source.get(length) != source.get(length - 1)
@@ -134,7 +144,7 @@ impl<'a> Planner<'a> {
     /// Chooses the logs of the followers from `index` on, and plans the later terms.
     fn replicate(&mut self, term: &mut Term<'a>, index: usize) -> bool {
         let stage = [term.term, term.leader.map_or(0, |id| 1 + u32::from(id.0)), u32::try_from(index).unwrap_or(0)];
-        let ends = term.logs.iter().flat_map(|log| [last(log).0, u32::try_from(log.len()).unwrap_or(0)]);
+        let ends = term.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
         let key: Vec<u32> = stage.into_iter().chain(ends).collect();
         if self.budget == 0 || self.dead_ends.contains(&key) {
             return false;
@@ -160,6 +170,7 @@ impl<'a> Planner<'a> {
         is_planned
     }
 
+    /// Adds a fully chosen term to the plan, and continues with the next one. Returns whether that succeeded.
     fn conclude(&mut self, term: &Term<'a>) -> bool {
         // Each entry of the table that exists by now must be on a node that can still pass it on.
         let is_held = |goal: &Goal<'_>| {

@@ -1,7 +1,11 @@
-//! Plays a plan in the simulator.
+//! Turns a [plan](super::plan), which gives the leader and the resulting logs of each term, into a real run that ends
+//! in the state that the user has described in a table. Each node's final state is its [`Goal`].
 //!
 //! No timer expires by itself. Each message is tried on a copy of the cluster, and is dropped if it would take its
-//! receiver beyond the plan. An acknowledgement that gives a commit index of the table is held until that is due.
+//! receiver beyond the plan. An acknowledgement that would raise the leader's commit index to a value in the table is
+//! held back until the leader may commit that far.
+//!
+//! A method that returns `Option<()>` gives `None` if this attempt has failed.
 
 use super::goal::{Goal, Vote};
 use super::plan::{Term, common_prefix};
@@ -13,7 +17,7 @@ use crate::setup::parse::State;
 use crate::setup::table::{Column, Role, Table};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, Sim, Stream, scale};
 
-/// The budget of the whole history.
+/// The maximum number of simulation steps in a history.
 const BUDGET: Budget = Budget(20_000);
 /// How often a leader repeats its requests before the strategy gives up on a follower.
 const HEARTBEATS_MAX: u32 = 2;
@@ -21,7 +25,7 @@ const HEARTBEATS_MAX: u32 = 2;
 /// not constrain the commit indexes; small ones can stop a repair at any entry.
 const BATCHES: [u8; 4] = [16, 1, 16, 2];
 
-/// The events of one term.
+/// What happens in one term of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct Stage {
     /// The position at which it starts.
@@ -31,11 +35,13 @@ pub struct Stage {
     pub leader: Option<ReplicaId>,
     /// The nodes that vote for the leader; without one, the candidates.
     pub voters: ReplicaSet,
+    /// The number of entries that the leader appends.
     pub appended: usize,
     /// The followers whose logs change.
     pub receivers: ReplicaSet,
 }
 
+/// A run that leads from empty nodes to the state in a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
     /// The run, which opens at its last position.
@@ -51,6 +57,7 @@ struct Strategy<'a> {
     allowed: usize,
     /// The acknowledgements that are held, with the commit index that each one gives.
     held: Vec<(usize, FlightName)>,
+    /// The value of the latest write. Each write gets a new one.
     values: u64,
 }
 
@@ -141,6 +148,7 @@ impl Strategy<'_> {
         Some(())
     }
 
+    /// Settles the messages to and from the leader, and drops all others.
     fn exchange(&mut self, term: &Term<'_>, leader: ReplicaId) -> Option<()> {
         self.settle(term, &|from, to| from == leader || to == leader)
     }
@@ -252,7 +260,8 @@ impl Strategy<'_> {
         Some(())
     }
 
-    /// `None` if the term fails, and no stage if nothing happens in it.
+    /// Plays the elections and the replication of one term. Returns its summary, or an empty list if nothing happens in
+    /// it. With `commits_eagerly`, the leader commits as soon as it can; otherwise only where a goal requires it.
     fn play_term(&mut self, term: &Term<'_>, is_eager: bool) -> Option<Vec<Stage>> {
         let (goals, number, event) = (self.goals, term.term, self.sim().steps());
         let ending = || goals.iter().filter(|goal| goal.term == number);
@@ -328,7 +337,8 @@ fn start(table: &Table, batch: u8) -> Option<Run> {
     Some(run.into_new_run())
 }
 
-/// `None` unless the run ends in the state of `goals`. Each attempt replicates and commits in another way.
+/// Plays a plan, and then applies the table's timeouts and faults. `None` unless the run ends in the state of `goals`.
+/// The number `attempt` varies the batch size, and how early the leaders commit.
 pub(super) fn play(
     table: &Table,
     state: &State,

@@ -1,4 +1,8 @@
-//! The user's answers and corrections for a paste. Drafts store them, so their serialised names must stay readable.
+//! How the user corrects the interpretation of [pasted logs](super).
+//!
+//! The parser guesses a [`Meaning`] for each word and number, and raises a [`Question`] where the whole layout is
+//! ambiguous. An [`Answer`] overrides either guess. Drafts store the answers, so their serialised names must not
+//! change.
 
 use crate::setup::table::Column;
 use serde::{Deserialize, Serialize};
@@ -18,18 +22,19 @@ pub enum Meaning {
     Entry,
     /// An entry whose term is not given.
     BareEntry,
-    /// Terms that have lost the spaces between them.
+    /// Terms that have lost the spaces between them, as in `1123`.
     Digits,
     Index,
-    /// The number of entries with the adjacent term.
+    /// The number of entries with the adjacent term: the 3 in `1×3`.
     Repeat,
     /// The index of the last entry with the adjacent term.
     RangeEnd,
     /// The number of entries in the log, which is also its last index.
     Length,
     LastTerm,
-    /// Unlike a commit index, it counts entries even where offsets start at 0.
+    /// Kafka's high watermark. Unlike a commit index, it counts entries even where offsets start at 0.
     HighWatermark,
+    /// The node's value in this column of the state table, such as its current term.
     Variable(Column),
 }
 
@@ -48,13 +53,13 @@ impl Meaning {
         !matches!(self, Self::Unused | Self::Label | Self::Command)
     }
 
-    /// Whether a word can have it.
+    /// Whether a word, as opposed to a number, can have this meaning.
     pub(super) const fn fits_words(self) -> bool {
         !self.is_used() || matches!(self, Self::Name | Self::BareEntry | Self::Variable(Column::Vote))
     }
 }
 
-/// The parts that change together with the selected one.
+/// When the user corrects one word or number (a [part](super::Part)), the other parts that change with it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scope {
@@ -87,12 +92,15 @@ pub enum Choice {
     Aligned,
     /// Values fill the columns from the left.
     Packed,
+    /// A pair such as `(3, 1)` is an index and then a term.
     IndexFirst,
     TermFirst,
+    /// A line without a name continues the node above it.
     UnnamedContinue,
     UnnamedAreNodes,
     /// Repeated names describe several states, of which this one is used. They count from 1.
     State(usize),
+    /// A line that repeats a name continues that node.
     RepeatsContinue,
     RepeatsAreNodes,
     /// The entries before this index are not shown, and get term 1.
@@ -115,14 +123,14 @@ pub struct Question {
     pub chosen: Choice,
 }
 
-/// The questions that arise during one reading.
+/// Collects the questions that arise while a text is parsed, and answers them from the user's earlier choices.
 pub(super) struct Questions<'a> {
     pub answers: &'a [Answer],
     pub asked: Vec<Question>,
 }
 
 impl Questions<'_> {
-    /// The option that the user chose last, or else the proposed one.
+    /// Records a question. Returns the option that the user chose last, or else the proposed one.
     pub fn ask(&mut self, options: &[Choice], proposed: Choice) -> Choice {
         let option = |answer: &Answer| options.iter().copied().find(|&it| *answer == Answer::Choose(it));
         let chosen = self.answers.iter().rev().find_map(option).unwrap_or(proposed);

@@ -1,21 +1,25 @@
-//! Proposes meanings for the remaining numbers of a log. The order within pairs is left to `numbers`.
+//! Finds the entries of one log in [pasted text](super), such as `1 1 2`, `[T1, T2]` or `(1,1) (2,1)`.
+//!
+//! It runs after names and variables have been recognised, and marks the remaining numbers with a [`Meaning`]. Whether
+//! a pair has its index or its term first is left to [`numbers`](super::numbers), which compares all logs.
 
 use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, after, mark_at, mark_rest, number_at, outer, word_at};
 use super::words::Word;
 use crate::setup::table::Column;
 
-/// How the whole text writes its entries. A log with one entry does not show that.
+/// How the text writes its entries. It is detected from the whole text, because a log with one entry is ambiguous.
 #[derive(Clone, Copy, Default)]
 pub struct Notation {
     /// The bracket around each entry.
     tuple: Option<Kind>,
-    /// `1,1 2,1`
+    /// Whether commas join the numbers of an entry, as in `1,1 2,1`, instead of separating entries.
     has_comma_pairs: bool,
     /// Whether two tabs enclose an empty cell, instead of lining up columns.
     has_tab_cells: bool,
 }
 
+/// Whether a token is a number or a term such as `T3`, and has no meaning yet.
 fn is_free(token: &Token<'_>) -> bool {
     token.is_unmarked() && (token.is_number() || token.is(Word::Entry))
 }
@@ -40,6 +44,7 @@ impl Notation {
             }
             let is_gap = |it: &&Token<'_>| it.is_separator() && (it.depth > 0 || !it.is_mark("\n")) || it.is(Word::Log);
             let next = end + tokens[end..].iter().take(3).take_while(is_gap).count();
+            // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
             if numbers != 2 && token.is_mark("[") && inner.iter().all(|it| it.word().is_none() && it.span == 1) {
                 lists.push(token.kind);
             } else if tokens.get(next).is_some_and(|it| it.kind == token.kind)
@@ -53,7 +58,8 @@ impl Notation {
         notation
     }
 
-    /// Splits a log at spaces and separators. Each separator is a phrase of its own.
+    /// Splits a log at spaces and separators into *phrases*: tokens that belong together, such as `2:x←5` or a bracket
+    /// with its content. Each separator is a phrase of its own.
     fn phrases(self, tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
         let is_break = |at: usize| {
             let is_inside = self.has_comma_pairs && tokens[at].is_mark(",") && adjacent_at(tokens, at + 1);
@@ -71,9 +77,11 @@ impl Notation {
             !is_break(at) && !is_break(at - 1) && !follows_key && (token.spaces == 0 && !is_next_box || is_linked)
         };
         let starts: Vec<usize> = outer(tokens).filter(|&at| at == 0 || !joins(at)).chain([tokens.len()]).collect();
-        starts.windows(2).map(|it| &tokens[it[0]..it[1]]).collect()
+        starts.windows(2).map(|bounds| &tokens[bounds[0]..bounds[1]]).collect()
     }
 
+    /// Marks each phrase of a log as an entry, and descends into brackets that hold a list. A *bare* value is one
+    /// outside brackets.
     fn mark_sequence(self, tokens: Tokens<'_>) {
         let phrases = self.phrases(tokens);
         let valued = || phrases.iter().filter(|it| it.iter().any(is_free));
@@ -86,12 +94,14 @@ impl Notation {
             let bracket = outer(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
             let has_values = phrase.iter().any(is_free);
             match phrase {
+                // Two separators in a row, as in `1,,2`, stand for a missing entry.
                 [mark] if mark.is_separator() => {
                     let is_cell = mark.is_mark(",;|&") || mark.is_mark("\t") && self.has_tab_cells;
                     if is_cell && has_entries && Some(mark.id) < last && phrases[at - 1][0].kind == mark.kind {
                         mark.mark(Meaning::Entry);
                     }
                 }
+                // A dash before a word introduces a remark.
                 [dash] if dash.is_mark("-") && next.is_some_and(|it| it.word().is_some() && !is_free(it)) => {}
                 [count] if is_free(count) && next.is_some_and(|it| it.text == "entries" || it.text == "entry") => {
                     count.mark(Meaning::Length);
@@ -154,6 +164,7 @@ pub fn mark_entry(tokens: Tokens<'_>) {
         [one, other, ..] if tokens[one].is(Word::Entry) && tokens[other].is(Word::Entry) => {
             mark_rest(tokens, Meaning::Entry);
         }
+        // The term is explicit, as in `T2` or `term=2`, so other numbers are a count, an index or a range.
         _ if let Some(term) = keyed => {
             term.mark(Meaning::Entry);
             if !tokens.iter().any(|it| it.means(Meaning::Index)) {
@@ -165,6 +176,7 @@ pub fn mark_entry(tokens: Tokens<'_>) {
             }
         }
         [only] => mark(only, Meaning::Entry),
+        // A tuple. Its first number counts as the term until all logs have been compared.
         _ => {
             for (slot, &at) in (1..).zip(&free) {
                 tokens[at].slot.set(slot);

@@ -1,11 +1,15 @@
-//! Proposes meanings for the values that a word introduces, as in `(leader, term 3) commitIndex=2 x←3`.
+//! Recognises what a line of [pasted logs](super) says besides its entries: roles, variables and commands, as in
+//! `(leader, term 3) commitIndex=2 x←3`.
+//!
+//! Each of these *facts* begins with a word. A word that names a variable is its *key*. Their tokens are marked with a
+//! [`Meaning`], so that the numbers are not mistaken for entries later.
 
 use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, after, mark_at, mark_rest, number_at, word_at};
 use super::words::Word;
 use crate::setup::table::{Column, Role};
 
-/// A word is related to at most this many tokens around it.
+/// How many tokens before a word are searched for another word that qualifies it.
 const REACH: usize = 12;
 
 /// Whether the words before a position change its meaning, as in "cut off from the leader" or "was leader in term 2".
@@ -28,19 +32,21 @@ fn list_length(tokens: Tokens<'_>) -> usize {
     if number_at(tokens, length) { 1 } else { length }
 }
 
-/// Marks a key at the start, and its value. `is_first` says whether the key starts its line.
+/// Marks the first token as a key, and gives its value the `meaning`. `starts_line` says whether the key is first in
+/// its line.
 fn mark_value(tokens: Tokens<'_>, meaning: Meaning, is_first: bool) {
     let is_link = |it: &&Token<'_>| it.is_mark(":=←\t|") || it.is(Word::Filler) || is_first && it.is_separator();
     let rest = &tokens[1 + tokens[1..].iter().take(2).take_while(is_link).count()..];
     let Some(value) = rest.first() else { return };
     let (is_vote, list) = (meaning == Meaning::Variable(Column::Vote), list_length(rest).max(after(rest, 0)));
     let (length, meaning) = match value.kind {
-        // The numbers are the log.
+        // In `term: 1 1 2`, the numbers are the log, which is marked later.
         _ if list > 1 && tokens[0].is(Word::Term) && (is_first || !mark_at(tokens, 1, "=") || value.span > 1) => {
             (0, meaning)
         }
         _ if list > 1 && meaning == Meaning::Index && (is_first || list > 3) => (list, meaning),
         _ if list > 1 && (is_first || value.span > 1) => (list, Meaning::Unused),
+        // A range, as in `index 1-3`.
         Kind::Number if meaning == Meaning::Index && mark_at(rest, 1, "-.…") && number_at(rest, 2) => {
             rest[2].mark(Meaning::RangeEnd);
             (1, meaning)
@@ -73,6 +79,7 @@ fn command_length(tokens: Tokens<'_>, is_first: bool) -> usize {
     }
 }
 
+/// Marks all facts in a line or a cell. Tokens that already have a meaning start none.
 pub fn mark(tokens: Tokens<'_>) {
     let first = tokens.iter().position(|it| !it.is_layout());
     let last_role = tokens.iter().rposition(|it| it.is_role() && !it.is(Word::Role(Role::Crashed)));
@@ -96,6 +103,7 @@ pub fn mark(tokens: Tokens<'_>) {
                     token.mark(Meaning::Role);
                 }
             }
+            // An abbreviated role, as in `S1 (L)`.
             Word::Letter('l' | 'f') if at > 1 && tokens[at - 1].span == 3 && tokens[at - 2].means(Meaning::Name) => {
                 token.mark(Meaning::Role);
             }

@@ -1,29 +1,33 @@
-//! Recognises the heading of a column.
+//! Classifies the headings of a table in [pasted logs](super), such as `Server | Term | 1 | 2 | 3`. A heading
+//! determines how the cells below it are interpreted.
 
 use super::answers::Meaning;
 use super::token::{Tokens, outer};
 use super::words::Word;
 
+/// What a column holds, according to its heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heading {
     Blank,
     Name,
     Log,
-    /// An index, or an ellipsis between indexes.
+    /// One entry of each log. The heading is its index, or an ellipsis between indexes.
     Entry,
     /// The word "index", above indexes or beside them.
     Index,
     /// The term of a node or of an entry.
     Term,
+    /// Another value, such as the commit index or the role.
     Value(Meaning),
     /// The name of a node, in a table with one column per node.
     Node,
     Unknown,
-    /// The cell holds data instead.
+    /// The cell is no heading, but holds data.
     Data,
 }
 
 impl Heading {
+    /// Classifies a cell by its words outside brackets, and by how many numbers it has. `1.0` counts as one number.
     pub fn read(cell: Tokens<'_>) -> Self {
         let words: Vec<Word> = outer(cell).filter_map(|at| cell[at].word()).filter(|it| *it != Word::Filler).collect();
         let is_decimal = matches!(cell, [_, dot, zero] if dot.is_mark(".") && zero.text == "0");

@@ -1,7 +1,10 @@
-//! Puts each entry at its index, and writes the text of the log cells.
+//! Writes the log cells of a state table, such as `1 1 2`, from the entries that were found in [pasted text](super).
+//!
+//! An entry's index can come from a number beside it, from its column's heading, or from a *ruler*: a line of indexes
+//! above the logs. Repetitions such as `1×3` are expanded, and entries that the text omits get a placeholder.
 
 use super::answers::{Choice, Meaning, Questions};
-use super::nodes::Node;
+use super::nodes::{Entry, Node};
 use super::reading::{Note, PasteError};
 use super::token::Token;
 use crate::setup::log_cell::GAP;
@@ -12,9 +15,10 @@ const UNKNOWN: &str = "?";
 /// The term of entries that are only counted. It conflicts with no later entry.
 const ASSUMED: &str = "1";
 
-/// One or more entries that a token stands for.
+/// One or more consecutive entries whose term is given by one token.
 struct Run<'a> {
     token: &'a Token<'a>,
+    /// The index of the first entry, the number of entries and the last index, as far as the text gives them.
     index: Option<u64>,
     count: Option<u64>,
     end: Option<u64>,
@@ -26,15 +30,17 @@ impl Run<'_> {
     }
 }
 
-/// For each entry, the value with this meaning that belongs to it: by order if each has one, and else by distance.
+/// For each entry, the number with this meaning that belongs to it, such as its index. Numbers are paired with entries
+/// in order if each entry has one or they are listed first, and otherwise by distance. Leftover numbers are marked as
+/// unused.
 fn partners(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
     let (values, entries) = (node.marked(meaning), &node.entries);
     let mut partners = vec![None; entries.len()];
-    let is_list = |last: &&Token<'_>| values.len() > 1 && entries.first().is_some_and(|it| last.id < it.0.id);
+    let is_list = |last: &&Token<'_>| values.len() > 1 && entries.first().is_some_and(|it| last.id < it.token.id);
     let is_in_order = values.len() == entries.len() || values.last().is_some_and(is_list);
     for (position, value) in values.iter().enumerate() {
-        let next = entries.partition_point(|it| it.0.id < value.id);
-        let distance = |&at: &usize| (entries[at].0.line != value.line, entries[at].0.start.abs_diff(value.start));
+        let next = entries.partition_point(|it| it.token.id < value.id);
+        let distance = |&at: &usize| (entries[at].token.line != value.line, entries[at].token.start.abs_diff(value.start));
         let nearest = (next.saturating_sub(1)..entries.len().min(next + 1)).min_by_key(distance);
         match if is_in_order { Some(position) } else { nearest }.and_then(|at| partners.get_mut(at)) {
             Some(partner @ None) => *partner = value.value(),
@@ -45,7 +51,7 @@ fn partners(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
     partners
 }
 
-/// The ruler's indexes for entries that follow each other from its first mark on.
+/// The index of each entry, if the entries take the ruler's indexes one after the other.
 fn packed(node: &Node<'_>) -> Vec<Option<u64>> {
     let mut marks = node.ruler.iter().peekable();
     let mut index = |token: &Token<'_>| {
@@ -55,23 +61,25 @@ fn packed(node: &Node<'_>) -> Vec<Option<u64>> {
         }
         if has_ellipsis && token.value().is_none() { None } else { marks.next()?.value() }
     };
-    node.entries.iter().map(|it| index(it.0)).collect()
+    node.entries.iter().map(|it| index(it.token)).collect()
 }
 
-/// The ruler's indexes above entries that spaces have lined up, if each entry has one.
+/// The index of each entry, if it takes the ruler's index directly above it. `None` if some entry is under none.
 fn aligned(node: &Node<'_>) -> Option<Vec<Option<u64>>> {
     let mut marks = node.ruler.iter();
     let mut above = |token: &Token<'_>| {
         marks.find(|it| it.columns.start < token.columns.end && token.columns.start < it.columns.end)
     };
-    node.entries.iter().map(|it| above(it.0).map(|mark| mark.value())).collect()
+    node.entries.iter().map(|it| above(it.token).map(|mark| mark.value())).collect()
 }
 
+/// A node's entries with their indexes, without trailing placeholders. `is_lined_up` says whether some log of the text
+/// is aligned with its ruler, so that horizontal positions can be trusted.
 fn runs<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) -> Vec<Run<'a>> {
     let [indexes, counts, ends] = [Meaning::Index, Meaning::Repeat, Meaning::RangeEnd].map(|it| partners(node, it));
-    let (packed, is_padded) = (packed(node), is_lined_up && node.entries.iter().any(|it| it.0.spaces > 1));
+    let (packed, is_padded) = (packed(node), is_lined_up && node.entries.iter().any(|it| it.token.spaces > 1));
     let ruler = aligned(node).filter(|it| is_padded && *it != packed && questions.is_aligned()).unwrap_or(packed);
-    let run = |(at, &(token, heading)): (usize, &(&'a Token<'a>, Option<&Token<'_>>))| Run {
+    let run = |(at, &Entry { token, heading }): (usize, &Entry<'a>)| Run {
         token,
         index: indexes[at].or(heading.and_then(Token::value)).or(ruler[at]),
         count: counts[at],
@@ -87,7 +95,7 @@ fn runs<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) -
     runs.split_off(if runs.get(start).is_some_and(|it| it.index.is_some()) { start } else { 0 })
 }
 
-/// The terms in a run of digits. A term has two digits only from the first zero on.
+/// Splits terms that have lost their spaces. Terms have two digits from the first zero on: `891011` is `8 9 10 11`.
 fn split_digits(mut digits: &str) -> Vec<String> {
     let (mut terms, mut width) = (Vec::new(), 1);
     while !digits.is_empty() {
@@ -106,7 +114,7 @@ fn fill(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), PasteError
     Ok(())
 }
 
-/// Appends the runs to a log whose first entry has the index `base`.
+/// Appends the spans to a log whose first entry has the index `base`.
 fn write(log: &mut Vec<String>, runs: &[Run<'_>], base: u64, notes: &mut Vec<Note>) -> Result<(), PasteError> {
     for (at, run @ Run { token, .. }) in runs.iter().enumerate() {
         if token.is_mark("…") && runs.get(at + 1).is_some_and(|it| it.index.is_some()) {
@@ -118,6 +126,7 @@ fn write(log: &mut Vec<String>, runs: &[Run<'_>], base: u64, notes: &mut Vec<Not
             None if run.is_filler() && !token.is_mark("…") => GAP.to_owned(),
             None => token.text.chars().take(40).collect(),
         };
+        // In `2 … 2`, the omitted entries must have the same term.
         let is_bridged = at > 0 && runs[at - 1].token.is_mark("…") && log.last() == Some(&word);
         if is_bridged || token.means(Meaning::BareEntry) {
             notes.push(Note::AssumedTerms);
@@ -142,10 +151,10 @@ fn summary(node: &Node<'_>) -> Option<(u64, u64)> {
     let (term, indexes) = (value(Meaning::LastTerm), node.marked(Meaning::Index));
     let last_index = indexes.last().and_then(|it| it.value()).map(|it| it.max(indexes.len() as u64));
     let length = value(Meaning::Length).or(last_index).or(term.map(|it| it.min(1)))?;
-    node.entries.iter().all(|it| it.0.is_blank()).then_some((length, term.unwrap_or(1)))
+    node.entries.iter().all(|it| it.token.is_blank()).then_some((length, term.unwrap_or(1)))
 }
 
-/// The log cells, and the index in the paste that becomes index 1.
+/// The log cell of each node, and the index in the pasted text that becomes index 1. Assumptions are added to `notes`.
 pub fn logs(
     nodes: &[Node<'_>],
     questions: &mut Questions<'_>,
@@ -168,7 +177,8 @@ pub fn logs(
         let mut log = Vec::new();
         if let Some((length, term)) = *summary {
             // Log Matching requires a term to start at the same index in all logs.
-            let start = summaries.iter().flatten().filter(|it| it.1 == term && it.0 > 0).map(|it| it.0).min();
+            let same_term = summaries.iter().flatten().filter(|&&(length, last_term)| last_term == term && length > 0);
+            let start = same_term.map(|&(length, _)| length).min();
             fill(&mut log, start.unwrap_or(0).min(length).saturating_sub(1), ASSUMED)?;
             fill(&mut log, length, &term.to_string())?;
             notes.push(Note::AssumedTerms);
@@ -185,6 +195,7 @@ pub fn logs(
         notes.extend((!terms.is_sorted()).then_some(Note::Decreasing));
         cells.push(log.join(" "));
     }
+    // Report each note only once.
     for note in std::mem::take(notes) {
         notes.extend(Some(note).filter(|it| !notes.contains(it)));
     }

@@ -1,5 +1,7 @@
-//! Removes formatting, and gives each punctuation mark one spelling. This is the only stage that drops text, so it
-//! drops nothing but the markup that it knows.
+//! The first stage of reading [pasted logs](super): removes HTML, LaTeX, Markdown and CSV quoting, and gives each
+//! punctuation mark one spelling, such as `←` for `<-` and `:=`.
+//!
+//! This is the only stage that drops text, so it drops nothing but the markup that it knows.
 
 use crate::scenario::number::ascii_number;
 
@@ -84,6 +86,7 @@ fn strip_formatting(text: &str) -> String {
     text
 }
 
+/// The standard spelling of a character. `None` for an invisible one.
 fn plain_char(letter: char) -> Option<char> {
     Some(match letter {
         '\t' | '\n' => letter,
@@ -239,7 +242,7 @@ fn strip_latex(mut text: &str) -> String {
     plain
 }
 
-/// Quotes keep the commas and line breaks of a CSV cell from ending the cell.
+/// Removes double quotes. The commas and line breaks between them are replaced, so that they do not end a CSV cell.
 fn strip_quotes(text: &str) -> String {
     let (mut plain, mut rest) = (String::new(), text);
     loop {

@@ -1,6 +1,7 @@
-//! Reads logs as people copy them from slides, PDFs, spreadsheets, source code, Markdown, HTML and LaTeX.
+//! Fills a [state table](super::Table) from a *paste*: text that describes the nodes' logs, such as `S1: 1 1 2`, as
+//! people copy it from slides, PDFs, spreadsheets, source code, Markdown, HTML and LaTeX.
 //!
-//! Every word and number gets a [`Meaning`], and the rows are built from the meanings alone. The reader only proposes
+//! Each word and number is *marked* with a [`Meaning`], and the rows are built from those alone. The code only proposes
 //! them: the user sees them, corrects them and confirms the result. `plain` lists the few forms that need no
 //! confirmation, so a wrong proposal cannot start a run, and a new layout needs no new rule.
 //!

@@ -1,4 +1,7 @@
-//! Proposes the name at the start of a line or a cell.
+//! Finds the name of a node at the start of a line or a cell of [pasted logs](super).
+//!
+//! The *label* is the text that introduces the log, such as `Leader S1` in `Leader S1: 1 1 2`. The *name* is the part
+//! of it that identifies the node, here `S1`. Its tokens are marked with [`Meaning::Name`].
 
 use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, after, has_word, mark_at, mark_rest, number_at, word_at};
@@ -11,6 +14,7 @@ const LENGTH_MAX: usize = 24;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     Absent,
+    /// It starts with a word such as "Figure".
     Caption,
     /// Ordinary words, such as "Alice" or "Midterm".
     Words,
@@ -25,7 +29,8 @@ pub struct Label {
     pub has_colon: bool,
 }
 
-/// The position of a label's colon, if only a remark precedes it. In `1:1 1:2`, colons join pairs instead.
+/// The position of the colon or `=` after a label that ends at `at`. A remark in brackets may come between them. In
+/// `1:1 1:2`, the colons join pairs and do not count.
 fn colon(tokens: Tokens<'_>, at: usize) -> Option<usize> {
     let is_remark = mark_at(tokens, at, "([") && (!number_at(tokens, at + 1) || adjacent_at(tokens, after(tokens, at)));
     let at = if is_remark { after(tokens, at) } else { at };
@@ -34,7 +39,7 @@ fn colon(tokens: Tokens<'_>, at: usize) -> Option<usize> {
     (mark_at(tokens, at, ":=") && (!joins() || at > 1 && tokens[at - 2].is(Word::Node) || is_only())).then_some(at)
 }
 
-/// Whether the token at a position continues the label before it.
+/// Whether the token at a position continues the label before it. For `is_numbered`, see [`mark`].
 fn continues(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
     let (previous, has_colon) = (word_at(tokens, at.wrapping_sub(1)), || colon(tokens, at + 1).is_some());
     let is_identifier = |at: usize| matches!(word_at(tokens, at), Some(Word::Identifier(_)));
@@ -111,7 +116,8 @@ fn core(label: Tokens<'_>) -> Tokens<'_> {
     &name[..name.len() - name.iter().rev().take_while(is_padding).count()]
 }
 
-/// Marks the name. If `is_numbered`, the first number belongs to it even without a colon.
+/// Marks the name in a line, and describes its label. If `is_numbered`, the first number belongs to the name even
+/// without a colon, as in `Follower 2 1 1`.
 pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     if let Some(label) = mark_keyed(line) {
         return label;

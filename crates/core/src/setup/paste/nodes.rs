@@ -1,4 +1,8 @@
-//! Collects the marked tokens of each node. From here on, a token that cannot be used is marked as unused.
+//! Groups the tokens of [pasted logs](super) by the node that they describe, once each token has its [`Meaning`].
+//!
+//! A node can be spread over several lines or table rows ([`Record`]s). Each gives a *mention*, which is a partial
+//! [`Node`]. Mentions without a name, or with a repeated one, are then merged, and the user is asked where that is
+//! ambiguous. From here on, a token that cannot be used is marked as unused.
 
 use super::answers::{Choice, Meaning, Questions};
 use super::reading::PasteError;
@@ -8,18 +12,24 @@ use super::words::Word;
 use crate::raft::REPLICAS_MAX;
 use std::rc::Rc;
 
-/// At most this many states of one paste are offered.
+/// A text can show the same nodes at several times. The user can choose among at most this many of those states.
 const STATES_MAX: usize = 12;
+
+pub struct Entry<'a> {
+    pub token: &'a Token<'a>,
+    /// The index in the heading of its cell.
+    pub heading: Option<&'a Token<'a>>,
+}
 
 #[derive(Default)]
 pub struct Node<'a> {
     pub name: Vec<&'a Token<'a>>,
-    /// Each entry, and the index in the heading of its cell.
-    pub entries: Vec<(&'a Token<'a>, Option<&'a Token<'a>>)>,
+    pub entries: Vec<Entry<'a>>,
     /// Its other values.
     pub values: Vec<&'a Token<'a>>,
-    /// The line of indexes that applies to it.
+    /// The line of indexes, such as `1 2 3 4`, that numbers its entries.
     pub ruler: Rc<Vec<&'a Token<'a>>>,
+    /// See [`Record::is_separate`].
     is_item: bool,
 }
 
@@ -45,7 +55,7 @@ impl<'a> Node<'a> {
     }
 
     fn discard(&self) {
-        let entries = self.entries.iter().map(|it| &it.0);
+        let entries = self.entries.iter().map(|entry| &entry.token);
         self.name.iter().chain(&self.values).chain(entries).for_each(|it| it.mark(Meaning::Unused));
     }
 }
@@ -64,13 +74,14 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
                     }
                     node.name.push(token);
                 }
-                meaning if meaning.is_entry() => node.entries.push((token, index.take())),
+                meaning if meaning.is_entry() => node.entries.push(Entry { token, heading: index.take() }),
                 meaning if meaning.is_used() => node.values.push(token),
                 _ => {}
             }
         }
         // An empty cell under an ellipsis is part of that ellipsis.
-        node.entries.extend(index.filter(|it| it.is_mark("…") && field.tokens.is_empty()).map(|it| (it, None)));
+        let ellipsis = index.filter(|it| it.is_mark("…") && field.tokens.is_empty());
+        node.entries.extend(ellipsis.map(|token| Entry { token, heading: None }));
     }
     all.extend(Some(node).filter(|it| !it.name.is_empty() || !it.is_bare()));
     all
@@ -110,7 +121,7 @@ fn join_unnamed<'a>(mut all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Ve
             let options = [Choice::UnnamedContinue, Choice::UnnamedAreNodes];
             let is_own = above.name.is_empty() && !is_entry || !node.marked(Meaning::Role).is_empty();
             !above.name.is_empty() && (node.entries.is_empty() || above.entries.is_empty())
-                || questions.ask(&options, options[usize::from(is_own)]) == options[0]
+                || questions.ask(&options, options[usize::from(is_own)]) == Choice::UnnamedContinue
         };
         match nodes.last_mut() {
             Some(above) if node.name.is_empty() && !node.is_item && continues(above) => above.absorb(node),
@@ -126,7 +137,7 @@ fn join_repeats<'a>(all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result
     for node in all {
         let name = text(&node.name).to_lowercase();
         let is_unique = !node.name.iter().all(|it| it.is_role() || it.is(Word::Negation));
-        match named.iter_mut().find(|it| is_unique && it.0 == name) {
+        match named.iter_mut().find(|(other, _)| is_unique && *other == name) {
             Some((_, same)) => match same.last_mut() {
                 Some(last)
                     if [&*last, &node].iter().any(|it| it.entries.is_empty() && !it.is_bare() && !it.has_log()) =>
@@ -141,10 +152,10 @@ fn join_repeats<'a>(all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result
             return Err(PasteError::TooManyNodes);
         }
     }
-    let states = named.iter().map(|it| it.1.len()).max().ok_or(PasteError::NoLogs)?;
-    let mentions = || named.iter().flat_map(|it| &it.1);
+    let states = named.iter().map(|(_, same)| same.len()).max().ok_or(PasteError::NoLogs)?;
+    let mentions = || named.iter().flat_map(|(_, same)| same);
     let is_by_entry = mentions().all(|it| it.entries.len() < 2 && it.marked(Meaning::Length).is_empty());
-    let proposed = match named.iter().filter(|it| it.1.len() > 1).count() {
+    let proposed = match named.iter().filter(|(_, same)| same.len() > 1).count() {
         _ if is_by_entry && (named.len() > 1 || mentions().any(|it| !it.values.is_empty())) => Choice::RepeatsContinue,
         0 | 1 => Choice::RepeatsAreNodes,
         _ => Choice::State(1),
@@ -167,6 +178,7 @@ fn join_repeats<'a>(all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result
     Ok(nodes)
 }
 
+/// The nodes that the text describes. It fails if there are too many, or if nothing looks like a log.
 pub fn nodes<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
     let nodes = join_repeats(join_unnamed(with_rulers(records), questions), questions)?;
     let is_empty_log = |record: &Record<'_>| {

@@ -1,4 +1,7 @@
-//! Revises the proposed meanings of numbers by comparing all logs.
+//! Resolves numbers in [pasted logs](super) that are ambiguous within one line, by comparing all logs.
+//!
+//! For example, `(2, 1)` may have its index or its term first, and `112` may be one term or three. Earlier stages have
+//! guessed a [`Meaning`] for each token, and this stage revises those guesses.
 
 use super::answers::{Choice, Meaning, Questions};
 use super::heading::Heading;
@@ -7,7 +10,8 @@ use super::token::{Token, Tokens, mark_at};
 use super::words::Word;
 use crate::setup::table::Column;
 
-/// The values of a node's "term" keys that may belong to entries, and whether they clearly do.
+/// In the lines of one node, finds the numbers after the word "term" that may be the terms of entries, instead of the
+/// node's current term. Also returns whether they clearly are.
 fn keyed_terms<'a>(all: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Token<'a>>, bool) {
     let fields = block.iter().flat_map(|it| &it.fields).filter(|it| it.heading != Heading::Name);
     let tokens: Vec<&Token<'_>> = fields.flat_map(|it| it.tokens).collect();
@@ -33,8 +37,8 @@ fn keyed_terms<'a>(all: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Token<'a>>
 fn resolve_terms(tokens: Tokens<'_>, records: &[Record<'_>]) {
     let blocks = records.chunk_by(|_, next| !next.is_item && !next.has(Meaning::Name));
     let blocks: Vec<_> = blocks.map(|block| keyed_terms(tokens, block)).collect();
-    if blocks.iter().any(|it| it.1) {
-        blocks.iter().flat_map(|it| &it.0).for_each(|it| it.mark(Meaning::Entry));
+    if blocks.iter().any(|&(_, is_clear)| is_clear) {
+        blocks.iter().flat_map(|(terms, _)| terms).for_each(|it| it.mark(Meaning::Entry));
     }
 }
 
@@ -46,14 +50,16 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
     };
     let (first, second) = (slot(1), slot(2));
     let mark = |logs: &[Vec<&Token<'_>>], meaning| logs.iter().flatten().for_each(|it| it.mark(meaning));
+    // `1.0` is a whole number, not a pair.
     if second.iter().flatten().all(|it| it.text == "0" && tokens[it.id - 1].is_mark(".")) {
         return mark(&second, Meaning::Label);
     }
+    // If no log has more than one `1-2` or `1/2`, those are two entries.
     if second.iter().all(|log| log.len() < 2 && log.iter().all(|it| tokens[it.id - 1].is_mark("-/"))) {
         first.iter().chain(&second).flatten().for_each(|it| it.slot.set(0));
         return mark(&second, Meaning::Entry);
     }
-    // Whether the numbers increase, whether they count, and whether they start at 1.
+    // How much numbers resemble indexes: whether they increase, are consecutive, and start at 0 or 1.
     let fit = |log: &Vec<&Token<'_>>| {
         let values = || log.iter().filter_map(|it| it.value());
         let counts = values().is_sorted_by(|one, next| one + 1 == *next);
@@ -69,7 +75,8 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
     let is_mixed = logs.iter().zip(&first).any(|(log, pairs)| {
         (1..log.marked(Meaning::Entry).iter().filter(|it| it.is_number()).count()).contains(&pairs.len())
     });
-    if (first_fit.0 || second_fit.0) && !is_mixed {
+    let ((first_increases, ..), (second_increases, ..)) = (first_fit, second_fit);
+    if (first_increases || second_increases) && !is_mixed {
         let has_zero =
             second.iter().flatten().any(|it| it.text == "0") && first.iter().flatten().all(|it| it.text != "0");
         let proposed = if first_fit >= second_fit && !has_zero { Choice::IndexFirst } else { Choice::TermFirst };
@@ -80,7 +87,8 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
     }
 }
 
-/// Numbers the sections of lines such as `S1 | 2 | 1 1 2`. If they do not form one log, the first list is proposed.
+/// Handles lines such as `S1 | 2 | 1 1 2`, which have sections but no headings. Each token is told its section. If the
+/// terms would decrease across sections, only the first section with several numbers is kept as the log.
 fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
     let is_joined = |one: &&Token<'_>, next: &&Token<'_>| {
         let is_break = |it: &Token<'_>| it.is_mark("\t|;&→[]/") || it.spaces > 2;
@@ -88,7 +96,7 @@ fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
     };
     let is_line = |log: &&Vec<&Token<'_>>| log.iter().all(|it| it.column.get().is_none());
     let sections = || logs.iter().filter(is_line).flat_map(|log| log.chunk_by(is_joined).enumerate());
-    let Some((list, _)) = sections().filter(|it| it.1.len() > 1).min_by_key(|it| it.0) else { return };
+    let Some((list, _)) = sections().filter(|(_, section)| section.len() > 1).min_by_key(|&(at, _)| at) else { return };
     let is_one_log = logs.iter().all(|log| log.iter().filter_map(|it| it.value()).is_sorted());
     for (at, section) in sections() {
         for token in section {
@@ -100,6 +108,7 @@ fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
     }
 }
 
+/// Applies all revisions. `tokens` is the whole text, and `records` are its lines or table rows.
 pub fn resolve(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
     resolve_terms(tokens, records);
     resolve_pairs(tokens, records, questions);

@@ -1,4 +1,8 @@
-//! The parts of a paste that the user can select, and which of them correspond to each other.
+//! Lets the user correct how [pasted logs](super) were interpreted.
+//!
+//! The page shows each word and number of the text as a selectable [`Part`], with the [`Meaning`] that the parser has
+//! proposed. A correction usually applies to many parts, such as the first number of every line. This module groups
+//! similar parts, and finds those within a correction's [`Scope`].
 
 use super::answers::{Answer, Meaning, Scope};
 use super::heading::Heading;
@@ -20,9 +24,11 @@ pub struct Part {
     /// Whether it is a number or a placeholder for one.
     pub is_value: bool,
     pub is_role: bool,
+    /// The index of its token.
     pub(super) token: usize,
-    /// `None` in a header.
+    /// The index of its [`Record`], the line or row about one node. `None` in a table's header.
     record: Option<usize>,
+    /// See [`Token::field`].
     field: usize,
     /// Similar parts have the same group.
     group: usize,
@@ -32,6 +38,10 @@ pub struct Part {
 }
 
 impl Part {
+    const fn line(&self) -> usize {
+        self.place.0
+    }
+
     #[must_use]
     pub fn can_mean(&self, meaning: Meaning) -> bool {
         if meaning == Meaning::Role { self.is_role } else { self.is_value || meaning.fits_words() }
@@ -48,6 +58,7 @@ fn key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
 
 /// Lists the parts, and groups them by their proposed meaning and their surroundings.
 pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
+    // For each token: its record, whether that has a name, and whether the token is in a cell for a single entry.
     let mut owners = vec![(None, false, false); tokens.len()];
     for (at, record) in records.iter().enumerate() {
         // A title and a numbered line differ from the lines that have a name and values.
@@ -64,8 +75,8 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
     for token in tokens.iter().filter(|it| !it.is_layout() || is_placeholder(it)) {
         let ((record, is_named, is_cell), meaning) = (owners[token.id], token.meaning());
         let is_number = token.is_number() || token.is(Word::Entry);
-        let previous = parts.last().filter(|it| it.place.0 == token.line);
-        let place = (token.line, previous.map_or(0, |it| it.place.1 + 1));
+        let previous = parts.last().filter(|it| it.line() == token.line);
+        let place = (token.line, previous.map_or(0, |&Part { place: (_, position), .. }| position + 1));
         let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_mark(":="));
         // The numbers of a list share the key of the first one.
         last_key = match key(tokens, token) {
@@ -107,13 +118,14 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
     match scope {
         Scope::Single => return vec![selected],
         Scope::Numbers => return those(&|it| it.is_value && it.record.is_some() && !it.is_name),
-        Scope::Line => return those(&|it| it.place.0 == own.place.0),
+        Scope::Line => return those(&|it| it.line() == own.line()),
         _ if own.record.is_none() && own.field > 0 => return those(&|it| it.record.is_some() && it.field == own.field),
-        _ if own.is_key && parts.get(selected + 1).is_some_and(|it| it.is_value && it.place.0 == own.place.0) => {
+        _ if own.is_key && parts.get(selected + 1).is_some_and(|it| it.is_value && it.line() == own.line()) => {
             return targets(parts, selected + 1, scope);
         }
         _ => {}
     }
+    // Number the similar parts within each record, so that those at corresponding positions can be selected.
     let row = |part: &Part| part.record.map_or(0, |at| at + 1);
     let mut counts = vec![0; parts.iter().map(row).max().unwrap_or(0) + 1];
     let mut ranked = Vec::new();
@@ -127,11 +139,12 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
         Scope::Alternate => rank % 2,
         _ => 0,
     };
-    let wanted = ranked.iter().find(|it| it.0 == selected).map(position);
-    ranked.iter().filter(|it| Some(position(it)) == wanted).map(|it| it.0).collect()
+    let wanted = ranked.iter().find(|&&(at, _)| at == selected).map(position);
+    ranked.iter().filter(|it| Some(position(it)) == wanted).map(|&(at, _)| at).collect()
 }
 
-/// A node has one name and one value of each variable, so these meanings apply to only one number of a list.
+/// Narrows the scope of a correction if necessary. A node has one name and one value of each variable, so those
+/// meanings apply to only one number of each list.
 #[must_use]
 pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Meaning) -> Scope {
     let own = &parts[selected];

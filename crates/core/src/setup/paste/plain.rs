@@ -1,4 +1,5 @@
-//! The forms that start without confirmation. Every token must have a place in one of them:
+//! Decides whether [pasted logs](super) are *plain*: so unambiguous that the user need not confirm how they were
+//! interpreted. Every token must have a place in one of these forms:
 //!
 //! - lines such as `S1: 1 1 2` or `S1 (leader, term 2): [1, 1, 2] commitIndex=1`;
 //! - a table with delimiters, in which each heading is one keyword or an index, and each cell is one value or a log.
@@ -16,7 +17,8 @@ use crate::setup::table::{Column, Role, Row};
 /// After a larger step between terms, a number such as 12 may be two terms that have lost their space.
 const STEP_MAX: u32 = 8;
 
-/// Names such as `e1`, `t` or "Alice" could also label entries or variables.
+/// Whether the tokens clearly name a node, as `S1`, `a` and `Server 2` do. Names such as `e1`, `t` or "Alice" could
+/// also label entries or variables.
 fn is_name(tokens: Tokens<'_>) -> bool {
     let is_id = |token: &Token<'_>| match token.word() {
         Some(Word::Identifier(first)) => "snpf".contains(first) && token.text[1..].parse::<u8>().is_ok(),
@@ -35,7 +37,7 @@ fn is_term(token: &Token<'_>) -> bool {
     token.means(Meaning::Entry) && (token.is_number() || token.is(Word::Entry)) && !token.text.starts_with('0')
 }
 
-/// Terms with one space or a comma between them, perhaps in square brackets.
+/// Whether the tokens are terms with one space or a comma between them, perhaps in square brackets.
 fn is_log(tokens: Tokens<'_>) -> bool {
     match tokens {
         [] => true,
@@ -60,6 +62,7 @@ fn is_key(token: &Token<'_>) -> bool {
         && !["vote", "voted", "commit", "partition", "投票", "分区"].contains(&token.text.to_lowercase().as_str())
 }
 
+/// Whether the tokens are at most one value of a variable: a number, or a node's name for a vote.
 fn is_value(tokens: Tokens<'_>) -> bool {
     // A vote for a number depends on whether the nodes count from 0.
     let is_vote = tokens.iter().all(|it| it.means(Meaning::Variable(Column::Vote)));
@@ -70,7 +73,8 @@ fn is_value(tokens: Tokens<'_>) -> bool {
     }
 }
 
-/// Roles and variables. The word "term" is clear only beside the name.
+/// Whether the tokens are only roles and variables, as in `(leader, term 2)`. The word "term" is clear only beside the
+/// name.
 fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
     while let [first, rest @ ..] = tokens {
         let start = usize::from(mark_at(rest, 0, ":="));
@@ -87,6 +91,7 @@ fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
     true
 }
 
+/// Whether a line has the form `name (facts): log facts`, in which the facts are optional.
 fn is_line(line: Tokens<'_>) -> bool {
     let (name, rest) = line.split_at(line.iter().take_while(|it| it.means(Meaning::Name)).count());
     let (remark, rest) = rest.split_at(if mark_at(rest, 0, "(") { after(rest, 0) } else { 0 });
@@ -120,6 +125,7 @@ fn is_field(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool)
     }
 }
 
+/// Whether a table row has a name, exactly one log, and only unambiguous cells.
 fn is_row(record: &Record<'_>) -> bool {
     let count = |heading| record.fields.iter().filter(|it| it.heading == heading && !it.title.is_empty()).count();
     let logs = count(Heading::Log);
@@ -135,8 +141,8 @@ fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
         let bracket = tokens[..first.id].last().filter(|it| it.is_mark("["));
         Some((first.spaces + bracket.map_or(0, |it| it.spaces), first.columns.start))
     };
-    let starts: Vec<(usize, usize)> = records.iter().filter_map(start).collect();
-    starts.is_sorted_by(|one, next| one.0.max(1) == next.0.max(1)) || starts.is_sorted_by(|one, next| one.1 == next.1)
+    let (indents, columns): (Vec<usize>, Vec<usize>) = records.iter().filter_map(start).unzip();
+    indents.is_sorted_by(|&one, &next| one.max(1) == next.max(1)) || columns.is_sorted_by(|one, next| one == next)
 }
 
 /// Whether no rule, blank line or empty column divides the nodes into groups, such as the sides of a partition.
@@ -152,11 +158,12 @@ fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
     distances.is_sorted_by(|one, next| one == next) && !has_rule
 }
 
-/// A leader's row has no nextIndex or matchIndex, so such a value belongs to some other node.
+/// Whether a leader's row has a nextIndex or matchIndex. Such a value must belong to some other node.
 fn has_own_progress(row: &Row) -> bool {
     row.role == Role::Leader && [Column::Next, Column::Match].into_iter().any(|it| !row.get(it).is_empty())
 }
 
+/// Whether the `rows` that were built from the text can be used without confirmation.
 pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questions: &[Question]) -> bool {
     let Ok(logs) = rows.iter().map(|row| log(row.get(Column::Log))).collect::<Result<Vec<_>, _>>() else {
         return false;
@@ -167,7 +174,7 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
         && [1, 2].iter().any(|&length| logs.iter().all(|it| it.len() == length || it.is_empty()))
         && logs.iter().flatten().any(|&term| term > 1);
     let are_indexes =
-        logs.iter().any(|it| it.len() > 2) && logs.iter().all(|log| (1..).zip(log).all(|it| it.0 == *it.1));
+        logs.iter().any(|it| it.len() > 2) && logs.iter().all(|log| (1..).zip(log).all(|(index, &term)| index == term));
     // A name of another kind, such as "P1" below "S1" and "S2", may be a heading.
     let names = records.iter().filter_map(|it| it.marked(Meaning::Name).first()?.word());
     let kinds = names.filter(|it| !matches!(it, Word::Role(_)));

@@ -1,4 +1,8 @@
-//! Proposes a meaning for every token, and leaves out the lines that do not describe a node.
+//! Guesses the [`Meaning`] of every token in [pasted logs](super). The user can correct these proposals afterwards.
+//!
+//! Each line or table row (a [`Record`]) is first marked on its own: its name, its roles and variables, and its
+//! entries. That also yields its [`Label`], which says how much its start resembles a node's name. The labels are then
+//! compared to recognise lines of indexes, and to discard the text that describes no node.
 
 use super::answers::{Meaning, Questions};
 use super::entries::{Notation, mark_entry};
@@ -13,7 +17,7 @@ use crate::setup::table::Column;
 /// This many lines are compared to find out how names are written.
 const SAMPLE_LINES: usize = 50;
 
-/// Data tools write whole numbers as "1.0".
+/// Strips the ".0" with which data tools write whole numbers, and marks the zero so that it is not taken for a value.
 fn without_decimals(cell: Tokens<'_>) -> Tokens<'_> {
     match cell {
         [_, dot, zero] if dot.is_mark(".") && zero.text == "0" => {
@@ -31,6 +35,7 @@ fn mark_title(&Field { title, heading, .. }: &Field<'_>) {
     }
 }
 
+/// Marks each cell of a table row according to its heading. The first row also marks the headings.
 fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
     let mut label = Label { form: Form::Absent, end: 0, has_colon: true };
     // A cell such as "value" says what the rest of its row holds.
@@ -83,6 +88,7 @@ fn opening<'a>(record: &Record<'a>) -> Option<(&'a str, u64)> {
     Some((line[at].text, line.get(at + 1).filter(|it| it.is_number())?.value()?))
 }
 
+/// Marks a line outside a table. If `is_numbered`, its first number is part of the name.
 fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
     let label = name::mark(line, is_numbered);
     facts::mark(line);
@@ -92,7 +98,8 @@ fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
     label
 }
 
-/// Marks a line of indexes as such. Without the word "index", it must count upwards above the named logs.
+/// Marks the *rulers*: lines such as `1 2 3 4` that give the indexes of the logs. Without the word "index", a ruler
+/// must count upwards, and be above the named logs.
 fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
     let has_names = |form| records.iter().zip(&*labels).any(|(it, label)| label.form == form && it.has(Meaning::Entry));
     let (has_nodes, has_words) = (has_names(Form::Node), has_names(Form::Words));
@@ -123,7 +130,8 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
     }
 }
 
-/// Discards captions, sentences, and variables that belong to no node.
+/// Discards captions, sentences, and variables that belong to no node. A *block* is a line with a name but no entries,
+/// together with the unnamed lines that follow it.
 fn discard_text(records: &[Record<'_>], labels: &[Label]) {
     let is_log = |at: usize, form| labels.get(at).is_some_and(|it| it.form == form) && records[at].has(Meaning::Entry);
     let has_content = |at: usize| records[at].tokens().any(|it| it.meaning().is_used() && !it.means(Meaning::Name));
@@ -133,7 +141,7 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
     let count = |test: &dyn Fn(usize) -> bool| (0..records.len()).filter(|&at| test(at)).count();
     let nodes = count(&|at| labels[at].form == Form::Node && (has_content(at) || heads_block(at)));
     let word_blocks = count(&|at| labels[at].form == Form::Words && heads_block(at));
-    let (mut is_in_block, mut follows_words, mut indent) = (false, false, usize::MAX);
+    let (mut is_in_block, mut follows_words, mut indent) = (false, false, None);
     for (at, (record, label)) in records.iter().zip(labels).enumerate() {
         let Some(line) = record.line() else {
             if label.form == Form::Words && !has_content(at) && nodes > 0 {
@@ -158,26 +166,27 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             Form::Words => has_content(at) || word_blocks > 1 && heads_block(at),
             Form::Absent if is_sentence && !is_in_block => false,
             Form::Absent => {
-                let is_indented = line[0].columns.start > indent;
+                let is_indented = indent.is_some_and(|indent| line[0].columns.start > indent);
                 entries > 0 || is_in_block || is_indented || record.is_item || record.has(Meaning::Index)
             }
         };
         if !is_kept {
             record.discard();
         } else if label.form != Form::Absent {
-            (is_in_block, indent) = (entries == 0, line[0].columns.start);
+            (is_in_block, indent) = (entries == 0, Some(line[0].columns.start));
             follows_words |= is_log(at, Form::Words);
         }
     }
 }
 
+/// Marks the `tokens` of the whole text, which has been divided into `records`.
 pub fn mark(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
     let notation = Notation::of(tokens);
     let openings: Vec<_> = records.iter().take(SAMPLE_LINES).filter_map(opening).collect();
     let label = |record| {
         // In "Follower 1 1 2" and "Follower 2 1 1", only the numbers tell the names apart.
-        let word = opening(record).map(|it| it.0);
-        let numbers = || openings.iter().filter(|it| Some(it.0) == word).map(|it| it.1);
+        let word = opening(record).map(|(word, _)| word);
+        let numbers = || openings.iter().filter(|&&(other, _)| Some(other) == word).map(|&(_, number)| number);
         let is_numbered = numbers().count() > 1 && numbers().is_sorted_by(|one, next| one < next);
         record.line().map_or_else(|| mark_row(record, notation), |line| mark_line(line, is_numbered, notation))
     };

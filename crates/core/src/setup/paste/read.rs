@@ -1,4 +1,5 @@
-//! Runs the stages of the reader.
+//! Turns pasted text that describes logs, such as `S1: 1 1 2`, into the rows of a [state table](Table), by running the
+//! [stages of the parser](super) in order.
 
 use super::answers::{Answer, Questions};
 use super::reading::{BYTES_MAX, PasteError, Reading};
@@ -9,7 +10,7 @@ use crate::setup::finding::Problem;
 use crate::setup::parse::ENTRIES_MAX;
 use crate::setup::table::{Row, Table};
 
-/// Reads a paste. The answers override the reader's proposal, and later answers override earlier ones.
+/// Parses pasted text. The user's `answers` override the parser's guesses, and later answers override earlier ones.
 #[must_use]
 pub fn read(source: &str, answers: &[Answer]) -> Reading {
     let is_too_long = source.len() > BYTES_MAX;
@@ -51,7 +52,7 @@ impl Table {
         (self.rows, self.voters_changed) = (rows, false);
     }
 
-    /// Replaces the rows with the reader's proposal. For a user's text, call [`read`], which also says whether the
+    /// Replaces the rows with the parser's best guess. For a user's text, call [`read`], which also says whether the
     /// rows need confirmation.
     ///
     /// # Errors

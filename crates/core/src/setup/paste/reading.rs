@@ -1,4 +1,5 @@
-//! The result of reading a paste.
+//! The result of parsing [pasted logs](super): the rows for the state table, and what the user needs to check and
+//! correct the interpretation.
 
 use super::answers::Question;
 use super::parts::Part;
@@ -7,7 +8,7 @@ use crate::setup::table::Row;
 /// The longest paste in bytes. It holds the largest table if its terms have up to three digits.
 pub const BYTES_MAX: usize = 1_001_000;
 
-/// Something about the logs that the marked text does not show.
+/// A warning for the user about an assumption or an oddity in the resulting logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
     /// The text gives no terms for some entries, so they were filled in.
@@ -20,12 +21,14 @@ pub enum Note {
     Renumbered(u64),
 }
 
+/// One interpretation of a pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
     /// The paste without its formatting.
     pub text: String,
     /// Its words, numbers and symbols. They can be corrected even if they give no rows.
     pub parts: Vec<Part>,
+    /// The ambiguities of the layout, such as whether rows or columns are nodes, each with the option that was used.
     pub questions: Vec<Question>,
     pub notes: Vec<Note>,
     pub rows: Result<Vec<Row>, PasteError>,

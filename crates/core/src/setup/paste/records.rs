@@ -1,10 +1,14 @@
-//! A record is a line, a part of a line, or a row or column of a table. It describes at most one node.
+//! Divides [pasted logs](super) into *records*: pieces of text that each describe at most one node.
+//!
+//! A record is usually a line, such as `S1: 1 1 2`. [`push_line_records`] also splits a line with several nodes, such
+//! as `S1: 1 1 S2: 1`. In a [table](super::table), each row or each column is a record.
 
 use super::answers::Meaning;
 use super::heading::Heading;
 use super::token::{Token, Tokens, after, mark_at, number_at, outer, word_at};
 use super::words::Word;
 
+/// One cell of a table. Outside a table, a record has a single field, with [`Heading::Data`] and no title.
 pub struct Field<'a> {
     pub tokens: Tokens<'a>,
     pub heading: Heading,
@@ -12,9 +16,11 @@ pub struct Field<'a> {
     pub title: Tokens<'a>,
 }
 
+/// A line, a part of a line, or a row or column of a table, which describes at most one node.
 pub struct Record<'a> {
     pub fields: Vec<Field<'a>>,
-    /// Whether it is set apart, so that it cannot continue the record before it.
+    /// Whether it is clearly a node of its own, like an item of `[[1, 1], [1]]`. Otherwise, a record without a name may
+    /// continue the one before it.
     pub is_item: bool,
 }
 
@@ -42,6 +48,7 @@ impl<'a> Record<'a> {
 }
 
 /// Whether the bracket at a position is one node in a list, as in `[[1, 1], [1]]` or `[{id: 1, log: [1]}]`.
+/// The first form counts only with `allows_unnamed`.
 fn is_item(line: Tokens<'_>, at: usize, is_bare: bool) -> bool {
     let inner = &line[at + 1..after(line, at)];
     let has_log = || outer(inner).any(|at| inner[at].is(Word::Log) && mark_at(inner, at + 1, ":="));
@@ -50,7 +57,7 @@ fn is_item(line: Tokens<'_>, at: usize, is_bare: bool) -> bool {
         && (line[at].is_mark("{") && has_log() || is_bare && line[at].text.starts_with('['))
 }
 
-/// Whether another name like `first` starts at a position, as in `S1: 1 1 S2: 1`.
+/// Whether another name like `current_name` starts at a position, as in `S1: 1 1 S2: 1`.
 fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
     let token = &line[at];
     let before = word_at(line, at.wrapping_sub(1 + usize::from(line[at - 1].is_mark(":="))));
@@ -73,8 +80,10 @@ fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
     }
 }
 
-/// Divides a line that is not part of a table. In the only line with values, semicolons and slashes end a node.
+/// Appends a record for each node in a line that is not part of a table. If `is_only_line`, no other line has values,
+/// so semicolons and slashes also end a node.
 pub fn of_line<'a>(line: Tokens<'a>, is_only: bool, records: &mut Vec<Record<'a>>) {
+    // `starts` has each record's first position and `is_separate` flag. The other two describe the current record.
     let (mut starts, mut first, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
     for (at, token) in line.iter().enumerate() {
         let follows_end = at > 0 && (line[at - 1].is_mark(";") || line[at - 1].is_mark("/") && token.spaces > 0);
@@ -87,6 +96,7 @@ pub fn of_line<'a>(line: Tokens<'a>, is_only: bool, records: &mut Vec<Record<'a>
             && first.is_none_or(|it| it.is(Word::Other) && it.depth < token.depth)
             && mark_at(line, at + 1, ":")
             && mark_at(line, at + 2, "[{");
+        // In `{1: [1, 1], 2: [1]}`, numbers name the nodes.
         let is_numbered = first.is_none_or(|it| it.is(Word::Other))
             && token.is_number()
             && mark_at(line, at.wrapping_sub(1), "{,\n")
@@ -106,8 +116,8 @@ pub fn of_line<'a>(line: Tokens<'a>, is_only: bool, records: &mut Vec<Record<'a>
         has_values |= token.is_number() || token.is(Word::Entry) || token.is(Word::Empty) || token.is_mark("_");
     }
     starts.push((line.len(), false));
-    for pair in starts.windows(2).filter(|it| it[0].0 < it[1].0) {
-        let field = Field { tokens: &line[pair[0].0..pair[1].0], heading: Heading::Data, title: &[] };
-        records.push(Record { fields: vec![field], is_item: pair[0].1 });
+    for (&(start, is_item), &(end, _)) in starts.iter().zip(&starts[1..]).filter(|((start, _), (end, _))| start < end) {
+        let field = Field { tokens: &line[start..end], heading: Heading::Data, title: &[] };
+        records.push(Record { fields: vec![field], is_item });
     }
 }

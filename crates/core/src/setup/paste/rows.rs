@@ -1,4 +1,6 @@
-//! Turns nodes into rows.
+//! The last stage of reading [pasted logs](super): turns the tokens that were collected for each [`Node`] into a
+//! [`Row`] of the state table. A value that contradicts the one in use is marked as unused, so that the user sees that
+//! it was ignored.
 
 use super::answers::{Meaning, Questions};
 use super::logs::logs;
@@ -10,7 +12,8 @@ use crate::raft::REPLICAS_MAX;
 use crate::setup::parse::NO_VOTE;
 use crate::setup::table::{Column, Role, Row};
 
-/// A crash ends any other role. Otherwise the last one counts, or else the one in a name such as "Leader".
+/// Chooses a node's role among those that the text mentions, and marks the others as unused. A crash overrides any
+/// other role. Otherwise the last one counts, or else the one in a name such as "Leader".
 fn role(node: &Node<'_>) -> Option<Role> {
     let (marked, of) = (node.marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
     let in_name = node.name.first().filter(|it| it.is_role()).and_then(of);
@@ -40,7 +43,8 @@ fn voted_row(text: &str, own: usize, names: &[String]) -> Option<usize> {
     })
 }
 
-/// The text of a variable's cell. What is not understood is copied, so that the cell reports it.
+/// The text for a cell such as the term or the commit index. Indexes are shifted so that `first_index` becomes 1. What
+/// is not understood is copied, so that the cell reports it.
 fn value(tokens: &[&Token<'_>], column: Column, base: u64) -> String {
     let [only] = tokens else { return text(tokens) };
     let is_nothing = only.is_blank() || only.text == "-1";

@@ -1,4 +1,9 @@
-//! Finds a table with headings, and divides the text into records.
+//! Detects a table in [pasted logs](super), and divides the text into [`Record`]s, which each describe at most one
+//! node.
+//!
+//! A table starts with a [`Header`], such as `Server | Term | Log`, and has either a row or a column for each node. A
+//! *title* is the text of a header cell, and its [`Heading`] is what that text means. The *corner* is the header cell
+//! above the labels of the rows; copied tables often lack it. The user can override the detected layout.
 
 use super::answers::{Choice, Meaning, Questions};
 use super::heading::Heading;
@@ -7,7 +12,7 @@ use super::token::{Token, Tokens, has_word, mark_at, mark_rest, outer, split, wo
 use super::words::Word;
 use crate::raft::REPLICAS_MAX;
 
-/// The marks that can separate cells, strongest first.
+/// The symbols that can separate cells, strongest first.
 const DELIMITERS: [char; 6] = ['\t', '|', '&', ';', ',', '→'];
 /// A header is looked for in this many lines.
 const HEADER_LINES: usize = 20;
@@ -16,6 +21,7 @@ const CELLS_MAX: usize = 1_000_000;
 
 type Cells<'a> = Vec<Tokens<'a>>;
 
+/// Whether a line has several spaces in a row, which suggests aligned columns.
 fn is_padded(line: Tokens<'_>) -> bool {
     line.iter().skip(1).any(|it| it.spaces > 1)
 }
@@ -33,7 +39,7 @@ fn spaced(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
             || has_long_titles && token.spaces == 1 && (previous.is(Word::Other) || token.is(Word::Other))
     };
     let starts: Vec<usize> = outer(line).filter(|&at| at == 0 || !joins(at)).chain([line.len()]).collect();
-    starts.windows(2).map(|it| &line[it[0]..it[1]]).collect()
+    starts.windows(2).map(|bounds| &line[bounds[0]..bounds[1]]).collect()
 }
 
 /// The tokens of a line from the first of these cells through the last.
@@ -42,6 +48,7 @@ fn joined<'a>(line: Tokens<'a>, cells: &[Tokens<'a>]) -> Tokens<'a> {
     ends.map_or(&[], |(first, last)| &line[first.id - line[0].id..=last.id - line[0].id])
 }
 
+/// A line that may be the header of a table, split into cells.
 struct Header<'a> {
     /// `None` if spaces separate the cells.
     delimiter: Option<char>,
@@ -65,7 +72,7 @@ impl<'a> Header<'a> {
         self.headings.iter().position(|it| *it == heading)
     }
 
-    /// `None` if the line is not a row of this table.
+    /// Splits a line into cells in the same way as the header. `None` if the line is not a row of this table.
     fn cells(&self, line: Tokens<'a>) -> Option<Cells<'a>> {
         let mut cells = self.delimiter.map_or_else(|| spaced(line, false), |it| split(line, it));
         let first = *cells.iter().find(|it| !it.is_empty())?;
@@ -82,7 +89,8 @@ impl<'a> Header<'a> {
         (is_row && !is_text).then_some(cells)
     }
 
-    /// The direction of the table, if this line is a header for the next one.
+    /// Whether the rows or the columns are nodes, judging by the header's own `line` and the `next` one. `None` if they
+    /// do not look like the start of a table.
     fn direction(&self, line: Tokens<'a>, next: Tokens<'a>) -> Option<Choice> {
         let (row, corner) = (self.cells(next)?, self.headings.iter().position(|it| *it != Heading::Blank)?);
         let start = row.iter().position(|it| !it.is_empty())?;
@@ -129,7 +137,7 @@ impl<'a> Header<'a> {
             && second.headings.iter().all(|it| it.is_keyword() || matches!(it, Heading::Entry | Heading::Blank));
         if is_header {
             self.titles.resize(self.titles.len().max(second.titles.len()), &[]);
-            for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|it| !it.1.is_empty()) {
+            for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|(_, lower)| !lower.is_empty()) {
                 mark_rest(std::mem::replace(title, lower), Meaning::Label);
             }
             self.headings = self.titles.iter().map(|it| Heading::read(it)).collect();
@@ -210,7 +218,8 @@ impl<'a> Header<'a> {
         Some(columns)
     }
 
-    /// At least one cell per heading. Where the count differs, the columns of the log take up the difference.
+    /// Splits a line into at least one cell per heading. Where the count differs, the columns of the log take up the
+    /// difference. `None` if the line is not a row.
     fn fit(&self, line: Tokens<'a>, questions: &mut Questions<'_>) -> Option<Cells<'a>> {
         let (mut cells, width) = (self.cells(line)?, self.titles.len());
         while cells.len() > width && cells.pop_if(|it| it.is_empty()).is_some() {}
@@ -232,6 +241,7 @@ impl<'a> Header<'a> {
         Some(cells)
     }
 
+    /// Appends the records of a table with one row per node. `lines` are those below the header.
     fn rows(mut self, mut lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
         if lines.len() > 1 && self.merge(&Self::new(lines[0])) {
             lines = &lines[1..];
@@ -247,6 +257,7 @@ impl<'a> Header<'a> {
             let is_same = |(cell, title): (&Tokens<'_>, &Tokens<'_>)| {
                 cell.iter().map(|it| it.text).eq(title.iter().map(|it| it.text))
             };
+            // A repeated header is not a node.
             if cells.iter().zip(&self.titles).all(is_same) && line.iter().any(|it| it.word().is_some()) {
                 mark_rest(line, Meaning::Label);
                 continue;
@@ -260,6 +271,7 @@ impl<'a> Header<'a> {
         }
     }
 
+    /// Appends the records of a table with one column per node. The labels of its rows serve as the headings.
     fn columns(mut self, lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
         let first = lines.iter().find_map(|it| self.cells(it)).unwrap_or_default();
         let start = first.iter().position(|it| !it.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
@@ -313,6 +325,8 @@ fn number_columns(cells: &[Tokens<'_>]) {
     }
 }
 
+/// Divides all lines into records. If no header is recognised but a table is possible, the user is still offered that
+/// choice.
 pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<Record<'a>> {
     let headers = || {
         let all = (0..lines.len().saturating_sub(1).min(HEADER_LINES)).map(|at| (at, Header::new(lines[at])));
@@ -325,10 +339,10 @@ pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<R
     };
     let options = [Choice::NoHeadings, Choice::RowsAreNodes, Choice::ColumnsAreNodes];
     let table = found.or_else(possible).map(|(at, proposed, header)| (at, questions.ask(&options, proposed), header));
-    let table = table.filter(|it| it.1 != Choice::NoHeadings);
+    let table = table.filter(|&(_, layout, _)| layout != Choice::NoHeadings);
     let has_values = |line: &&Tokens<'_>| line.iter().any(Token::is_number) && !has_word(line, Word::Caption);
     let (is_only, mut records) = (lines.iter().filter(has_values).count() == 1, Vec::new());
-    for line in &lines[..table.as_ref().map_or(lines.len(), |it| it.0)] {
+    for line in &lines[..table.as_ref().map_or(lines.len(), |&(header_line, ..)| header_line)] {
         of_line(line, is_only, &mut records);
     }
     match table {

@@ -1,4 +1,5 @@
-//! Splits text without markup into tokens. Every character but a space belongs to exactly one token.
+//! Splits [pasted logs](super) into words, numbers and symbols, once their markup has been removed. Every character but
+//! a space belongs to exactly one token. It also has the helpers with which later stages inspect tokens.
 
 use super::answers::Meaning;
 use super::words::{Word, by_shape, keyword};
@@ -6,22 +7,26 @@ use std::cell::Cell;
 use std::ops::Range;
 use unicode_width::UnicodeWidthStr;
 
+/// Brackets that are nested more deeply are not paired.
 const DEPTH_MAX: usize = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Number,
     Word(Word),
+    /// Any other character, including a tab or a line break.
     Mark(char),
 }
 
-/// The stages share the tokens, and write their results into the cells.
+/// A word, a number or a symbol. All stages of the parser share the tokens, and record their results in the [`Cell`]
+/// fields.
 #[derive(Debug)]
 pub struct Token<'a> {
     pub kind: Kind,
     pub text: &'a str,
-    /// Its position among the tokens, and in bytes.
+    /// Its index among the tokens of the whole text.
     pub id: usize,
+    /// Its offset in bytes.
     pub start: usize,
     pub line: usize,
     /// Where it appears in a fixed-width font.
@@ -32,8 +37,9 @@ pub struct Token<'a> {
     pub span: usize,
     /// The number of brackets around it.
     pub depth: usize,
+    /// `None` until a stage has [marked](Self::mark) it.
     meaning: Cell<Option<Meaning>>,
-    /// Its position among the numbers of a tuple, from 1.
+    /// Its position among the numbers of a tuple such as `(3, 1)`, from 1; 0 outside a tuple.
     pub slot: Cell<usize>,
     /// Which heading, or which section of a line, it belongs to.
     pub field: Cell<usize>,
@@ -65,6 +71,7 @@ impl Token<'_> {
         matches!(self.word(), Some(Word::Role(_)))
     }
 
+    /// Whether it is one of the characters in `symbols`.
     pub fn is_mark(&self, marks: &str) -> bool {
         matches!(self.kind, Kind::Mark(mark) if marks.contains(mark))
     }
@@ -105,7 +112,7 @@ pub fn mark_rest(tokens: Tokens<'_>, meaning: Meaning) {
     tokens.iter().filter(|it| it.is_unmarked() && !it.is_layout()).for_each(|it| it.mark(meaning));
 }
 
-/// Whether the token at a position is one of these marks.
+/// Whether the token at a position is one of these symbols.
 pub fn mark_at(tokens: Tokens<'_>, at: usize, marks: &str) -> bool {
     tokens.get(at).is_some_and(|token| token.is_mark(marks))
 }
@@ -137,7 +144,7 @@ pub fn outer(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
     std::iter::successors(Some(0), |&at| Some(after(tokens, at))).take_while(|&at| at < tokens.len())
 }
 
-/// Splits at a mark outside brackets.
+/// Splits at a symbol outside brackets.
 pub fn split(tokens: Tokens<'_>, mark: char) -> Vec<Tokens<'_>> {
     let ends = outer(tokens).filter(|&at| tokens[at].kind == Kind::Mark(mark)).chain([tokens.len()]);
     let mut start = 0;
@@ -176,7 +183,8 @@ fn chinese_word(text: &str) -> (Word, usize) {
     })
 }
 
-/// A keyword can have several parts, as in "commit index". Digits after it are a token of their own.
+/// The word at the start of a text, and its length in bytes. A keyword can have several parts, as in "commit index".
+/// Digits after it are a token of their own.
 fn word(text: &str) -> (Word, usize) {
     let is_letter = |letter: char| letter.is_alphabetic() && !is_chinese(letter);
     let is_part = |letter: char| letter.is_alphanumeric() && !is_chinese(letter) || letter == '_';
@@ -202,7 +210,7 @@ fn word(text: &str) -> (Word, usize) {
     })
 }
 
-/// The token at the start of a text, given the text before it.
+/// The kind and the length in bytes of the token at the start of `text`, whose first character is `first`.
 fn next(before: &str, text: &str, first: char) -> (Kind, usize) {
     let digits = length_while(&text[first.len_utf8()..], |it| it.is_ascii_digit());
     let follows_number = before.trim_end_matches(' ').ends_with(|it: char| it.is_ascii_digit());

@@ -1,4 +1,5 @@
-//! The words that have a meaning in a paste, in English and Chinese.
+//! Classifies the words in [pasted logs](super), in English and Chinese. A word is looked up among the keywords, such
+//! as "leader" or "commitIndex", or else classified by its shape, such as `S1` or `T3`.
 
 use super::answers::Meaning;
 use crate::setup::table::{Column, Role};
@@ -27,12 +28,13 @@ pub enum Word {
     Negation,
     /// A word that changes nothing, such as "the".
     Filler,
+    /// "empty", "none", `[]`
     Empty,
     /// The first word of a caption, such as "Figure".
     Caption,
-    /// `T3`
+    /// An entry that is written as its term, such as `T3`.
     Entry,
-    /// `I3`
+    /// An index that is written like `I3`.
     Position,
     /// A value that cannot be a term, such as `?` or `-1`.
     Invalid,
@@ -43,7 +45,7 @@ pub enum Word {
 }
 
 impl Word {
-    /// The meaning of the value that follows it, if it is a key.
+    /// If this word names a value, as in "term 3", the meaning of that value.
     pub const fn key(self) -> Option<Meaning> {
         match self {
             Self::Term => Some(Meaning::Variable(Column::Term)),
@@ -69,7 +71,8 @@ const fn variable(column: Column) -> Word {
     Word::Key(Meaning::Variable(column))
 }
 
-/// Lower case, without spaces, hyphens or underscores.
+/// The spellings of each keyword, separated by spaces. Each is in lower case, without its own spaces, hyphens or
+/// underscores.
 const WORDS: &[(Word, &str)] = &[
     (
         Word::Node,

@@ -1,4 +1,5 @@
-//! The released layout methods that the page does not use: the outlines of a partition, and the placement of a menu.
+//! Two layout methods of the cluster view that are [kept for compatibility](super): one outlines the sides of a network
+//! partition, and the other places a pop-up menu beside a node.
 
 use super::islands::{heal_labels, outlines};
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
@@ -15,6 +16,7 @@ impl SceneLayout {
             let places = Placement { spots, radius: floor.radius, low_radius: floor.low_radius, client: floor.client };
             floor.islands = outlines(&scene.groups, &places, ground, scene.nodes.len());
             let (labels, centre) = (heal_labels(), (ground.width / 2.0, ground.height / 2.0));
+            // `mend` is the button that heals the partition.
             floor.mend = floor.islands.room_for(&labels.each_ref().map(String::as_str), centre, ground);
         }
         floor

@@ -1,4 +1,8 @@
-//! Outlines each side of a network partition, with a margin around it. The page draws dividing lines instead.
+//! Outlines each side of a network partition in the cluster view. This is [kept for compatibility](super); the page
+//! draws dividing lines instead.
+//!
+//! The public names picture a side as an *island*. Its *land* is the convex hull of its nodes, padded by the *coast*.
+//! The *water*, or *moat*, is the margin that separates it from the other sides.
 
 use crate::app::stage::cluster::view::partitions::{Group, SideOutline, SideOutlines};
 use crate::app::stage::cluster::view::placement::{

@@ -1,4 +1,5 @@
-//! The label tables. The page uses `label!` instead.
+//! Access to the table of the page's labels, [kept for compatibility](super). The page looks up each label with
+//! `label!` instead.
 
 use crate::app::common::view::wording::language;
 use crate::text::PageLabels;

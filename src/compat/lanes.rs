@@ -1,4 +1,5 @@
-//! The sequence diagram of version 1.0, whose lines end at the scheduled arrival times instead of the actual ones.
+//! The data of the sequence diagram of version 1.0, [kept for compatibility](super). Each node has a [`Lane`], and each
+//! message is a [`Line`] between two lanes. Lines end at the scheduled arrival times instead of the actual ones.
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
 use crate::app::common::view::rpc::MessageId;

@@ -1,4 +1,5 @@
-//! The released menu of a subject, derived from its description and its offers.
+//! The context menu of a *subject*: a selected node, message, client or partition. It is [kept for
+//! compatibility](super); the page shows the same description and actions in the inspector.
 
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::{Description, describe};

@@ -1,4 +1,5 @@
-//! The released message type, which cannot gain variants.
+//! The message type by which other programs drive the page. It is public and exhaustive, so it cannot gain variants.
+//! The page uses [`PageMsg`] instead, and this file converts between the two.
 
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::panels::events::model::Bulk;
@@ -114,7 +115,8 @@ impl From<Msg> for PageMsg {
 }
 
 impl Msg {
-    /// Converts the message of a shortcut. Escape toggles only the panel that is `open`.
+    /// The public form of the message that a keyboard shortcut sends. `open` is the open panel, the only one that a
+    /// shortcut (Escape) can toggle.
     pub(super) fn of_shortcut(msg: PageMsg, open: Panel) -> Option<Self> {
         Some(match msg {
             PageMsg::Effect(Effect::Time(msg)) => Self::Time(msg),

@@ -1,4 +1,4 @@
-//! Released methods of the features' types that the product does not call.
+//! Public methods that the page no longer calls, [kept for compatibility](super).
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};

@@ -1,4 +1,5 @@
-//! Released API that the product no longer uses under these names. See `docs/reference/promises.md`.
+//! Public API of earlier releases that the page itself no longer uses, or uses under other names. It is kept so that
+//! programs that depend on it still compile; see `docs/reference/promises.md`.
 
 #![expect(deprecated, clippy::disallowed_types, clippy::disallowed_fields, reason = "these are the released calls")]
 

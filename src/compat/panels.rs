@@ -1,4 +1,5 @@
-//! The released methods of [`Page`] that the product does not call, and the panels that one of them returns.
+//! The methods by which other programs drive and query a [`Page`], [kept for compatibility](super). Most forward to the
+//! code that the page itself uses. [`Page::panels`] returns the data of the protocol view in its older structure.
 
 use super::log_table::{LogTable, log_table};
 use super::message::Msg;
@@ -75,7 +76,7 @@ impl Logs {
     }
 }
 
-/// The current state, compared with `before`.
+/// The variables of each node, with those marked that differ from `before`.
 #[must_use]
 pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
     let reader = Reader { session, before };
@@ -86,7 +87,7 @@ pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
 }
 
 impl Page {
-    /// Handles a message. `words` is the length of the current narration.
+    /// Handles a message. `word_count` is the length of the current narration.
     pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
         self.handle(msg.into(), words, outside)
     }

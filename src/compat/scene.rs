@@ -1,5 +1,6 @@
-//! Scenes with a strip of the log under each node and the outlines of a joint configuration. The page shows both in the
-//! node table instead.
+//! Adds two things to the [`Scene`] of the cluster view: a strip with the last log entries under each node, and the old
+//! and new voters of a joint configuration. This is [kept for compatibility](super); the page shows both in the node
+//! table.
 
 use crate::app::common::view::wording::language;
 use crate::app::places::check_logs::view::replay;
@@ -12,6 +13,8 @@ use crate::sim::Sim;
 use crate::trace::{InferredNode, Replay};
 use std::rc::Rc;
 
+/// A node's entries just before `end`, the end of the longest log. A cell `is_cut` if its entry will be truncated, and
+/// `is_folded` if a snapshot has replaced it.
 fn strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
     let Some(log) = stored_log(sim, id) else { return LogStrip::default() };
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
@@ -47,6 +50,7 @@ pub fn scene(session: &Session) -> Scene {
     scene
 }
 
+/// The same for a node of an imported log, whose last index is `last`. A cell `is_folded` if its term is unknown.
 fn printed_strip(mind: &InferredNode, last: u64, end: u64) -> LogStrip {
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let place = |index: u64| {

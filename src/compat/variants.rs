@@ -1,11 +1,16 @@
 //! Standard names for released enum variants, which cannot be renamed. Each constant also works as a pattern.
 
+use crate::app::panels::inspector::model::details::Purpose;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::text::{GlossaryTerm, LegendSymbol};
 
 impl Selected {
     pub const PARTITION: Self = Self::Water;
+}
+
+impl Purpose {
+    pub(crate) const STAGGER_TIMEOUTS: Self = Self::Apart;
 }
 
 impl ClusterAction {

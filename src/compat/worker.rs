@@ -1,4 +1,5 @@
-//! The released view of the worker's protocol, which covers only *Find a violation*.
+//! Runs a search for a safety violation, and reports its progress as [`News`]. This is [kept for compatibility](super);
+//! the page's worker sends a [`Report`], which also covers its other jobs.
 
 use crate::app::common::model::worker::{Counterexample, Report, Task};
 use crate::app::places::what_if::view::needs::action_explanations;

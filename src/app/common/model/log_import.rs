@@ -1,4 +1,5 @@
-//! The messages between the page and the worker that imports logs.
+//! The messages between the page and the web worker that parses a real cluster's log files, and the tests that tell
+//! such logs from other pasted text. `patterns` are the user's rules for parsing a custom log format.
 
 use crate::trace::{Excerpts, Import, Importer, ReadError, Verdict};
 use serde::{Deserialize, Serialize};
@@ -27,7 +28,7 @@ pub enum LogRequest<'a> {
 pub struct Imported {
     pub(crate) import: Result<Import, ReadError>,
     pub(crate) excerpts: Excerpts,
-    /// One for each section.
+    /// The result of the checks for each section of the import.
     pub(crate) verdicts: Vec<Verdict>,
     pub(crate) is_test_output: bool,
 }

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of several features.
 
 pub mod checksum;
 pub mod environment;

@@ -1,4 +1,5 @@
-//! The step after a lesson: the next one of the learning path, or else the next lesson of its list.
+//! Decides where the link at the end of a lesson leads. That is the next step of the learning [`path`], the recommended
+//! order for beginners, or else the next lesson in the full list.
 
 use super::route::{Route, Screen, Subject};
 use crate::label;
@@ -8,7 +9,9 @@ use crate::practice::Kind;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NextStep {
     Lesson(String),
+    /// The exercise in which the user takes the decisions of one node.
     PlayNode,
+    /// The summary after the last step.
     PathEnd,
 }
 
@@ -28,7 +31,7 @@ impl NextStep {
     }
 
     /// The step after a lesson. A class that votes on the answers follows the list of lessons: it has not read the
-    /// story, so it needs the lessons that the path omits.
+    /// introductory story, so it needs the lessons that the path omits.
     pub fn after(course: &Course) -> Option<Self> {
         let listed = || (!course.next().is_empty()).then(|| Self::Lesson(course.next().to_owned()));
         Self::after_step(course.name()).filter(|_| !course.start().has_class).or_else(listed)

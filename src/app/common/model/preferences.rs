@@ -72,8 +72,10 @@ impl SystemOverride {
     }
 }
 
-/// The preferences and hidden message kinds that the preview release stored, unless newer choices supersede them. Its
-/// fields are theme, motion, hidden panels, two panel sizes (which have no equivalent) and hidden kinds.
+/// Reads the preferences and the hidden message kinds in the format of Raftwerk's preview release. `None` if there are
+/// none, or if preferences in the current format exist.
+///
+/// The old format is six numbers: theme, motion, hidden panels, two panel sizes (which are ignored) and hidden kinds.
 pub(crate) fn preview_release_preferences(outside: &dyn PageEnvironment) -> Option<(Choices, TrafficKinds)> {
     const LOGS_AND_TIME_PANELS: u8 = 0b110;
     let text = outside.item("page.0").filter(|_| outside.read(Slot::Choices).is_none())?;

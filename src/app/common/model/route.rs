@@ -1,6 +1,7 @@
 //! The user's location in the page. The URL, the history and every link to the page are formatted from a [`Route`].
 //!
-//! Values stay text: the feature that uses a value validates it, so that its error can quote it.
+//! Values stay text: the feature that uses a value validates it, so that its error can quote it. Unknown parameters
+//! are kept, because they may belong to the *host*: the site or course platform that serves or embeds the page.
 
 use crate::lesson::LessonStart;
 
@@ -10,7 +11,8 @@ pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "selec
 pub const WHY: &str = "why";
 /// The parameter that shows the run as one node sees it.
 pub const NODE: &str = "node";
-/// The parameter that opens a chapter at one of its beats, or at its follow-up.
+/// The parameter that opens a lesson's chapter partway, at a [beat](crate::lesson::beat::Beat) or at its follow-up
+/// question.
 pub const BEAT: &str = "beat";
 /// The parameter with the position at which the answer to a shared question stops.
 pub const UNTIL: &str = "until";
@@ -139,7 +141,7 @@ impl Subject {
         })
     }
 
-    /// Whether it belongs to the place *Practice*, which shows no run.
+    /// Whether it opens on the *Practice* screen, which shows no run.
     pub const fn is_practice(&self) -> bool {
         matches!(self, Self::Practice(_) | Self::Assignment { .. })
     }
@@ -201,7 +203,7 @@ pub struct Route {
     /// The link of a run or a document, without `#`.
     pub fragment: String,
     pub screen: Option<Screen>,
-    /// The design of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
+    /// The settings of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
     pub experiment: Option<String>,
     /// The change that [`Screen::WhatIf`] shows. Beside another screen, such parameters belong to the host.
     pub change: Parameters,

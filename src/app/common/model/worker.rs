@@ -1,5 +1,7 @@
-//! The page sends the worker one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the
-//! worker.
+//! The messages between the page and its web worker, which runs long computations such as the search for a safety
+//! violation.
+//!
+//! The page sends one [`Task`], and receives [`Report`]s. Both travel as JSON. Cancelling terminates the worker.
 
 use crate::app::common::view::counterexample::RequiredAction;
 use crate::app::common::view::wording::language;
@@ -24,25 +26,28 @@ pub struct Task {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Job {
-    /// Searches until a run is found, and shrinks it. `is_here` keeps the cluster of the current run.
+    /// Plays random runs until one violates safety or meets `condition`, and then shrinks it. `off` names a rule to
+    /// disable, and `is_here` keeps the cluster of the current run.
     Search {
         condition: Option<Condition>,
         off: Option<String>,
         is_here: bool,
         seed: u64,
     },
-    /// Shrinks the current run.
+    /// Removes the actions that the current run does not need for its violation.
     Shrink,
-    /// Searches a limited number of events for a counterexample to the change with this name.
+    /// Searches a limited number of events for a counterexample to the rule change with this name. `quorum` has the
+    /// sizes for an election and for a commit.
     Predict {
         name: String,
         nodes: u8,
         quorum: [u8; 2],
     },
+    /// Plays the trials of an experiment with these settings.
     Experiment(Design),
     /// Counts the outcomes of the election at the run's current position.
     Shares,
-    /// Searches for a history of the table.
+    /// Searches for a history: a run that leads from empty nodes to the state in this table.
     History(Table),
 }
 
@@ -56,7 +61,8 @@ impl Task {
     }
 }
 
-/// The aliases are the tags of the released `News`, which programs may pass to the page.
+/// The worker's progress or result. The aliases are the tags of the public type `News`, which programs may pass to the
+/// page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Report {
@@ -79,6 +85,7 @@ pub(crate) enum Report {
     Shrunk(Counterexample),
     #[serde(alias = "Nothing")]
     NothingToShrink,
+    /// The progress of an experiment.
     Playing {
         trials: usize,
     },
@@ -86,7 +93,7 @@ pub(crate) enum Report {
     /// The experiment exceeded a limit.
     Rejected(String),
     Shares(Shares),
-    /// This many plans for a history have failed.
+    /// The search for a history has made this many failed attempts.
     Planning {
         attempts: u32,
     },
@@ -108,6 +115,7 @@ pub struct Counterexample {
     pub run: String,
     /// A description of the violation or the condition that the run reaches.
     pub says: String,
+    /// The number of actions in the run.
     pub acts: usize,
     pub events: u64,
     /// Why each action is needed. Only `News::Done` has it; the page does not use it.

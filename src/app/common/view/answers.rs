@@ -1,4 +1,7 @@
-//! Full answers about elections and log entries: a reason code together with the facts of the cluster behind it.
+//! Answers the user's questions "Can this node be elected?" and "Why is this entry not committed?" in full sentences.
+//!
+//! [`crate::explain`] supplies a reason code, a [`QuestionAnswer`], in which `Nothing` means that nothing stands in the
+//! way. This file adds the facts behind the code, and cites the source with [`Sentence::by`].
 
 use super::commit_chance::Chance;
 use crate::explain::durability::has_guarantees;
@@ -30,6 +33,7 @@ pub(crate) struct Answerer<'a> {
     sim: &'a Sim,
     now_us: u64,
     say: Phrases<'a>,
+    /// The nodes that could become the next leader, computed on first use.
     winners: OnceCell<ReplicaSet>,
 }
 
@@ -106,14 +110,14 @@ impl<'a> Answerer<'a> {
             |leader| tr!(for self.say, "answer-timer-suppressed", leader = self.say.nodes(ReplicaSet::only(leader))),
         );
         let involved = || votes.union(ReplicaSet::only(id)).iter();
-        let disks = if matches!(because, QuestionAnswer::TooSlow { .. }) {
+        let (disk_message, slow_disks) = if matches!(because, QuestionAnswer::TooSlow { .. }) {
             let syncing = involved().filter(|&it| sim.disk_settings(it).wait_us(WorkKind::Sync) > 0);
             ("answer-includes-syncs", syncing.collect::<ReplicaSet>())
         } else {
             let is_stalled = |&it: &ReplicaId| slowness(sim, self.now_us, it) == Some(Slowness::Stalled);
             ("answer-stalled-disks", involved().filter(|it| can_be_elected && is_stalled(it)).collect())
         };
-        let disks = (!disks.1.is_empty()).then(|| self.say.about(disks.0, disks.1));
+        let disks = (!slow_disks.is_empty()).then(|| self.say.about(disk_message, slow_disks));
         Candidacy {
             id,
             can_win: can_be_elected || because == QuestionAnswer::Leads && !is_stale && deposing.is_none(),
@@ -200,7 +204,7 @@ impl<'a> Answerer<'a> {
         }
     }
 
-    /// Names the half of a joint configuration in which `some` are not a majority.
+    /// Names the half of a joint configuration in which `supporters` are not a majority.
     fn missing_majority(&self, voters: Voters, some: ReplicaSet) -> Sentence {
         let (Some([old, _]), Some(set)) = (voters.both(), voters.lacking(some)) else { return Sentence::default() };
         self.say.about(if set.all() == old { "answer-joint-old" } else { "answer-joint-new" }, set.all()).by("D §4.3")

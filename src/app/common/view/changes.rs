@@ -1,4 +1,5 @@
-//! Finds the last change in a run that the narration reports.
+//! Finds the most recent event that is worth narrating, such as an election or a commit, among routine ones such as
+//! heartbeats.
 
 use crate::explain::{Change, change};
 use crate::session::Session;

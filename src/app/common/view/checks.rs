@@ -1,4 +1,6 @@
-//! The consistency checks of the requests and responses in flight (§5.3).
+//! Finds the log consistency check (§5.3) that a message in flight asks for or answers, so that the page can highlight
+//! the two entries being compared. In Raft the leader asks, with `prevLogIndex`; in KRaft the follower asks, with its
+//! fetch offset.
 
 use super::rpc::checked_offset;
 use crate::explain::{entry_on, is_same};
@@ -42,11 +44,12 @@ impl Check {
         let Some(asker) = sim.replica(self.asker) else { return false };
         let peer = asker.peers().and_then(|peers| peers.into_iter().find(|peer| peer.id == self.checker));
         let is_unconfirmed = peer.is_some_and(|peer| peer.matched.unwrap_or(0) <= self.offset);
-        let is_earlier = self.terms.0 < asker.status().epoch;
+        let (asker_term, checker_term) = self.terms;
+        let is_earlier = asker_term < asker.status().epoch;
         if self.passes() {
             is_unconfirmed && is_earlier
         } else {
-            self.is_answered || is_earlier || self.terms.1.is_some()
+            self.is_answered || is_earlier || checker_term.is_some()
         }
     }
 }

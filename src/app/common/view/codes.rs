@@ -1,4 +1,4 @@
-//! The code and the arguments of a reason, as programs see them.
+//! Converts an enum that gives a reason into the `code` and `args` of Raftwerk's JSON output.
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -13,7 +13,7 @@ fn without_rounding(value: Value) -> Value {
     }
 }
 
-/// The code of a reason, and its arguments.
+/// The serialised name of an enum's variant, and its fields. Content without field names gets the name `value`.
 pub fn reason(of: &impl Serialize) -> (String, Map<String, Value>) {
     match serde_json::to_value(of).map(without_rounding) {
         Ok(Value::String(code)) => (code, Map::new()),

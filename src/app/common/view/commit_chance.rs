@@ -1,4 +1,5 @@
-//! Whether an uncommitted entry can still be committed. "Yes" rests on a run that commits it, and "never" on a proof.
+//! Decides whether an uncommitted entry can still be committed. "Possible" means that a simulated continuation of the
+//! run commits it. "Never" means that no *holder*, a node with the entry in its log, can be elected.
 
 use crate::explain::dead_end::blocking_voters;
 use crate::explain::{committed_entry, entry_on, holders, is_running, is_same, is_superseded, stored_log};
@@ -25,7 +26,7 @@ pub enum Chance {
 }
 
 impl Chance {
-    /// For `count` consecutive entries.
+    /// The verdict as a sentence about `count` consecutive entries.
     pub fn describe(self, say: Phrases<'_>, count: u64) -> Sentence {
         match self {
             Self::Possible { leader, needs_repairs } => {

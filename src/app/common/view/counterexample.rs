@@ -1,4 +1,5 @@
-//! The stored counterexamples of changed rules.
+//! Looks up the built-in runs that show what goes wrong if a rule of the protocol is disabled, or replaced by a
+//! variant.
 
 use crate::hunt::FoundRun;
 use crate::raft::Family;

@@ -1,4 +1,5 @@
-//! A node's work in words, for the cluster view, the executor and the sequence diagram.
+//! Labels for the work that takes a node time: syncing its disk, applying entries and writing a snapshot. The cluster
+//! view, the *Executor* panel and the sequence diagram share them.
 
 use crate::app::common::view::wording::language;
 use crate::label;

@@ -1,4 +1,5 @@
-//! Finds a message in flight or in a step, and duplicates it.
+//! Looks up messages in flight. A [`FlightName`] identifies one by its sender, its receiver, its number on that link,
+//! and whether it is a duplicate.
 
 use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, TraceEventKind};
 

@@ -1,4 +1,5 @@
-//! The events that can answer a question about a run: a win, a defeat, a commit, a loss or a violation.
+//! Finds the next event that answers "What happens next?" in a run: an election is won or lost, an entry is committed
+//! or overwritten, or a safety property is violated.
 
 use crate::raft::{NoteCategory, ReplicaId, RoleKind};
 use crate::session::Session;

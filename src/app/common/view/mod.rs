@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the data and the text of several features from a run.
 
 pub mod answers;
 pub mod changes;

@@ -1,4 +1,5 @@
-//! Reduces a step to what one node can observe of it.
+//! Filters a step's trace down to what one node can observe, for showing the run from that node's point of view. For
+//! example, a node knows that it has sent a message, but not whether the network lost it.
 
 use crate::raft::ReplicaId;
 use crate::session::Session;

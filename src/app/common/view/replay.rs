@@ -1,4 +1,5 @@
-//! Runs one event on a copy of the cluster, and records the checks that its node makes.
+//! Runs one event on a copy of the cluster, and records each [`Check`] of a protocol rule that its node makes. The
+//! inspector and the *Rules* tab use this to say why a node did something, or what it would do.
 
 use crate::decision::{Decision, Departure};
 use crate::label;
@@ -33,6 +34,7 @@ impl Event {
     }
 }
 
+/// The cluster before and after one event, and the checks made in it.
 #[derive(Clone, Debug)]
 pub struct Replay {
     pub before: Sim,
@@ -42,6 +44,7 @@ pub struct Replay {
 }
 
 impl Replay {
+    /// Runs the event. The flag says whether it could run.
     fn of(before: Sim, event: Event) -> (Self, bool) {
         let mut after = before.clone();
         let (has_run, checks) = event.run(&mut after);

@@ -93,7 +93,8 @@ fn earlier_request(
 }
 
 impl Namer {
-    /// For messages that were sent at or after a time.
+    /// Prepares to name the messages that were sent at or after a time. It scans the traces for the request of each
+    /// reply.
     pub(crate) fn since(session: &Session, since_us: u64) -> Self {
         let mut requests = BTreeMap::new();
         let traces = session.recent().rev();

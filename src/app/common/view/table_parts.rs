@@ -1,10 +1,10 @@
-//! The parts of the node table that other features point out or hide.
+//! Lets other features highlight or hide parts of the node table, which shows each node's variables and log.
 
-/// The keys of the term and of the vote, in Raft and in KRaft.
+/// The names by which the table identifies the term and the vote, in Raft and in KRaft.
 pub const TERM_KEYS: [&str; 2] = ["currentTerm", "leaderEpoch"];
 pub const VOTE_KEYS: [&str; 2] = ["votedFor", "votedId"];
 
-/// The marks that would answer an open question.
+/// What the table hides while it would reveal the answer to a lesson's question.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Withheld {
     #[default]

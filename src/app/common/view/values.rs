@@ -1,4 +1,5 @@
-//! Protocol values in their shortest form.
+//! Formats the value of a message's argument or a node's variable compactly, for tables and lists: `[1, 3]` for a set
+//! of nodes, for example.
 
 use super::wording;
 use super::wording::language;

@@ -1,4 +1,5 @@
-//! Text about a run, with its protocol's terms and its node names.
+//! The page's access to [`crate::text`]. These functions describe a run's nodes, events and actions in the selected
+//! language, with the terms of the run's protocol (term or epoch) and the names that the user gave its nodes.
 
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
@@ -62,8 +63,8 @@ pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
     forgotten_leadership(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
 }
 
-/// Describes the fatal error of a node that was the only leader of an epoch. The message that caused the error cannot
-/// have named another node as the leader.
+/// Describes a node that halts because of a contradictory leader in an epoch in which only it was elected. The message
+/// cannot have named another leader, so the node must have forgotten its own leadership.
 fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<Sentence> {
     let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
     let past = session.marks().iter().take_while(|mark| mark.step <= session.begun());
@@ -73,7 +74,7 @@ fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<
     })
 }
 
-/// The request of a counter client. The command alone reads as an assignment.
+/// Describes the request of a client that increments a counter. The command alone would read as an assignment.
 fn increment(session: &Session, action: &Action) -> Option<Sentence> {
     let Command::ClientRequest { client, .. } = action.as_command()? else { return None };
     let is_counter = session.sim().clients().get(usize::from(client))?.options().writes != Writes::Set;
@@ -92,7 +93,8 @@ pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
     increment(session, action).unwrap_or_else(|| phrases(session).action(action))
 }
 
-/// The sentences about a step, including its extended action and notes.
+/// Says what happened in a step: any action, its effects, and notes on disk work. `is_unfinished` means that only some
+/// of the step's tasks have run.
 #[doc(hidden)]
 pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
     let explanation = explain_step(trace, is_open);

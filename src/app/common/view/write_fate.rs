@@ -1,4 +1,5 @@
-//! Follows the writes that are undecided at one moment of a run until each is committed or lost.
+//! Simulates ahead to find the *fate* of each pending client write: the event in which it is committed, or lost for
+//! good.
 //!
 //! A write is identified by its key and value, because a client's retries can put it into several entries.
 
@@ -9,7 +10,8 @@ use crate::raft::{Entry, Log, Payload};
 use crate::session::Session;
 use crate::sim::{ClientOperation, ClientRequest, Command, Outcome, Sim, client_number};
 
-/// A write is no longer reported once a log has grown by this many entries since the conflict.
+/// How many entries after a conflict are searched for another copy of a write. With a longer log, the write is not
+/// reported as lost.
 pub const ENTRIES_MAX: u64 = 100;
 
 /// The most writes that are followed at once.
@@ -34,7 +36,7 @@ pub struct WriteFates {
     pub violation: Option<u64>,
 }
 
-/// Whether the same write may still commit in another entry. `first` is the offset at which the logs diverge.
+/// Whether the same write may still commit in another entry. The logs agree before the offset `divergence`.
 pub fn may_commit_elsewhere(sim: &Sim, first: u64, payload: Payload) -> bool {
     let has_copy = |log: &Log| {
         let is_copy =

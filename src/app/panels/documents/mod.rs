@@ -1,4 +1,5 @@
-//! What walkthroughs and state tables share: an undo history, stored drafts, and the way back after a reload.
+//! What the walkthrough editor and the state editor share. Each edits a *document*, which is kept in the browser as a
+//! *draft*, has an undo history, and is restored after a reload.
 //!
 //! Both editors change their content through a generic `Draft`, which records the difference in the undo history and
 //! stores both at once. `docs/reference/storage.md` describes what is stored.

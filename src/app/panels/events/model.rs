@@ -1,4 +1,5 @@
-//! Actions on many messages at once.
+//! The buttons above *Next events* that deliver or drop many messages at once, turned into one command for each
+//! message.
 
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;

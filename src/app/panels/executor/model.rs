@@ -1,4 +1,5 @@
-//! Follows the run in the other executor mode, while the two modes are compared.
+//! The state of the comparison in the [*Executor* panel](super). While it is on screen, a [`Mirror`] replays the run in
+//! the other executor mode: with one poll task if the run has separate tasks, and vice versa.
 
 use crate::app::panels::executor::view::other_mode::{EVENTS_MAX, Mirror};
 use crate::app::panels::executor::view::queues::Mode;
@@ -8,21 +9,22 @@ use crate::sim::Sim;
 
 #[derive(Clone, Debug, Default)]
 pub struct ModeComparison {
-    /// The mirror, and the generation of the run that it follows.
+    /// The mirror, and the generation of the run that it follows. Another generation needs a new mirror.
     mirror: Option<(Box<Mirror>, u64)>,
     /// The other mode, and whether it has diverged.
     other: Option<(Mode, bool)>,
 }
 
 impl ModeComparison {
-    /// `session` is `None` while the comparison is not on screen.
+    /// Brings the mirror up to the session's position. `session` is `None` while the comparison is not on screen.
     pub fn follow(&mut self, session: Option<&Session>, generation: u64) {
         self.mirror.take_if(|(_, followed)| session.is_none() || *followed != generation);
         self.other = session
             .and_then(|it| self.mirror.get_or_insert_with(|| (Box::new(Mirror::new(it)), generation)).0.other_mode(it));
     }
 
-    /// The executors in the run's mode and perhaps in the other, and a warning.
+    /// The executors in the run's mode and, if `is_comparing`, in the other. The warning says that the modes have
+    /// diverged, or that the run is too long to mirror. `before` is the state before the last event.
     pub fn executors(&self, session: &Session, before: Option<&Sim>, compares: bool) -> (Vec<Mode>, Option<String>) {
         let trace = if before.is_some() { session.last_step() } else { &[] };
         let own = Mode::new(session, session.sim(), before, trace);

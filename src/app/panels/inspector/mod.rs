@@ -1,8 +1,8 @@
-//! The inspector: one card that describes the selected message, timer, node, entry, link or client.
+//! The inspector: one card that describes the selected message, timer, node, entry, link or client, and offers actions
+//! on it.
 //!
-//! `view/comparison.rs` pairs a message's arguments with its receiver's values, and `view/decision.rs` picks the
-//! deciding one of the recorded checks. `event_view` can omit the effect, for a question. The actions are the run's
-//! `Offer`s, and `Details` supplies *More*.
+//! `model/card.rs` assembles the card. For a message or a timer, `view/event.rs` says what the node does with it and
+//! why. `model/details.rs` supplies the fields and the further actions that *More* unfolds.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -1,4 +1,6 @@
-//! *Show me*, which plays an outcome in a new branch, and the shares that the worker computes.
+//! The logic behind the forecasts in *Analysis*. [`ShowMe`] plays an example of a forecast in a new branch.
+//! [`Sampling`] has the web worker play random continuations of an election, whose [`Shares`] say how often each
+//! outcome occurs.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::worker::{Job, Task};
@@ -44,6 +46,7 @@ pub struct Sampling {
     pub is_blocked: bool,
 }
 
+/// Identifies the present moment by the [digest](crate::sim::Digests) of its state and by its time.
 fn moment(session: &Session) -> (u64, u64) {
     (session.digests().state, session.playhead_us())
 }

@@ -79,6 +79,7 @@ fn mermaid_text(text: &str) -> String {
     out
 }
 
+/// The identifier of a node or a client in the diagram, such as `n1` or `c1`.
 fn participant(id: ReplicaId) -> String {
     client_number(id).map_or_else(|| format!("n{}", id.0 + 1), |client| format!("c{}", client + 1))
 }
@@ -165,6 +166,7 @@ pub fn kind(trace: &[TraceEvent]) -> &'static str {
     step_kind(StepTrace::new(trace, &[]))
 }
 
+/// Like [`kind`], for a trace that can also hold actions other than commands, such as a disk stall.
 #[doc(hidden)]
 pub fn step_kind(trace: StepTrace<'_>) -> &'static str {
     use crate::explain::Trigger;

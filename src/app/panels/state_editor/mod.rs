@@ -1,7 +1,9 @@
-//! The state editor, which starts a run from typed logs and variables.
+//! The state editor, which starts a run from a *state table*: one row for each node, with its log, role, term and vote.
 //!
-//! The paste reader only proposes a meaning for each token. The rows are built from those meanings and the user's
-//! answers, and `setup/paste/plain.rs` lists the forms that need no confirmation.
+//! The user types the cells, or pastes logs from a slide or an exam. The parser only proposes a meaning for each pasted
+//! token. The user can correct those meanings, and confirms the resulting rows; `setup/paste/plain.rs` lists the
+//! formats that need no confirmation. The editor can also search for a *history*: a run from empty nodes to the table's
+//! state.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -1,4 +1,5 @@
-//! *Walkthrough*: writing a sequence of annotated moments.
+//! The editor for walkthroughs: presentations that a teacher assembles from steps. A step is either a *moment* (a run
+//! at one position, with a note, a question or a goal) or a reference to some chapters of a built-in lesson.
 //!
 //! The lessons' player, `lesson::Course`, plays a walkthrough with one run per step and the author's answers.
 //! References to lessons are expanded once the lessons have loaded.

@@ -1,4 +1,7 @@
-//! The open explanation. It belongs to the moment at which the user asked, and stays while they visit its events.
+//! The state of the *Why?* panel: which question is open, and the chain of events that answers it.
+//!
+//! An explanation belongs to the moment at which the user asked, and stays while they visit its events. Suspected
+//! causes are tested by replaying the run without them, in slices, so that the page stays responsive.
 
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::remarks::cause_names;
@@ -20,7 +23,8 @@ pub enum WhyMsg {
     Ask(Topic),
     /// Shows all events in the diagram, or only those of the chain.
     ShowAll(bool),
-    /// Plays the run without the causes of the remedy at this index, in a new branch.
+    /// Plays the run in a new branch, without one set of causes. The index is into
+    /// [`Blame::remedies`](crate::cause::Blame::remedies).
     Replay(usize),
     /// Continues the replays that test the causes.
     Continue,
@@ -28,7 +32,9 @@ pub enum WhyMsg {
 
 #[derive(Clone, Debug)]
 pub struct Explanation {
+    /// The run at the moment of the question.
     pub inquiry: Rc<Inquiry>,
+    /// Everything that can be asked about that moment.
     pub topics: Vec<Topic>,
     pub answer: Investigation,
     pub shows_all: bool,
@@ -39,7 +45,7 @@ pub struct Explanation {
 #[derive(Clone, Debug, Default)]
 pub struct Why {
     pub open: Option<Explanation>,
-    /// The parameter of a link whose run is still being replayed.
+    /// The `why` parameter of an opened URL, kept until its run has been replayed.
     pub requested: Option<String>,
 }
 
@@ -64,6 +70,7 @@ impl Why {
         self.open.as_ref().is_some_and(|it| !it.answer.is_finished())
     }
 
+    /// Opens the explanation of `topic`, or else of the first topic that has one. `None` if none has.
     fn explain(&mut self, topic: Option<Topic>, session: &Session) -> Option<()> {
         let inquiry = Rc::new(inquire(session));
         let topics = inquiry.topics();

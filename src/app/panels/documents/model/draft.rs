@@ -1,4 +1,5 @@
-//! The document that an editor has open, with its history and its place in storage.
+//! A [`Draft`] is the walkthrough or state table that an editor has open, with its undo history. Its content is an
+//! entry in the storage that all browser tabs share, while its history belongs to one tab.
 //!
 //! Invariants: every change is stored at once; a tab never overwrites or deletes a version that it has not seen, but
 //! continues in a copy; edits that could not be stored are left only with the user's consent; an entry that cannot be
@@ -40,7 +41,7 @@ struct State {
     /// The stored text as this tab last saw it.
     seen: Option<String>,
     is_unsaved: bool,
-    /// Whether it came from the deleted drafts. Unlike a received document, it exists nowhere else.
+    /// Whether it came from the deleted drafts. Unlike a document from a link or a file, it then exists nowhere else.
     is_restored: bool,
     history: History,
 }
@@ -119,7 +120,8 @@ impl<D: Document> Draft<D> {
         earlier.and_then(|state| Self::resume(state, outside)).or(Some(draft))
     }
 
-    /// What another tab has changed in the meantime becomes an edit that can be undone.
+    /// Continues a draft from this tab's state. What another tab has changed meanwhile becomes an edit that can be
+    /// undone.
     fn resume(mut state: State, outside: &dyn PageEnvironment) -> Option<Self> {
         let id = state.id.filter(|_| state.seen.is_some() && !state.is_unsaved);
         if let Some(text) = id.and_then(|id| outside.item(&Self::KEYS.draft(id)))

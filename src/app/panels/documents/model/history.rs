@@ -20,7 +20,8 @@ impl Patch {
 
     /// `None` if the patch was damaged in storage.
     fn apply(&self, from: &str) -> Option<String> {
-        Some([from.get(..self.0)?, &self.2, from.get(self.1..)?].concat())
+        let Self(start, end, replacement) = self;
+        Some([from.get(..*start)?, replacement, from.get(*end..)?].concat())
     }
 }
 
@@ -72,8 +73,8 @@ impl History {
         self.past.push(Patch::between(&text, &self.present));
         self.present = text;
         let mut bytes = 0;
-        let fits = |patch: &&Patch| {
-            bytes += patch.2.len();
+        let fits = |Patch(.., replacement): &&Patch| {
+            bytes += replacement.len();
             bytes <= BYTES_MAX
         };
         let kept = self.past.iter().rev().take_while(fits).count().clamp(1, STEPS_MAX);

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the editors' drafts.
 
 pub mod draft;
 pub mod history;

@@ -1,4 +1,5 @@
-//! The messages that both editors accept, and the tab's record of the document on screen.
+//! The messages that the walkthrough editor and the state editor share, and what a browser tab remembers about the open
+//! editor so that a reload can return to it.
 
 use super::history::Direction;
 use crate::lesson::walkthrough::Walkthrough;
@@ -10,6 +11,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum DocumentMsg {
+    /// Undoes or redoes one edit.
     Travel(Direction),
     /// Opens a stored draft by its id.
     Open(u64),
@@ -39,12 +41,13 @@ pub(crate) enum Kind {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct OpenDocument {
-    /// The fragment and the lesson in the URL. Another URL is not a reload.
+    /// The fragment and the lesson in the URL. If the page loads with others, it is a new visit, and nothing is
+    /// restored.
     pub fragment: String,
     pub lesson: Option<String>,
     pub editor: Option<Kind>,
     pub playing: Option<Walkthrough>,
-    /// The selected step of the draft, while the authoring controls are shown.
+    /// The selected step of the walkthrough that is being edited.
     pub step: Option<usize>,
     /// The selected chapter of the lesson that this step includes.
     #[serde(skip_serializing_if = "Option::is_none")]

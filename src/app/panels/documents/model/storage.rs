@@ -1,5 +1,6 @@
-//! The storage keys of documents; `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Histories and
-//! deleted drafts belong to one tab.
+//! The keys under which the [editors' documents](crate::app::panels::documents) are kept in browser storage;
+//! `docs/reference/storage.md` lists them. Drafts are shared by all tabs. Undo histories and deleted drafts belong to
+//! one tab.
 
 use crate::app::common::model::environment::PageEnvironment;
 

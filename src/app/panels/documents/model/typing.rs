@@ -21,7 +21,7 @@ pub(crate) struct Keystroke {
     effect: Effect,
 }
 
-/// The length in bytes of what two texts start with, and what each has between that and their common end.
+/// Compares two texts. Returns the length of their common prefix in bytes, the text removed, and the text inserted.
 pub(crate) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
     let common = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
     let start: usize = before.chars().zip(after.chars()).map_while(common).sum();

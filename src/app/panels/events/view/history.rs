@@ -33,6 +33,8 @@ impl EventFilter {
             matches!(trigger, Trigger::Delivery { summary, .. }
                 if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
         };
+        // `kind` is an index into the filter's options, `Labels::event_kinds`: all events, role changes, votes,
+        // rejections, commits, logs, faults and commands, and clients.
         let is_kind = match self.kind {
             1 => has(&[NoteCategory::Role]),
             2 => {

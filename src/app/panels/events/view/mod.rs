@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the data and the text of the event list from a run.
 
 pub mod history;
 pub mod pending;

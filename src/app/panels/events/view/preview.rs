@@ -1,4 +1,5 @@
-//! What each next event would do if it ran now, from running it on a copy of the cluster.
+//! The short previews in the *Next events* list, which say what each event would do if it ran now: for example, that
+//! its node grants a vote or steps down. Each comes from running the event on a copy of the cluster.
 
 use super::rows::NextEvent;
 use crate::app::common::view::wording::{self, language};
@@ -11,7 +12,8 @@ use crate::tr;
 /// Later rows have no preview.
 const ROWS_MAX: usize = 40;
 
-/// What an event did to a node that is running before and after it. In each clause, `node` is the subject.
+/// What an event did to a node that is running before and after it. The methods that build a clause take its
+/// grammatical subject as `node`: the node's name, or "it".
 struct Effects<'a> {
     say: Phrases<'a>,
     before: &'a Sim,
@@ -122,7 +124,7 @@ impl Effects<'_> {
         })
     }
 
-    /// For an event without a decision.
+    /// Describes an event without a decision, such as a heartbeat that only resets a timer.
     fn routine(&self, node: Sentence) -> Sentence {
         let Self { before, after, id, .. } = *self;
         let progress =

@@ -1,4 +1,5 @@
-//! The events that can happen next, with their arguments and the commands that apply to them.
+//! The rows of the *Next events* list: each pending delivery, timer and task, with the actions that the user can take
+//! on it, such as delivering or dropping a message.
 
 use super::pending::{PendingItem, pending};
 use crate::app::common::view::flights::{duplicate, find, message_of};

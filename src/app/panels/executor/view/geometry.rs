@@ -1,4 +1,5 @@
-//! Places the cards of the executor picture on either side of the clock. All lengths are in rem.
+//! Lays out the [*Executor* panel](crate::app::panels::executor). Each node has a horizontal lane with a card for each
+//! task. A vertical line, the clock, divides the tasks that have run from those that wait. All lengths are in rem.
 //!
 //! The x axis shows order, not duration: a card that ran later, or is due later, is further right.
 
@@ -100,7 +101,8 @@ impl<'a> Layout<'a> {
         Self { clock: layout.clock_position(), ..layout }
     }
 
-    /// The clock moves only if the longest queue needs more space. A marked card is always in view.
+    /// The x of the clock. It moves left if the longest queue needs the space, and right to keep a highlighted card in
+    /// view.
     fn clock_position(&self) -> f64 {
         let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.width(lane, card) + GAP).sum::<f64>();
         let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);
@@ -131,7 +133,7 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    /// Independent lanes. Each has a heading, and short arrows that name the node at their other end.
+    /// The lanes of one node, which do not interact. Each has a heading, and short arrows that name their other end.
     pub fn of_details(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
         let height = height.max(float(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
@@ -210,14 +212,15 @@ impl<'a> Layout<'a> {
     ) -> Vec<(&'a Message, Point)> {
         let lanes = self.lanes;
         range.clone().for_each(|lane| self.place_cancelled(lane));
+        // Each item is a time, a lane, and either a waiting card (`Ok`) or an arriving message (`Err`).
         let cards = range.flat_map(|lane| lanes[lane].waiting().map(move |card| (card.order, lane, Ok(card))));
         let flights = flights.iter().map(|(at_us, message)| (*at_us, message.id.1.index(), Err(message)));
-        let mut items: Vec<_> = cards.chain(flights).filter(|it| it.1 < lanes.len()).collect();
-        items.sort_by_key(|it| it.0);
-        let widths: Vec<f64> = items.iter().map(|it| it.2.map_or(ADVANCE, |card| self.width(it.1, card))).collect();
+        let mut items: Vec<_> = cards.chain(flights).filter(|&(_, lane, _)| lane < lanes.len()).collect();
+        items.sort_by_key(|&(at_us, ..)| at_us);
+        let widths: Vec<f64> = items.iter().map(|&(_, lane, item)| item.map_or(ADVANCE, |card| self.width(lane, card))).collect();
         let (mut starts, mut earlier, mut arrivals) = (vec![self.clock + GAP; lanes.len()], self.clock, Vec::new());
         for (index, &(_, lane, item)) in items.iter().enumerate() {
-            let rest = items.iter().zip(&widths).skip(index).filter(|(it, _)| it.1 == lane);
+            let rest = items.iter().zip(&widths).skip(index).filter(|((_, other, _), _)| *other == lane);
             let (width, needed) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
             // A crowded lane gives up its alignment with the others before it omits a card.
             let start = (earlier + ADVANCE - width / 2.0).min(self.size.0 - needed).max(starts[lane]);
@@ -240,7 +243,7 @@ impl<'a> Layout<'a> {
         self.cards.iter().find(|it| it.card.sent.iter().any(|sent| sent.id == id)).map(|it| it.centre)
     }
 
-    /// The first of these places at which a label covers no card and no other label.
+    /// The first of these positions at which a label covers no card and no other label.
     fn label(&self, text: &str, places: impl IntoIterator<Item = Point>) -> Option<(String, Point)> {
         let labels = self.arrows.iter().filter_map(|it| it.label.as_ref());
         let labels = labels.map(|(other, at)| (*at, (label_width(other), FONT_SIZE)));

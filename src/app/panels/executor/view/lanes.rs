@@ -1,4 +1,5 @@
-//! The content of the executor picture: a lane of task cards for each node, and the messages between the cards.
+//! The content of the [*Executor* panel](crate::app::panels::executor). Each node has a [`Lane`], which is a row with a
+//! [`Card`] for each task that has run or is waiting. A card also has the messages that its task received and sent.
 //!
 //! The waiting cards of a lane are exactly the queue of its executor, in order.
 
@@ -48,7 +49,7 @@ pub struct Card {
     pub order: u64,
     pub received: Option<Message>,
     pub sent: Vec<Message>,
-    /// Whether the current sentence of a lesson is about it.
+    /// Whether it is highlighted, because the current sentence of a lesson is about it.
     pub is_marked: bool,
 }
 
@@ -81,7 +82,7 @@ impl Lane {
     }
 }
 
-/// What each of the three events of Kafka's proposal does.
+/// A caption for each of the three kinds of task into which KAFKA-19830 splits Kafka's `poll()`.
 fn purpose(kind: TaskKind) -> Option<String> {
     Some(label!(match kind {
         TaskKind::PollState => "executor-purpose-state",
@@ -90,6 +91,9 @@ fn purpose(kind: TaskKind) -> Option<String> {
         _ => return None,
     }))
 }
+
+/// The [`Card::order`] of a task that is still running.
+const AFTER_ALL_OTHERS: u64 = u64::MAX;
 
 /// Reads the lanes of one executor mode.
 pub struct LaneReader<'a> {
@@ -111,7 +115,8 @@ impl<'a> LaneReader<'a> {
             None if is_response => label!("executor-unnamed-response"),
             _ => rpc.name,
         };
-        let (caption, peer) = if is_received { ("executor-received", id.0) } else { ("executor-sent", id.1) };
+        let (from, to, _) = id;
+        let (caption, peer) = if is_received { ("executor-received", from) } else { ("executor-sent", to) };
         let caption = label!(caption, message = name.clone(), node = wording::short_node_name(self.session, peer));
         Message { id, name, caption, term: summary.epoch, is_response }
     }
@@ -221,7 +226,7 @@ impl<'a> LaneReader<'a> {
         let (mut past, delivered) = self.past(node.id, traces);
         if let Some((name, progress)) = &node.busy {
             let last = past.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), State::Running, 0));
-            past.push(Card { detail: progress.text.clone(), state: State::Running, order: u64::MAX, ..last });
+            past.push(Card { detail: progress.text.clone(), state: State::Running, order: AFTER_ALL_OTHERS, ..last });
         }
         let status = self.session.sim().status(node.id).filter(|_| !node.is_stopped);
         let role = |role| wording::words(self.session).role(role).to_owned();

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the data and the text of the *Executor* panel from a run.
 
 pub mod geometry;
 pub mod lanes;

@@ -1,4 +1,5 @@
-//! The same run in the other executor mode.
+//! Replays the run in the other [`ExecutorMode`], so that the *Executor* panel can compare one repeated poll task with
+//! separate tasks. The second simulation is the [`Mirror`].
 //!
 //! The modes do not take the same number of steps: a self-rescheduling poll can wake up with nothing to do. The mirror
 //! therefore follows the run's events by time, node and name, not by position.
@@ -25,7 +26,8 @@ pub struct Comparison {
     pub has_diverged: bool,
 }
 
-/// Runs the counterpart of the event that starts with `cause`, or only `tasks` of its tasks, and collects the trace.
+/// Advances the mirror through the event that starts with `cause` in the original run, and appends to `trace`. A
+/// `task_limit` above 0 stops after that many of the event's tasks.
 fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEvent>) {
     let is_delivery = |next: &NextEvent| matches!(next.name, EventName::Delivery { .. });
     let is_due = |next: &NextEvent| match cause.what {
@@ -57,7 +59,7 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
     }
 }
 
-/// Task numbers mean nothing in the other mode, so there the node's next task fails.
+/// The same action for the mirror. Task numbers differ there, so failing a task fails the node's next one.
 fn counterpart(sim: &Sim, action: Action) -> Option<Action> {
     let Action::FailTask { replica, .. } = action else { return Some(action) };
     let &(_, number, _) = sim.raft_client(replica)?.queue().first()?;
@@ -102,14 +104,15 @@ impl Mirror {
         self.other_mode(session).map(|(mode, has_diverged)| Comparison { executors: Executors::of(mode), has_diverged })
     }
 
-    /// Like [`Self::compare`], with the details that the panel shows.
+    /// Advances the mirror to the session's current event. Returns its executors in full, and whether it has diverged.
     pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(Mode, bool)> {
         if session.begun() > EVENTS_MAX {
             return None;
         }
         let start = session.begun().saturating_sub(1);
         let digests = |step: u64| session.after_step(step).map(|sim| sim.digests());
-        if self.origin.0 > start || digests(self.origin.0) != self.origin.1 {
+        let (synced_step, synced_digests) = self.origin;
+        if synced_step > start || digests(synced_step) != synced_digests {
             *self = Self::new(session);
         }
         let mut trace = Vec::new();

@@ -1,4 +1,6 @@
-//! Chooses the lanes of the executor picture: those of the nodes, or those of one node under each design.
+//! Chooses what the [*Executor* panel](crate::app::panels::executor) shows. Usually that is a [`Lane`], a row of task
+//! cards, for each node. A comparison instead shows one node under three designs: Kafka's polling thread, one poll
+//! task, and separate tasks.
 
 use super::lanes::{Card, Lane, LaneReader, Message};
 use super::polling_thread::illustrate;
@@ -16,6 +18,7 @@ const PAST_EVENTS: usize = 6;
 /// The content of the executor picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
+    /// The executors of the nodes, in the run's own mode.
     Executors,
     /// The illustration of Kafka's polling threads.
     Threads,
@@ -32,7 +35,8 @@ pub struct Picture {
     /// The time of the next event; `None` if nothing is left to do.
     pub next_us: Option<u64>,
     pub nodes: Vec<Lane>,
-    /// For each node, its last event alone under each design that is shown.
+    /// For each node, the lanes to draw if it is shown alone: one for each design, with only its last event as the
+    /// past.
     pub details: Vec<Vec<Lane>>,
     /// The messages in flight, each with its arrival time, earliest first.
     pub flights: Vec<(u64, Message)>,
@@ -106,7 +110,7 @@ fn designs(session: &Session, modes: &[Mode], index: usize) -> Vec<Lane> {
 }
 
 impl Picture {
-    /// `modes` starts with the run's own mode.
+    /// `snapshots` starts with the run's own mode.
     pub fn new(session: &Session, modes: &[Mode], subject: Subject, focus: Focus) -> Self {
         let (own, here) = (&modes[0], session.begun());
         let recent = session.recent().rev().skip_while(|&(step, _)| step > here);

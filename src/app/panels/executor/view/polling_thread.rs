@@ -1,11 +1,13 @@
-//! An illustration of Kafka's polling thread, which is not simulated.
+//! Illustrates Kafka's polling thread in the [*Executor* panel](crate::app::panels::executor). That thread loops: it
+//! waits for a message, handles it, notifies listeners, and checks its state.
 //!
-//! The thread makes the same calls to `poll()` as the poll event, so its lane is derived from that mode's lane.
+//! The thread is not simulated. It makes the same calls to `poll()` as the executor mode with one poll task, so its
+//! [`Lane`] (a node's row of task cards) is derived from that mode's lane.
 
 use super::lanes::{Card, Lane, State};
 use crate::label;
 
-/// The phases from the end of one wait to the start of the next.
+/// Splits one poll task into a card for each phase of the thread's loop, between two waits.
 fn phases(poll: &Card) -> Vec<Card> {
     let phase = |name| Card::new(name, poll.detail.clone(), State::Ran, poll.order);
     let Some(message) = poll.received.clone() else {
@@ -19,7 +21,7 @@ fn phases(poll: &Card) -> Vec<Card> {
     ]
 }
 
-/// `polls` is a lane in the mode with one poll event.
+/// Redraws a lane of poll tasks as the phases of the thread.
 pub fn illustrate(polls: &Lane) -> Lane {
     let mut past: Vec<Card> = Vec::new();
     for card in polls.past.iter().flat_map(phases) {

@@ -1,4 +1,5 @@
-//! The event executor of each node: its queues, and what the last event did to them.
+//! Reads the task queues of each node for the [*Executor* panel](crate::app::panels::executor): which tasks the last
+//! event ran or cancelled, and which are ready or scheduled.
 
 use crate::app::common::view::disk_work::Progress;
 use crate::app::common::view::wording::{self, language};
@@ -45,7 +46,7 @@ pub(crate) struct NodeExecutor {
     pub withheld: usize,
 }
 
-/// The executors of all nodes in one executor mode.
+/// The executors of all nodes at one moment, in one executor mode.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Mode {
     pub form: ExecutorMode,
@@ -56,7 +57,7 @@ pub(crate) struct Mode {
     pub trace: Vec<TraceEvent>,
 }
 
-/// Names the tasks of one event.
+/// Reads the queues after one event. `before` is the state before it, which reveals the cancelled tasks.
 struct Reader<'a> {
     session: &'a Session,
     sim: &'a Sim,
@@ -98,7 +99,8 @@ impl Reader<'_> {
         self.trace.iter().filter_map(task).collect()
     }
 
-    /// The tasks of an idle node run when they are due, so only a busy node has tasks that became due since the event.
+    /// The latest deadline at which a task counts as ready. The tasks of an idle node run when they are due, so only a
+    /// busy node has tasks that became due since the event.
     fn ready_until_us(&self, id: ReplicaId) -> u64 {
         if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
     }
@@ -109,13 +111,14 @@ impl Reader<'_> {
             client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.ready_until_us(id));
         let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
         let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
-        let cancelled = waiting.into_iter().filter(|it| is_gone(it.1)).map(|it| self.task(it)).collect();
+        let cancelled = waiting.into_iter().filter(|&(_, number, _)| is_gone(number)).map(|it| self.task(it)).collect();
+        let (_, count) = client.executor().counters();
         Some(Queues {
             ran,
             ready,
             scheduled,
             cancelled,
-            count: client.executor().counters().1,
+            count,
             idle: client.empty_polls(),
         })
     }
@@ -127,8 +130,8 @@ impl Reader<'_> {
         }
         // A shutdown that completes cancels its timers before the executor stops.
         let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
-        let is_unlisted = |task: &(u64, u64, TaskKind)| {
-            ran.iter().all(|it| it.number != task.1) && history.dropped.iter().all(|it| it.2 != task.2)
+        let is_unlisted = |&(_, number, kind): &(u64, u64, TaskKind)| {
+            ran.iter().all(|it| it.number != number) && history.dropped.iter().all(|&(.., dropped)| dropped != kind)
         };
         let unlisted = waiting.into_iter().filter(is_unlisted);
         let cancelled = unlisted.chain(history.dropped.iter().copied()).map(|task| self.task(task)).collect();

@@ -1,4 +1,5 @@
-//! The content of the inspector for the current selection.
+//! Assembles the inspector's card for the selected message, timer, node, entry, link or client: its description, and
+//! the actions on it. Each action is an [`Offer`]: a button's label with its effect.
 
 use super::details::{ButtonAction, Details, details};
 use crate::app::common::view::flights::{find, message_of};
@@ -31,11 +32,13 @@ pub struct Pager {
     pub next: FlightName,
 }
 
+/// The content of the card.
 #[derive(Clone, Debug, Default)]
 pub struct Inspection {
     pub title: String,
-    /// Without a selection, the protocol view shows the rules of the last event.
+    /// False if nothing is selected, and the card lists the rules of the last event instead.
     pub is_selected: bool,
+    /// Set if a message or a timer is selected.
     pub event: Option<EventView>,
     /// The description of any other subject, or why an event cannot run.
     pub text: Sentence,
@@ -45,9 +48,9 @@ pub struct Inspection {
     /// The action that Enter selects.
     pub primary: Option<Offer>,
     pub actions: Vec<Offer>,
-    /// A node's election timer.
+    /// Selects the node's election timer.
     pub timer: Option<Offer>,
-    /// Opens the view of a node.
+    /// Shows the run from the selected node's point of view.
     pub view: Option<Offer>,
     /// What *More* does, if the card has that button.
     pub more: Option<Effect>,
@@ -72,17 +75,17 @@ fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
 
 /// Selects the response to a delivered message, or else another message, so that Enter steps through an exchange.
 fn continuation(sim: &Sim, event: &EventView) -> Option<Offer> {
-    let (all, sender) = (messages(sim), message_of(event.name).map(|name| name.0));
+    let (all, sender) = (messages(sim), message_of(event.name).map(|(from, ..)| from));
     let summary = |name: FlightName| find(sim, name).map(|flight| flight.message.summary());
-    let is_response = |name: FlightName| {
+    let is_response = |name @ (_, to, ..): FlightName| {
         event.reaction.as_ref().is_some_and(|it| it.sent.contains(&name))
-            && Some(name.1) == sender
+            && Some(to) == sender
             && summary(name).is_some_and(|it| it.verdict != Verdict::REQUEST)
     };
     let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::HEARTBEATS);
-    let is_obsolete = |name: FlightName| {
+    let is_obsolete = |name @ (from, to, ..): FlightName| {
         let [sender, receiver] =
-            [name.0, name.1].map(|id| sim.ids().find(|&it| it == id).and_then(|id| sim.status(id)));
+            [from, to].map(|id| sim.ids().find(|&it| it == id).and_then(|id| sim.status(id)));
         summary(name).is_some_and(|message| {
             let has_moved_on =
                 message.kind.rpc() == Some("PreVote") && sender.is_some_and(|it| it.role != RoleKind::Prospective);
@@ -109,12 +112,12 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
             card.primary = continuation(sim, &event);
             card.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
         }
-        (When::Pending, Some(message)) => {
+        (When::Pending, Some(message @ (_, receiver, ..))) => {
             // Outside a challenge, holding and duplicating are under *More*.
             let is_shown = |offer: &Offer| run.attempt().is_some() || !holds_or_duplicates(offer);
             let mut offers = run.actions_on(Selected::Message(message)).into_iter().filter(is_shown);
             (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
-            if sim.is_paused(message.1) {
+            if sim.is_paused(receiver) {
                 (card.primary, card.text) = (None, tr!("inspector-receiver-paused"));
             }
         }

@@ -1,4 +1,5 @@
-//! Everything that the inspector knows about a node, message, link, client or entry.
+//! The details that the inspector shows under *More* for its *subject*: the selected node, message, link, client or
+//! entry.
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
@@ -84,7 +85,7 @@ impl Purpose {
             Self::Again(from, to, n) => Command::Duplicate { from, to, number: n, after_us: number },
             Self::Clock(replica) => Command::SetClock { replica, rate_ppm: number },
             Self::Steadily(client) => Command::SetRate { client, every_us: number },
-            Self::Apart => Command::SpaceTimers { apart_us: number },
+            Self::STAGGER_TIMEOUTS => Command::SpaceTimers { apart_us: number },
             Self::PushBack(event) => Command::PushBack { event, by_us: number },
         }
     }
@@ -97,7 +98,7 @@ impl Purpose {
             Self::Again(..) => (20_000, 1_000),
             Self::Clock(_) => (1_000_000, 10_000),
             Self::Steadily(_) | Self::PushBack(_) => (500_000, 1_000),
-            Self::Apart => (300_000, 1_000),
+            Self::STAGGER_TIMEOUTS => (300_000, 1_000),
         }
     }
 }
@@ -383,7 +384,7 @@ fn client(session: &Session, client: u8) -> Option<Details> {
     })
 }
 
-/// Describes the entry that the node `on` holds. Without a node, or once that node has deleted the entry, the offset
+/// Describes the entry that `holder` has. Without a node, or once that node has deleted the entry, the offset
 /// alone identifies it.
 fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
     let (sim, words) = (session.sim(), wording::words(session));

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the inspector.
 
 pub mod card;
 pub mod details;

@@ -1,4 +1,5 @@
-//! The content of the inspector in the view of one node.
+//! The inspector's content while the user sees the run from one node's point of view. It shows only what that node can
+//! know.
 
 use super::card::{Inspection, see_as};
 use crate::app::common::view::wording;

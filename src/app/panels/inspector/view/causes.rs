@@ -17,6 +17,7 @@ pub enum Part {
     Consequence,
 }
 
+/// The causal chain of one message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Thread {
     /// The selected message.

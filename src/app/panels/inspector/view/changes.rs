@@ -1,4 +1,5 @@
-//! Lists what an event changes at its node. The sentence about its effect names only the most important change.
+//! Lists for the inspector everything that an event changes at its node: variables ("term 1 → 2"), log entries and the
+//! election timer.
 
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::values::value;

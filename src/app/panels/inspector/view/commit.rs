@@ -1,4 +1,5 @@
-//! Gives the values behind a leader's decision on a commit, which the rules call "N" or "that offset".
+//! The inspector's sentence that justifies a leader's decision on a commit. It gives the index in question (the paper's
+//! N, or an offset in KRaft), and the voters that are known to have that entry.
 
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording;

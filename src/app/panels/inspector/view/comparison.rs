@@ -1,4 +1,5 @@
-//! Sets the arguments of a message beside the values that its receiver has before it arrives.
+//! The inspector's table for a message. Each row sets an argument of the message beside the value that its receiver has
+//! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
 use crate::app::common::view::flights::find;
 use crate::app::common::view::values::value;
@@ -71,6 +72,7 @@ impl Topic {
     }
 }
 
+/// One row of the table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub topic: Topic,
@@ -79,6 +81,7 @@ pub struct Comparison {
     pub own: String,
     /// The result of the receiver's check, if it makes one.
     pub passed: Option<bool>,
+    /// Whether these values decide what the receiver does.
     pub is_deciding: bool,
 }
 
@@ -129,7 +132,7 @@ impl Arrival<'_> {
         self.sim.replica(self.to).map(Replica::status)
     }
 
-    /// The position of the entry that ends at `end`.
+    /// The index or offset of the last entry before `end_offset`, such as "index 3". `None` if that is 0.
     fn position(&self, end: u64) -> Option<String> {
         let words = wording::words(self.session);
         Some(format!("{}\u{a0}{}", words.place, words.number(end.checked_sub(1)?)))
@@ -142,7 +145,7 @@ impl Arrival<'_> {
         position.map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
     }
 
-    /// The entry that the message identifies by a term and by `end`.
+    /// Names the entry that the message refers to, taking its term from an argument such as `prevLogTerm`.
     fn named_entry(&self, end: u64) -> String {
         let is_term = |name: &str| name.ends_with("Term") || name.starts_with("last") && name.ends_with("Epoch");
         self.entry(self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, it)| number(it)).unwrap_or(0), end)
@@ -219,6 +222,7 @@ impl Arrival<'_> {
         }
     }
 
+    /// The row for the argument `name`; `None` if it gets no row of its own.
     fn compare(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
         let (words, status) = (wording::words(self.session), self.status());
         let (text, end) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));

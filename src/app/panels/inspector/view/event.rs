@@ -1,4 +1,6 @@
-//! Describes one delivery or timeout: what it would do now, or what it did.
+//! What the inspector says about one message delivery or timeout: the message's arguments beside the receiver's values,
+//! and how the node reacts, by which rule. The event may be pending or past. Either way, the reaction comes from a
+//! [`Replay`] of it on a copy of the cluster.
 
 use super::changes::changes;
 use super::commit::evidence;
@@ -22,6 +24,7 @@ pub enum When {
     Pending,
     /// It was the event with this number.
     Past(u64),
+    /// The user dropped the message, in the event with this number.
     Dropped(u64),
 }
 
@@ -33,7 +36,7 @@ pub struct Reaction {
     pub reason: Option<AppliedRule>,
     /// What the standard rules would do instead.
     pub departure: Option<String>,
-    /// The replicas that decide a commit.
+    /// For a leader's decision on a commit: the replicas that it has counted.
     pub evidence: Option<Sentence>,
     /// What changes at the node.
     pub changes: Vec<String>,
@@ -50,7 +53,7 @@ pub struct EventView {
     /// The headings of the message's column and of the receiver's.
     pub headings: [String; 2],
     pub rows: Vec<Comparison>,
-    /// `None` if a question hides it, or the event cannot run.
+    /// `None` if it would reveal the answer to a question, if the event cannot run, or if the message was dropped.
     pub reaction: Option<Reaction>,
 }
 
@@ -77,6 +80,7 @@ impl EventView {
         view
     }
 
+    /// Adds what the node does in `replay`, and marks each row with the result of the node's check.
     fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
         let (protocol, checks) = (&session.base().protocol, &replay.checks);
         let deciding = deciding_check(&replay.after, checks);
@@ -111,7 +115,7 @@ impl EventView {
     }
 }
 
-/// The preview of *Next events*, as a full sentence.
+/// Says what the event does. It expands the short preview that the *Next events* list shows into a full sentence.
 fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, name: EventName) -> Sentence {
     let (id, trace) = (name.place(), after.last_trace());
     // The preview of a fatal error lacks its reason.

@@ -1,4 +1,5 @@
-//! The fields of a node, a link and a message, under the protocol's own names.
+//! The rows of names and values that the inspector lists for a node, a network link or a message. They use the
+//! protocol's own names, such as `currentTerm` in Raft and `leaderEpoch` in KRaft.
 
 use crate::app::common::view::wording::{self, language};
 use crate::executor::MICROS_PER_MILLI;

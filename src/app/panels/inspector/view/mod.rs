@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the data and the text of the inspector from a run.
 
 pub mod causes;
 mod changes;

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the *New cluster* panel.
 
 pub mod form;
 pub mod settings;

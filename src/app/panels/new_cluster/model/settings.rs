@@ -1,7 +1,8 @@
 //! The settings form of a new cluster.
 //!
 //! Each field is identified by its path in a scenario. Values stay text until they are applied and validated, so an
-//! invalid field keeps its input.
+//! invalid field keeps its input. The getters and setters work on a `Record`, the older form of a [`Run`], because they
+//! are public API.
 
 use crate::app::common::model::fields::{format_number, read};
 use crate::app::stage::narration::view::stall::Safeguard;
@@ -353,7 +354,8 @@ impl Draft {
         Self::of(&Record::without_extensions(run.clone()))
     }
 
-    /// The cluster of `base` at its start, with the fields of the form. It keeps its extensions.
+    /// A new run with the settings of `base`, overridden by the form. Its extensions, the settings that a `Record`
+    /// cannot hold, stay as they are.
     pub(crate) fn apply(&self, base: &Run) -> Result<Run, InputError> {
         let record = self.record(&Record::without_extensions(base.at_start(base.seed)))?;
         let mut run = Run::from(record);
@@ -457,7 +459,7 @@ pub(crate) fn with_protocol(start: &Run, family: Family) -> Run {
     run
 }
 
-/// The run from its start with an option enabled, and its actions scheduled for their times.
+/// The run from its start with PreVote or CheckQuorum enabled, and its actions scheduled for their original times.
 pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
     let mut run = run.under(run.protocol.family()).into_new_run();
     match (&mut run.protocol, safeguard) {

@@ -1,4 +1,7 @@
-//! What can still happen in a state: who can win an election, and what can become of each entry.
+//! Forecasts from the current state: which nodes can win an election, and which log entries can still be overwritten.
+//!
+//! Uncommitted entries are judged by [`Segment`]: consecutive entries of one term on the same nodes. A claim that
+//! something can happen comes with a [`Demonstration`], which the user can play.
 
 pub mod outcomes;
 mod percent;
@@ -24,6 +27,7 @@ use std::ops::RangeInclusive;
 /// The most segments that are listed.
 const SEGMENTS_MAX: usize = 60;
 
+/// One row of a forecast: a node or a range of entries with its verdict, and the reason for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
     pub subject: String,
@@ -31,11 +35,12 @@ pub struct Forecast {
     pub demonstration: Option<Demonstration>,
 }
 
+/// What can become of an uncommitted entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outlook {
-    /// Follows from the election restriction.
+    /// It cannot be overwritten, because of the election restriction (§5.4.1).
     Safe,
-    /// Proven by this run.
+    /// A leader without the entry overwrites it in this demonstration.
     Overwritable(Demonstration),
     /// Conflicts with a committed entry.
     Superseded,
@@ -51,10 +56,12 @@ pub struct EntryOutlook {
     pub outlook: Outlook,
 }
 
+/// One row for each node, which says whether it would win an election that it started now.
 #[must_use]
 pub fn elections(session: &Session) -> Vec<Forecast> {
     let forecast = |Candidacy { id, can_win, says }| {
         let because = prospect(session.sim(), session.playhead_us(), id).because;
+        // `QuestionAnswer::Nothing` means that nothing keeps the node from winning.
         let can_run = (session.sim().campaign(id).is_some() || because == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
             && !matches!(because, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
@@ -84,6 +91,8 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
     wording::who_can_win(session).into_iter().map(forecast).collect()
 }
 
+/// The outlook of each segment. Unless it is safe or superseded, the nodes that lack it are tried as leader in a copy
+/// of the run, to see whether one overwrites it.
 #[must_use]
 pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     let (sim, all) = (session.sim(), segments(session.sim()));
@@ -122,6 +131,7 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
         .collect()
 }
 
+/// The rows of *Safe entries*: one for all committed entries, and one for each uncommitted segment.
 #[must_use]
 pub fn entries(session: &Session) -> Vec<Forecast> {
     let (sim, words) = (session.sim(), wording::words(session));

@@ -1,4 +1,5 @@
-//! The outcomes of an election as cards.
+//! The cards of the *Outcomes* pane: one for each way in which the election can end, and then those of the nodes that
+//! cannot win. The percentages come from [`Shares`], which counts the outcomes of random continuations of the run.
 
 use super::percent::percentages;
 use super::reasons::Reasons;
@@ -16,9 +17,9 @@ pub struct Card {
     pub reason: String,
     /// `None` for the nodes that cannot win, and for the runs without an election.
     pub outcome: Option<Possibility>,
-    /// An election that one of those nodes loses.
+    /// For a node that cannot win: an election that shows it losing.
     pub attempt: Option<Demonstration>,
-    /// The runs that end in this way, and all runs.
+    /// The number of random runs that end in this way, and the number of all random runs.
     pub share: Option<(u32, u32)>,
     pub percent: String,
 }
@@ -27,7 +28,7 @@ pub struct Card {
 pub struct Cards {
     pub title: String,
     pub cards: Vec<Card>,
-    /// The assumption, whether the list is complete, and where the shares come from.
+    /// The footnote: what the forecast assumes, whether the list is complete, and how many random runs were played.
     pub note: String,
 }
 
@@ -69,12 +70,12 @@ fn possible(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, share
     cards
 }
 
-/// In an election, the nodes with the same obstacle share a card.
+/// The cards of the nodes that cannot win. During an election, nodes with the same obstacle are on one card.
 fn excluded(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Vec<Card> {
     let say = wording::phrases(session);
     let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
-        let alike = outcomes.excluded.iter().filter(|it| it.0 == id || outcomes.term.is_some() && it.1 == obstacle);
-        let nodes: ReplicaSet = alike.map(|it| it.0).collect();
+        let alike = outcomes.excluded.iter().filter(|&&(node, its)| node == id || outcomes.term.is_some() && its == obstacle);
+        let nodes: ReplicaSet = alike.map(|&(node, _)| node).collect();
         nodes.iter().next().filter(|&first| first == id)?;
         let title = match obstacle {
             Obstacle::Now(QuestionAnswer::Leads) => tr!("outcome-leads", node = language().who(id)),

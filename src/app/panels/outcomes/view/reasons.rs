@@ -1,4 +1,5 @@
-//! The sentences that explain each outcome, and each node that has none.
+//! The explanations in *Outcomes*: how a node can win the election, why a node cannot, and why a term can end without a
+//! winner. Frequencies come from random continuations of the run; a [`Share`] counts those with one outcome.
 
 use super::percent::percentages;
 use super::{Forecast, elections};
@@ -26,7 +27,7 @@ fn obstacle(say: Phrases<'_>, obstacle: Obstacle) -> Sentence {
     }
 }
 
-/// `candidates` is `None` if they differ between the runs.
+/// Says why nobody wins. `candidates` is `None` if they differ between the random runs.
 fn defeat(say: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
     let (named, general) = match defeat {
         Defeat::Unreachable => ("outcome-unreachable", "outcome-any-unreachable"),
@@ -40,7 +41,7 @@ fn defeat(say: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> S
 
 /// The nodes that are elected after a term without a winner, the most frequent first.
 pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
-    let mut all: Vec<_> = (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|it| it.1 > 0).collect();
+    let mut all: Vec<_> = (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|&(_, count)| count > 0).collect();
     all.sort_by_key(|&(_, count)| Reverse(count));
     all
 }
@@ -48,7 +49,7 @@ pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
 pub(super) struct Reasons<'a> {
     session: &'a Session,
     say: Phrases<'a>,
-    /// The prospect of each node, unless an election is in progress.
+    /// For each node, whether it would win an election that it started now. Empty while an election is in progress.
     prospects: Vec<Forecast>,
 }
 
@@ -66,7 +67,7 @@ impl<'a> Reasons<'a> {
         let mut items: Vec<_> = leaders.into_iter().map(|(id, count)| (language().who(id), count)).collect();
         let none = share.count - share.next.iter().sum::<u32>();
         items.extend((none > 0).then(|| (tr!("outcome-next-none", duration = duration), none)));
-        let percents = percentages(&items.iter().map(|it| it.1).collect::<Vec<_>>());
+        let percents = percentages(&items.iter().map(|&(_, count)| count).collect::<Vec<_>>());
         let items =
             items.into_iter().zip(percents).map(|((node, _), it)| tr!("outcome-next-share", node = node, share = it));
         let list = items.reduce(|list, next| tr!("answer-list", list = list, next = next));
@@ -97,7 +98,7 @@ impl<'a> Reasons<'a> {
         }
     }
 
-    /// Also returns an election that the node loses, if none is in progress.
+    /// Says why a node cannot win. If no election is in progress, this can also return one that shows the node losing.
     pub fn excluded(&self, id: ReplicaId, why: Obstacle) -> (String, Option<Demonstration>) {
         match self.prospects.get(id.index()) {
             Some(row) if why != Obstacle::NotFound => (row.reason.clone(), row.demonstration),

@@ -1,4 +1,4 @@
-//! The outcomes of an election for the package and the command.
+//! The ways in which an election can end, as JSON for the JavaScript package and the `raftwerk` command.
 
 use super::reasons::{Reasons, next_leaders};
 use crate::app::common::view::codes;
@@ -7,7 +7,8 @@ use crate::raft::ReplicaSet;
 use crate::session::Session;
 use serde_json::{Value, json};
 
-/// With `runs` of 0, there are no shares.
+/// Lists each possible outcome with a link to a run that produces it, and each node that cannot win with the reason. It
+/// also plays `runs` random continuations, which may be 0, and counts how many end in each way.
 #[must_use]
 pub fn outcomes(session: &Session, runs: u32) -> Value {
     let shares = shares(session, runs);

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the *Protocol* view.
 
 pub mod panels;
 pub mod url;

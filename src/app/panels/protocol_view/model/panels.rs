@@ -1,4 +1,5 @@
-//! The content of the visible panels at the current moment.
+//! Computes the data for the panels beside the cluster view, such as the node table, the next events and the sequence
+//! diagram. Hidden panels are skipped, and so is anything that would reveal the answer to a lesson's open question.
 
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::table_parts::Withheld;
@@ -54,10 +55,11 @@ pub struct Contents {
     pub sequence: Option<Rc<Sequence>>,
     /// The busy time and the waiting timers in that diagram.
     pub activity: Rc<Activity>,
-    /// The executors in the run's mode and perhaps in the other, and a warning.
+    /// The executors in the run's own mode and, while modes are compared, in the other. The text warns if the
+    /// comparison has diverged or is unavailable.
     pub executors: Option<Rc<(Vec<Mode>, Option<String>)>>,
     pub executor_picture: Option<Rc<Picture>>,
-    /// Also `None` if it would reveal an answer.
+    /// How the election can end. Also `None` if that would reveal an answer.
     pub outcomes: Option<Cards>,
     /// *Safe entries*. Also `None` while the run plays, or if the rows would reveal an answer.
     pub forecasts: Option<Vec<Forecast>>,
@@ -133,9 +135,9 @@ impl Contents {
         Self {
             inspection: Inspection::of(run, last.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: next
-                .as_ref()
+                .as_deref()
                 .filter(|_| !is_asking && !is_playing)
-                .map(|it| previews(session, &it.0))
+                .map(|(events, _)| previews(session, events))
                 .unwrap_or_default()
                 .into(),
             next,
@@ -161,7 +163,8 @@ pub fn shows_votes(run: RunContext<'_>) -> bool {
     run.school.course().is_none() || run.attempt().is_some() && run.allows_any(&[Tool::Timeout])
 }
 
-/// The node table with the selection and the chapter's references. `has_votes` adds each node's term and vote.
+/// The node table, which includes the entries and variables that are selected or that a lesson's text refers to.
+/// `has_votes` adds each node's term and vote.
 pub fn run_table(
     run: RunContext<'_>,
     session: &Session,

@@ -1,4 +1,5 @@
-//! The URL parameters that restore the view and the selection. Values that make no sense are ignored.
+//! Writes and reads the URL parameters that restore the view and the selection, such as `view=protocol&select=node-2`.
+//! Values that make no sense are ignored.
 
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
@@ -13,6 +14,7 @@ use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::client_id;
 
+/// Ends the value of `select` if the inspector's details are unfolded.
 const DETAILS: &str = "-details";
 
 fn write(session: &Session, chosen: Selected) -> String {
@@ -106,7 +108,8 @@ pub fn read_selection(look: &mut ViewState, session: &Session, text: &str) {
     }
 }
 
-/// A shared run that names no view was shared from the simple view, so it overrides the stored preference.
+/// Applies the URL's parameters to the view; `is_close` selects the protocol view. A shared run that names no view was
+/// shared from the simple view, so it overrides the stored preference.
 pub fn read_view(
     look: &mut ViewState,
     protocol: &mut ProtocolView,

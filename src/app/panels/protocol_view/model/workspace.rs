@@ -1,6 +1,5 @@
-//! Decides how the panels are arranged on a screen.
-//!
-//! Only the visible panels are computed.
+//! Decides which panels appear beside the cluster view, given the size of the screen and the user's choice of view.
+//! [`Pane::State`] is the node table. Only the visible panels are computed.
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::look::Overlay;
@@ -23,7 +22,7 @@ impl Arrangement {
     pub fn shows(self, pane: Pane) -> bool {
         match self {
             Self::Simple(only) => only == Some(pane),
-            // A forecast is about the logs, so they stay beside it.
+            // Who can win and which entries are safe depend on the logs, so the table stays beside those panes.
             Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
             Self::Workspace(tab) => tab == pane || pane == Pane::State,
         }
@@ -35,7 +34,9 @@ pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
     if run.look.is_setting_up() || run.look.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
-    if !run.look.is_close {
+    let is_protocol_view = run.look.is_close;
+    if !is_protocol_view {
+        // A lesson chooses its own panel, or none.
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     // An exported picture has the table, whichever tab was open.

@@ -1,4 +1,5 @@
-//! The rules that a node applied in the last event, in words.
+//! The content of the *Rules* tab. A node records a [`Check`] for each protocol rule that it evaluates. This turns
+//! those of one event into rows that show the rule, whether it held, and the values compared.
 
 pub mod states;
 

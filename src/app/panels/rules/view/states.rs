@@ -37,7 +37,7 @@ const RAFT_EDGES: [Edge; 9] = [
     edge(Prospective, Follower, "states-pre-vote-ends"),
 ];
 
-/// Without PreVote, a node of this protocol passes through `Prospective` within one event.
+/// Without PreVote, a KRaft node passes through `Prospective` within one event.
 const KRAFT_EDGES: [Edge; 11] = [
     edge(Follower, Prospective, "states-fetch-timeout"),
     edge(Unattached, Prospective, "states-election-timeout"),

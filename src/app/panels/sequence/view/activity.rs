@@ -1,4 +1,5 @@
-//! The time during which nodes work, and the timers that wait for them.
+//! What the sequence diagram shows of slow nodes: a bar while a node syncs its disk, applies entries or writes a
+//! snapshot, and the timers that are overdue because the node is busy.
 
 use super::content::Sequence;
 use crate::app::common::view::disk_work::{Progress, duration, work_name};
@@ -13,6 +14,7 @@ use crate::sim::{ExtendedNote, MarkKind, WorkKind};
 pub struct Span {
     pub node: ReplicaId,
     kind: WorkKind,
+    /// Whether the node can run no other task meanwhile.
     pub is_blocking: bool,
     /// The steps that begin and end it; `None` outside the diagram.
     pub start: Option<u64>,
@@ -68,6 +70,7 @@ fn spans(session: &Session, first: u64, last: u64) -> Vec<Span> {
 }
 
 impl Activity {
+    /// The work during the events of `sequence`, including work that is still in progress, and the overdue timers.
     pub fn of(session: &Session, sequence: &Sequence) -> Self {
         let (Some(first), Some(last)) = (sequence.events.first(), sequence.events.last()) else {
             return Self::default();

@@ -85,6 +85,7 @@ fn note(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> 
     Some((id, label!(message)))
 }
 
+/// A lifeline for each node and client, with its roles and terms between the steps `first` and `last`.
 pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifeline> {
     let clients = (0..).take(session.sim().clients().len()).map(client_id);
     let lifeline = |id: ReplicaId| {
@@ -159,7 +160,7 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
         }
     }
     let ends_later = |id: MessageId| {
-        ends.iter().any(|it| it.0 == id && matches!(it.2, End::Delivered(step) | End::Lost(step) if step > here))
+        ends.iter().any(|&(other, _, end)| other == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > here))
     };
     let mut flights: Vec<_> = session
         .sim()
@@ -189,7 +190,7 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
         Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: note(session, trace) })
     };
     Sequence {
-        lifelines: lifelines(session, window.first().map_or(0, |it| it.0), window.last().map_or(0, |it| it.0)),
+        lifelines: lifelines(session, window.first().map_or(0, |&(step, _)| step), window.last().map_or(0, |&(step, _)| step)),
         events: window.iter().filter_map(event).collect(),
         messages: ends.into_iter().filter(|(_, summary, _)| !hidden.has(kind(summary))).map(message).collect(),
         omitted,

@@ -1,4 +1,5 @@
-//! The geometry of the sequence diagram: one row for each node, one column for each event.
+//! Lays out the sequence diagram, in pixels: a horizontal lifeline for each node, a column for each event, and an arrow
+//! for each message. Labels are placed one by one, and a label that would overlap an earlier one is omitted.
 
 use super::content::{End, Message, Sequence};
 use crate::app::common::view::message_filter::Spacing;
@@ -14,7 +15,7 @@ pub struct Text {
     pub rect: Rect,
 }
 
-/// A numbered event of an explanation.
+/// A numbered circle on an event that the *Why?* panel has a sentence for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marker {
     pub step: u64,
@@ -23,6 +24,9 @@ pub struct Marker {
     pub caption: String,
     pub is_cause: bool,
 }
+
+/// Selects the last event of the diagram in [`Diagram::x`].
+const LAST_STEP: u64 = u64::MAX;
 
 /// The radius of a marker, in font sizes.
 pub(crate) const MARKER_RADIUS: f64 = 0.9;
@@ -53,6 +57,8 @@ const fn float(number: u64) -> f64 {
     number as f64
 }
 
+/// The x of each event. When spacing by time, 15% of the width is still divided evenly, to keep simultaneous events
+/// apart.
 fn columns(sequence: &Sequence, spacing: Spacing, first: f64, width: f64, gap_max: f64) -> Vec<f64> {
     let (Some(start), Some(end)) = (sequence.events.first(), sequence.events.last()) else { return Vec::new() };
     let gaps = float(sequence.events.len() as u64 - 1).max(1.0);
@@ -137,7 +143,7 @@ impl<'a> Diagram<'a> {
     /// The distance between the messages in flight to a node. They end right of all events, in the order they are due.
     fn gap_ahead(&self, to: ReplicaId) -> f64 {
         let count = self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to).count();
-        ((self.size.0 - 4.0 - self.x(u64::MAX)) / float(count as u64)).min(10.0 * self.font_size)
+        ((self.size.0 - 4.0 - self.x(LAST_STEP)) / float(count as u64)).min(10.0 * self.font_size)
     }
 
     /// Moves the end of an arrow to the edge of the marker that it points at, if there is one.
@@ -184,7 +190,7 @@ impl<'a> Diagram<'a> {
             End::InFlight => {
                 let queue = || self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to);
                 let rank = queue().take_while(|&it| !std::ptr::eq(it, message)).count() + 1;
-                (self.x(u64::MAX) + float(rank as u64) * self.gap_ahead(to), self.y(to))
+                (self.x(LAST_STEP) + float(rank as u64) * self.gap_ahead(to), self.y(to))
             }
         };
         Route::straight(start, end)
@@ -203,7 +209,7 @@ impl<'a> Diagram<'a> {
         for other in &self.sequence.messages {
             let Route { from, to, .. } = self.route(other);
             events.extend(
-                [(other.id.0, from), (other.id.1, to)].into_iter().filter(|it| is_other(it.0)).map(|it| (it.1, 0.0)),
+                [(other.id.0, from), (other.id.1, to)].into_iter().filter(|&(id, _)| is_other(id)).map(|(_, at)| (at, 0.0)),
             );
         }
         let wanted = 0.6 * self.font_size;

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the data and the text of the sequence diagram from a run.
 
 pub mod activity;
 pub mod content;

@@ -1,4 +1,4 @@
-//! The size of a diagram that Mermaid renders.
+//! Mermaid refuses to render long diagrams. This finds how much of a run fits into an exported one.
 
 /// Mermaid's default `maxTextSize`. It draws an error in place of a longer diagram.
 pub const MERMAID_MAX: usize = 50_000;

@@ -1,4 +1,6 @@
-//! The positions at which the sender of a question can let playback of the answer stop.
+//! A shared link can ask its recipient "What happens next?", and then play the answer. This lists the positions at
+//! which the sender can make that playback stop: the next [`Milestone`]s, such as an election win, and the events in
+//! which a pending write is committed or lost.
 
 use crate::app::common::view::milestone::Milestone;
 use crate::app::common::view::wording::{self, language};
@@ -9,7 +11,7 @@ use crate::label;
 use crate::session::Session;
 use std::collections::BTreeSet;
 
-/// How many of the following milestones are offered, and how many fates of writes.
+/// The most milestones that are offered, and also the most commits or losses of writes.
 const MILESTONES_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +21,7 @@ pub struct EndingOption {
     pub text: String,
 }
 
-/// The next milestones and fates after the position `asked`, and the `others`, in the order of the run.
+/// The possible endings after the question, including `extra_positions`, in the order of the run.
 pub fn ending_options(
     session: &Session,
     asked: u64,

@@ -1,4 +1,4 @@
-//! The range of events that an export covers, and its file name.
+//! Converts the start and end times that the user types for an export into a range of events, and checks its size.
 
 use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use crate::app::common::model::fields::{format_number, read};

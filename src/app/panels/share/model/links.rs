@@ -1,4 +1,4 @@
-//! Builds the links and the embed code for a run.
+//! Builds the URLs that the *Share* panel offers for a run or a lesson, and the `iframe` code that embeds them.
 
 use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
 use crate::app::common::view::wording::{self, PRODUCT, language};
@@ -37,8 +37,8 @@ fn chapter(position: u64, asks: &QuestionDraft) -> Option<Chapter> {
     Some(Chapter { position, text, choices, right })
 }
 
-/// A run with the question that the sender has typed. The question with which the run arrived belongs to its own
-/// moment, and stays elsewhere only if `is_answering`.
+/// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
+/// is dropped, unless `is_answering` says that its answer is being played.
 pub(super) fn with_question(mut run: Run, asks: &QuestionDraft, is_answering: bool) -> Run {
     if matches!(run.chapters.as_slice(), [received] if received.position != run.position && !is_answering) {
         run.chapters.clear();
@@ -74,14 +74,15 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&it| it != [0, 0]) {
         result = format!("{result}\n{}", crate::label!("challenge-help", hints = hints, solutions = solutions));
     }
-    let missed = course.questions().filter(|it| course.is_missed(it.0));
-    for (chapter, words, _) in missed.chain(course.follow_ups().filter(|it| course.is_follow_up_missed(it.0))) {
+    let missed = course.questions().filter(|&(chapter, ..)| course.is_missed(chapter));
+    for (chapter, words, _) in missed.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index))) {
         let link = url(address, |route| {
             route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
         });
         result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = words.asks.clone()));
     }
-    [chapter_link(course, address, false), chapter_link(course, address, true), result]
+    let [link, class_link] = [false, true].map(|hides_answers| chapter_link(course, address, hides_answers));
+    [link, class_link, result]
 }
 
 /// The page's URL after a change to its route.

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the *Share* panel.
 
 pub mod diagram;
 pub mod endings;

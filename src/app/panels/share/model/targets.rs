@@ -1,4 +1,5 @@
-//! What the link in *Share* can open. The first choice is always what is on screen.
+//! Builds the link that the *Share* panel offers. The user chooses its [`Target`], such as the current moment, the
+//! start of the run or a lesson's chapter. The first choice is always what is on screen.
 
 use super::endings::{EndingOption, ending_options};
 use super::links::with_question;
@@ -17,11 +18,12 @@ use crate::session::Session;
 pub const TARGET_FIELD: &str = "target";
 pub const ENDING_FIELD: &str = "ending";
 
+/// What the link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     Chapter,
     Lesson,
-    /// A shared goal, with its sender's run.
+    /// A task that came with a link: the sender's run, and a goal to reach in it.
     Goal,
     /// The current step of the walkthrough that is being played.
     Step,
@@ -78,7 +80,7 @@ pub struct Sharing {
     pub selected: usize,
     /// It has no fragment if the target is a walkthrough that does not fit into a link.
     pub route: Route,
-    /// Empty unless the link opens at a question.
+    /// The positions at which playback of the answer can stop. Empty unless the link opens at a question.
     pub endings: Vec<EndingOption>,
     /// The index of the selected ending.
     pub ending: usize,
@@ -89,7 +91,8 @@ impl Sharing {
         self.targets[self.selected]
     }
 
-    /// Lets the link open an election by hand. Its start needs no fragment. A question plays in the sandbox instead.
+    /// Makes a link to a run open on the screen on which the user holds an election by hand. The start of that election
+    /// needs no fragment. A run with a question still opens in the sandbox.
     #[must_use]
     pub fn of_election(mut self, session: &Session) -> Self {
         if self.target().is_run()
@@ -100,6 +103,10 @@ impl Sharing {
         }
         self
     }
+}
+
+fn chapter_index(course: &Course) -> usize {
+    course.place().0
 }
 
 fn lesson_route(course: &Course, chapter: Option<usize>) -> Route {
@@ -114,7 +121,7 @@ impl Shareable<'_> {
         use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
         let school = self.run.school;
         let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
-        let is_later_step = school.course().is_some_and(|course| course.place().0 > 0);
+        let is_later_step = school.course().is_some_and(|course| chapter_index(course) > 0);
         let is_past_start = is_played && (is_later_step || school.beat_parameter().is_some());
         let attempt = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
@@ -131,7 +138,8 @@ impl Shareable<'_> {
         all.into_iter().flatten().collect()
     }
 
-    /// The view of the chapter or the step on screen. A lesson that the user has left opens in its own.
+    /// The URL parameters that restore the view of the chapter or the step on screen. Empty if the user has left the
+    /// lesson, which then opens in its default view.
     fn course_view(&self) -> Parameters {
         let Some(course) = self.run.school.course() else { return Parameters::default() };
         let mut view = self.view.clone();
@@ -139,12 +147,13 @@ impl Shareable<'_> {
         if self.run.chapter_selects_node() {
             view.take(NODE);
         }
-        view.set("step", course.walkthrough().map(|_| course.place().0 + 1));
+        view.set("step", course.walkthrough().map(|_| chapter_index(course) + 1));
         view.set(BEAT, self.run.school.beat_parameter());
         view
     }
 
-    /// The link to the run, and the endings of its question.
+    /// Sets the route of `sharing` to the run. If the run carries one question, this also lists and selects its
+    /// endings.
     fn share_run(&self, sharing: &mut Sharing, fields: &Fields) {
         let (session, look) = (self.session, self.run.look);
         let is_start = sharing.target() == Target::Start;
@@ -166,7 +175,7 @@ impl Shareable<'_> {
         sharing.endings = endings;
     }
 
-    /// `fields` holds what the user has selected in the panel.
+    /// The link for the target and the ending that the user has selected in the panel's `fields`.
     pub fn sharing(&self, fields: &Fields) -> Sharing {
         let targets = self.targets();
         let selected =
@@ -181,7 +190,7 @@ impl Shareable<'_> {
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
         match (sharing.target(), self.run.school.latest()) {
             (Target::Chapter, Some(course)) => {
-                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(course.place().0)) };
+                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(chapter_index(course))) };
             }
             (Target::Lesson, Some(course)) => sharing.route = lesson_route(course, None),
             (Target::Goal, _) => {

@@ -1,4 +1,5 @@
-//! Plays the range of events from which a video is recorded.
+//! Controls playback while the user exports a video. The browser records the page as it plays the chosen events, and
+//! the run then returns to where it was.
 
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -21,7 +22,8 @@ impl Recording {
         [Effect::Time(TimeMsg::GoToStep(start)), Effect::Time(TimeMsg::PlayTo(last)), Effect::Notify(Notice::Filming)]
     }
 
-    /// Returns to the earlier position, unless the user has moved on in the meantime.
+    /// Returns to the earlier position. If `notice` no longer says that a video is being recorded, the user has moved
+    /// on, and the run stays where it is.
     pub fn finish(self, notice: Option<&Notice>) -> Option<Effect> {
         (notice == Some(&Notice::Filming)).then_some(Effect::Time(TimeMsg::GoToStep(self.origin)))
     }

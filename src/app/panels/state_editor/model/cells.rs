@@ -1,4 +1,5 @@
-//! Pastes a spreadsheet's column or block of cells into the table, starting at one cell.
+//! Pastes a spreadsheet's column or block of cells into the table of the [state
+//! editor](crate::app::panels::state_editor), starting at the focused cell.
 
 use crate::label;
 use crate::raft::REPLICAS_MAX;

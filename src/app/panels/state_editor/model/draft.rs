@@ -1,4 +1,5 @@
-//! The messages of the state editor, and what it shows of a [`Sheet`].
+//! The messages that the form of the [state editor](crate::app::panels::state_editor) sends, and the data that it
+//! displays.
 
 use super::pasted::Pasted;
 use super::sheet::Sheet;
@@ -8,20 +9,25 @@ use crate::setup::{Outcome, Problem, Table, evaluate};
 #[derive(Clone, Debug)]
 pub enum EditorMsg {
     Set(Table),
+    /// Sets the text in *Paste logs*.
     Paste(String),
     Settings(Draft),
+    /// Fills the table with the current state of the open run.
     LoadMoment,
+    /// Fills the table with the state in which that run started.
     LoadStart,
     Clear,
     Start,
 }
 
+/// The user's input, and the result of checking it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Editor {
     pub table: Table,
     pub settings: Draft,
     pub pasted: String,
     pub paste_error: Option<Problem>,
+    /// The problems in the table, and the run that starts from it, if one can.
     pub outcome: Outcome,
 }
 

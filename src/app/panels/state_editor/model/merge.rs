@@ -1,5 +1,8 @@
-//! Keeps typed cells while the text in *Paste logs* is edited. A cell counts as typed if it differs from what the text
-//! last gave; it stays until the text changes that same cell.
+//! A three-way merge that keeps the user's edits to the table of the [state editor](crate::app::panels::state_editor)
+//! when the text in *Paste logs* changes.
+//!
+//! Each row has an *origin*: the row as it was last parsed from the text. A cell that differs from its origin was typed
+//! by the user, and stays until the text changes that same cell.
 
 use crate::raft::REPLICAS_MAX;
 use crate::setup::{Column, Row};
@@ -23,18 +26,22 @@ pub(super) const COLUMNS: [Column; 9] = [
 pub(super) struct Origins {
     /// The first rows of the table, as they were read. Any further rows were added by hand.
     rows: Vec<Row>,
-    /// Rows with typed cells whose lines have left the text, as read and as typed. A line that is moved comes back.
+    /// Edited rows whose lines were removed from the text, each as its origin and as typed. If the user is only moving
+    /// a line, its edits come back.
     detached: Vec<(Row, Row)>,
 }
 
-/// For each row of `read`, the index of the row in `before` that it continues. The first `count` of those are in the
-/// table, and the first `lines` of them came from the text.
+/// For each `parsed` row, the index of the old row for the same node, if there is one.
+///
+/// `old_rows` holds pairs of an origin and a typed row: those from the text up to `pasted_count`, those added by hand
+/// up to `table_count`, and then the detached ones.
 fn pair(before: &[(Row, Row)], lines: usize, count: usize, read: &[Row]) -> Vec<Option<usize>> {
     let is_same = |old: usize, new: usize| before[old].0.starts_like(&read[new]);
     let shorter = lines.min(read.len());
     let start = (0..shorter).take_while(|&at| is_same(at, at)).count();
     let end = (1..=shorter - start).take_while(|back| is_same(lines - back, read.len() - back)).count();
     let name = |new: usize| Some(read[new].get(Column::Name)).filter(|name| !name.is_empty());
+    // In order of preference: in the unchanged start or end of the text, same name, same content, any row left.
     let tests: [&dyn Fn(usize, usize) -> bool; 4] = [
         &|old, new| if new < start { old == new } else { new + end >= read.len() && old + read.len() == new + lines },
         &|old, new| Some(before[old].0.get(Column::Name)) == name(new),
@@ -74,7 +81,7 @@ impl Origins {
         self.rows.truncate(count);
     }
 
-    /// The rows that were `read` from the text, with the typed cells of `rows`. The first text replaces all rows.
+    /// The rows that were `parsed` from the text, with the typed cells of `rows`. The first text replaces all rows.
     pub fn merge(&mut self, rows: &[Row], read: Vec<Row>) -> Vec<Row> {
         let mut origins = std::mem::replace(&mut self.rows, read.clone());
         let (lines, count) = (origins.len().min(rows.len()), rows.len());

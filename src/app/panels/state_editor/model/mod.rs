@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the state editor.
 
 pub mod cells;
 pub mod draft;

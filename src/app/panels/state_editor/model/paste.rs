@@ -1,4 +1,5 @@
-//! Applies the text in *Paste logs* to the table, with the user's corrections to its reading.
+//! Fills the table of the [state editor](crate::app::panels::state_editor) from the text in *Paste logs*. The text is
+//! parsed again whenever it changes, or the user corrects its interpretation with an [`Answer`].
 
 use super::sheet::Sheet;
 use super::state::StateEditor;
@@ -9,7 +10,7 @@ use crate::app::panels::state_editor::view::paste::error_text;
 use crate::app::stage::saved_runs::model::{current, input};
 use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
-/// Whether a text is, or was before it got damaged, a link or a file of this page.
+/// Whether a pasted text is a Raftwerk link or scenario file, even a damaged one, rather than logs.
 pub fn is_link_or_file(text: &str) -> bool {
     let is_payload =
         |word: &str| word.len() >= 24 && word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
@@ -33,7 +34,7 @@ impl StateEditor {
     pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn PageEnvironment) {
         let Some(sheet) = self.sheet.as_ref().map(|draft| draft.content()) else { return };
         let mut answers = sheet.answers.clone();
-        // Another answer about the same part revises the last one, whose scope may have been wider.
+        // Another answer about the same token replaces the last one, which may have covered more tokens.
         answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
         answers.retain(|it| *it != answer);
         answers.push(answer);
@@ -61,7 +62,8 @@ impl StateEditor {
     }
 }
 
-/// The answers hold while the user types or appends text. Any other change makes it a new paste.
+/// The corrections that still apply once the text has become `text`, with their line numbers adjusted. They survive
+/// typing and appending. Any other change counts as a new paste, and drops them.
 fn kept_answers(sheet: &Sheet, text: &str) -> Vec<Answer> {
     let (start, removed, inserted) = difference(&sheet.pasted, text);
     let is_typed = removed.chars().count() + inserted.chars().count() <= 2;

@@ -1,28 +1,37 @@
-//! The reading of the text in *Paste logs*, and whether the table waits for confirmation.
+//! Parses the text in the *Paste logs* field of the [state editor](crate::app::panels::state_editor), and decides
+//! whether the user must confirm the result.
+//!
+//! Logs are pasted in many formats, so the parser often has to guess. Its result is a [`Reading`], which the user can
+//! correct with [`Answer`]s. A table that rests on a guess cannot be used until the user has confirmed it.
 
 use super::sheet::Sheet;
 use crate::setup::paste::{Answer, Reading, read};
 use std::rc::Rc;
 
-/// The text that was read last, so that editing a cell does not read it again.
+/// The last text and corrections with their reading, so that editing a cell does not parse the text again.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastRead(Option<(String, Vec<Answer>, Rc<Reading>)>);
 
 impl LastRead {
     pub fn of(&mut self, text: &str, answers: &[Answer]) -> Rc<Reading> {
-        self.0.take_if(|last| last.0 != text || last.1 != answers);
-        self.0.get_or_insert_with(|| (text.to_owned(), answers.to_vec(), Rc::new(read(text, answers)))).2.clone()
+        self.0.take_if(|(cached_text, cached_answers, _)| cached_text != text || cached_answers != answers);
+        let parse = || (text.to_owned(), answers.to_vec(), Rc::new(read(text, answers)));
+        let (.., reading) = self.0.get_or_insert_with(parse);
+        reading.clone()
     }
 }
 
-/// What the editor has made of the text in *Paste logs*.
+/// How the pasted text was parsed, and whether the user has accepted that.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Pasted {
     /// `None` if the text is blank.
     pub reading: Option<Rc<Reading>>,
+    /// The user's latest correction.
     pub last_answer: Option<Answer>,
-    /// Whether the table comes from another reading, as in a draft of an earlier version.
+    /// Whether the text now parses to other rows than those that filled the table, as it can in a draft that an earlier
+    /// version of Raftwerk has stored.
     pub is_outdated: bool,
+    /// Whether the rows are outdated, or rest on a guess about this text or an earlier one.
     pub needs_confirmation: bool,
     pub is_confirmed: bool,
 }

@@ -1,4 +1,5 @@
-//! Everything that is typed into the state editor. This is what its history and its drafts hold.
+//! The document that the [state editor](crate::app::panels::state_editor) stores as a draft and restores on undo. It
+//! holds everything that the user has entered: the [`Table`] of node states, any pasted logs, and the settings.
 
 use super::merge::{COLUMNS, Origins};
 use crate::app::common::model::environment::PageEnvironment;
@@ -13,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 /// The per-tab item in which version 1.1 stored the digest of a moment, a space, and the link of the table.
 const RELEASED_TAB_TABLE: &str = "table";
-/// The rows that identify the fields outside the table.
+/// A [`Keystroke`] identifies its field by row and column. The fields outside the table use rows that no node has.
 const PASTE_FIELD: usize = usize::MAX;
 const SETTINGS_FIELDS: usize = usize::MAX - 1;
 
@@ -34,6 +35,7 @@ pub(crate) struct Sheet {
     /// Whether the user has confirmed the table since the text or the answers changed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_confirmed: bool,
+    /// The rows as they were parsed from the text, which tells pasted cells from typed ones.
     origins: Origins,
     pub table: Table,
     /// The fields of *Settings* as typed; empty if they show the table's settings.
@@ -93,6 +95,8 @@ impl Sheet {
         form
     }
 
+    /// Keeps the form as typed, and applies it if it is valid. Like the other setters, it returns the keystroke if the
+    /// change was one, so that typing can be undone in one step.
     pub fn set_settings(&mut self, form: Settings) -> Option<Keystroke> {
         let before = self.settings().texts;
         let fields = before.iter().zip(&form.texts).enumerate();
@@ -121,7 +125,8 @@ impl Sheet {
         self.origins.matches_rows(read)
     }
 
-    /// Sets the text in *Paste logs*. The table changes only if the reading has rows.
+    /// Sets the text in *Paste logs*. `reading` is the result of parsing it, and the table changes only if that has
+    /// rows.
     pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
         self.is_inferred &= !self.is_confirmed;
         if let Ok(read) = &reading.rows {

@@ -1,16 +1,17 @@
-//! The private state of the state editor.
+//! What the [state editor](crate::app::panels::state_editor) keeps between messages: the open draft, the status of
+//! pasted logs, and the search for a run that reaches the entered state.
 
 use super::pasted::{LastRead, Pasted};
 use super::sheet::Sheet;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Draft;
 
-/// The search for a history of the table.
+/// The search for a history: a run that leads from empty nodes to the state in the table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum HistorySearch {
     #[default]
     Idle,
-    /// This many plans have failed.
+    /// The worker is searching, and this many attempts have failed.
     Running(u32),
     /// Why there is no history.
     Failed(String),

@@ -1,5 +1,7 @@
-//! Applies edits to the state table. An edited or received table stays in the editor until a run is started from it or
-//! the user opens another one.
+//! Handles the messages of the [state editor](crate::app::panels::state_editor): editing the table of node states,
+//! switching between drafts, starting a run from the table, and searching for a run that reaches it.
+//!
+//! An edited or received table stays in the editor until a run is started from it or the user opens another one.
 
 use super::cells;
 use super::draft::{Editor, EditorMsg};
@@ -22,7 +24,7 @@ use crate::setup::Table;
 pub enum StateEditorMsg {
     Edit(EditorMsg),
     Document(DocumentMsg),
-    /// Starts or stops the search for a history of the table.
+    /// Starts or stops the search for a history: a run that leads from empty nodes to the table's state.
     FindHistory,
     /// The link of the history that the worker has found, or why there is none.
     History(Result<String, String>),
@@ -51,13 +53,15 @@ impl StateEditor {
         self.switch(Target::Content(sheet), outside).err().map(Effect::rejection)
     }
 
-    /// What the editor shows of its table.
+    /// Parses the pasted text and checks the table, and returns what the form shows. `None` until the editor has
+    /// opened.
     pub fn project(&mut self) -> Option<Editor> {
         let sheet = self.sheet.as_ref()?.content();
         self.pasted = Pasted::of(sheet, &mut self.last_read);
         Some(Editor::of(sheet, &self.pasted))
     }
 
+    /// Handles a message, which also stops any search. `editor` is the last result of [`Self::refresh_editor`], and
     /// `pane` is the selected pane of the protocol view.
     pub fn update(
         &mut self,
@@ -127,6 +131,7 @@ impl StateEditor {
             DocumentMsg::Confirm(is_confirmed) => self.confirm_paste(is_confirmed, outside),
             DocumentMsg::PasteCells(row, columns, text) => {
                 let table = cells::fill(&editor.table, row, &columns, &text)?;
+                // A paste never counts as a keystroke, so it is always an undo step of its own.
                 self.change_sheet(|sheet| sheet.set_table(table).and(None), outside);
             }
         }
@@ -161,6 +166,7 @@ impl StateEditor {
     fn stop_history_search(&mut self, outside: &mut dyn PageEnvironment) -> bool {
         let was_running = matches!(std::mem::take(&mut self.history), HistorySearch::Running(_));
         if was_running {
+            // An empty task cancels the worker's current one.
             outside.hunt("");
         }
         was_running

@@ -1,4 +1,8 @@
-//! One episode of a history in words. It is shown beside the cluster at the episode's end.
+//! The captions of a run that shows how Raft can reach the state in the [state
+//! editor](crate::app::panels::state_editor).
+//!
+//! That run is divided into [`Episode`]s: each election, the rest of each term, and the final faults. At the end of
+//! each, a caption beside the cluster says who crashed, who was elected, and which entries were replicated.
 
 use crate::app::common::view::wording::language;
 use crate::raft::{Family, ReplicaSet};
@@ -14,15 +18,16 @@ fn entries(Entries { first, last, .. }: Entries) -> Sentence {
 fn losses(episode: &Episode) -> Vec<(ReplicaSet, ReplicaSet)> {
     let mut groups: Vec<(ReplicaSet, ReplicaSet)> = Vec::new();
     for (&sender, &receivers) in &episode.lost {
-        match groups.iter_mut().find(|group| group.1 == receivers) {
-            Some(group) => group.0.insert(sender),
+        match groups.iter_mut().find(|(_, known)| *known == receivers) {
+            Some((senders, _)) => senders.insert(sender),
             None => groups.push((ReplicaSet::only(sender), receivers)),
         }
     }
     groups
 }
 
-/// Empty if the episode changes nothing.
+/// One sentence for each change in an episode; empty if it changes nothing. The episode's `stage` describes its term,
+/// and is `None` after the last term.
 pub(super) fn caption(episode: &Episode) -> Sentence {
     let say = Phrases::standard(language(), language().words(Family::PAPER));
     let any = |nodes: ReplicaSet| (!nodes.is_empty()).then(|| say.nodes(nodes));

@@ -1,4 +1,8 @@
-//! The history of a table in words.
+//! Presents the answer to "Can Raft reach this state?", for the logs, terms and votes that the user has entered in a
+//! [`Table`].
+//!
+//! [`history::find`] searches for a *history*: a run that leads from empty nodes to that state. This file adds captions
+//! to that run, or explains why there is none. It also gives the same result as JSON.
 
 use super::episode::caption;
 use super::finding;
@@ -15,6 +19,7 @@ fn names(table: &Table) -> Vec<String> {
     plain_names(&table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect::<Vec<_>>())
 }
 
+/// The table row, and thus the node, in which a problem was found. `None` if it concerns the whole table.
 const fn row(finding: &Finding) -> Option<usize> {
     match finding.cell {
         Cell::Text(row, _) | Cell::Role(row) | Cell::Delay(row, _) => Some(row),
@@ -22,13 +27,19 @@ const fn row(finding: &Finding) -> Option<usize> {
     }
 }
 
-/// Whether a finding is about a leader whose term is empty, so that it names one of the terms that were tried.
+/// Whether a finding is about a leader whose term the user left blank. The search then tries several terms, and the
+/// finding names only one of them.
 fn has_open_term(table: &Table, finding: &Finding) -> bool {
     let Cell::Role(index) = finding.cell else { return false };
     table.rows[index].role == Role::Leader && table.rows[index].get(Column::Term).trim().is_empty()
 }
 
-/// The history at its start, with a chapter after each episode; or why there is none.
+/// The run that was found, rewound to its start. It gets a chapter with a caption after each episode, which is an
+/// election, the rest of a term, or the final faults.
+///
+/// # Errors
+///
+/// A message for the user that says why there is no history.
 pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
     let names = names(table);
     let reason = |it: &Finding| {
@@ -68,6 +79,7 @@ pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
     }
 }
 
+/// The identifier of a problem in the JSON report.
 const fn code(problem: &Problem) -> &'static str {
     match problem {
         Problem::Gap { .. } => "gap",
@@ -88,21 +100,23 @@ const fn code(problem: &Problem) -> &'static str {
     }
 }
 
-/// The answer for the package and the command. `progress` gets the number of plans that have failed.
+/// Searches for a history, and returns the result as JSON for the JavaScript package and the `raftwerk` command. During
+/// the search, `on_progress` receives the number of failed attempts.
 pub fn report(table: &Table, progress: &mut dyn FnMut(u32)) -> Value {
     let answer = history::find(table, progress);
     let episodes = if let Answer::Found(found) = &answer { found.episodes() } else { Vec::new() };
+    // A `Stage` is one term of the history. `None` selects what happens after the last term.
     let told = |stage: Option<Stage>| {
         let captions = episodes.iter().filter(|it| it.stage == stage).map(caption);
         Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&names(table))
     };
-    let stage = |stage: &Stage| {
+    let term_json = |stage: &Stage| {
         let mut value = json!(stage);
         (value["step"], value["text"]) = (stage.event.to_string().into(), told(Some(*stage)).into());
         value
     };
     let (name, problem, terms, end) = match &answer {
-        Answer::Found(found) => ("found", None, found.stages.iter().map(stage).collect(), found.run.position),
+        Answer::Found(found) => ("found", None, found.stages.iter().map(term_json).collect(), found.run.position),
         Answer::Unreachable(it) => ("unreachable", Some(it), Vec::new(), 0),
         Answer::Invalid(it) => ("invalid", Some(it), Vec::new(), 0),
         Answer::Unsupported => ("unsupported", None, Vec::new(), 0),

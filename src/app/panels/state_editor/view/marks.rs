@@ -1,15 +1,18 @@
-//! Selects what to show of a marked paste.
+//! Splits pasted logs into the lines of tokens that the [state editor](crate::app::panels::state_editor) displays, so
+//! that the user can select a token and correct its meaning. Very long input is abridged.
+//!
+//! The tokens are the words, numbers and symbols in [`Reading::parts`].
 
 use crate::setup::paste::Reading;
 
-/// A long line shows this many parts at each end.
+/// The middle of a longer line is replaced by an ellipsis.
 const END_PARTS: usize = 40;
-/// No further line is shown after this many parts.
+/// No further line is shown after this many tokens.
 const PARTS_MAX: usize = 2_000;
 
-/// A part, with the punctuation around it.
+/// A token, with the punctuation around it.
 pub struct Mark {
-    /// Its position among the parts of the reading.
+    /// Its index in [`Reading::parts`].
     pub at: usize,
     pub before: String,
     pub text: String,
@@ -20,14 +23,15 @@ fn shortened(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// The marks of each line that is shown, and the number of lines that are not.
+/// The tokens of each line that is shown, and the number of lines that are not.
 pub fn marked_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Mark>>, usize) {
     let (mut lines, mut start, mut shown) = (Vec::new(), 0, 0);
+    // A token's `place` starts with its line number.
     let mut all = parts.chunk_by(|one, next| one.place.0 == next.place.0);
     while shown < PARTS_MAX
         && let Some(line) = all.next()
     {
-        // The text before a part is divided between that part and the previous one.
+        // Splits the text before a token into a suffix of the previous token, and a prefix of this one.
         let gap = |at: usize| {
             let from = (start + at).checked_sub(1).map_or(0, |it| parts[it].bytes.end);
             let gap = &text[from..parts.get(start + at).map_or(text.len(), |it| it.bytes.start)];

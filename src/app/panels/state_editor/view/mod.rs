@@ -1,4 +1,5 @@
-//! The summary of a state table, and the sentences for its findings.
+//! The text of the [state editor](crate::app::panels::state_editor). This file names a table in the list of drafts, and
+//! explains why a cell is malformed or impossible under the protocol.
 
 mod episode;
 pub mod history;
@@ -24,7 +25,7 @@ pub fn summary(table: &Table) -> String {
     label!("editor-draft-name", title = title, count = table.rows.len())
 }
 
-/// Names the violated property and the values that violate it.
+/// The message for a problem in the table, such as two leaders in one term, with the values involved.
 #[must_use]
 pub fn finding(problem: &Problem, family: Family) -> Sentence {
     let words = language().words(family);

@@ -1,4 +1,8 @@
-//! The wording for what was read from a paste.
+//! The labels with which the [state editor](crate::app::panels::state_editor) shows how it has parsed pasted logs, and
+//! lets the user correct that.
+//!
+//! The parser's result is a [`Reading`], which gives each token a [`Meaning`], such as a node's name or an entry's
+//! term.
 
 use crate::label;
 use crate::raft::REPLICAS_MAX;
@@ -18,7 +22,8 @@ pub fn error_text(error: PasteError) -> String {
     }
 }
 
-/// The subject of a choice's question, and the choice itself.
+/// The label of a drop-down list that settles an ambiguity, such as whether nodes are rows or columns, and the label of
+/// this option in it.
 pub fn choice_text(choice: Choice) -> (String, String) {
     match choice {
         Choice::NoHeadings => (label!("paste-layout"), label!("paste-lines")),
@@ -38,6 +43,7 @@ pub fn choice_text(choice: Choice) -> (String, String) {
     }
 }
 
+/// Says which tokens a correction applies to. `count` is their number.
 pub fn scope_text(scope: Scope, count: usize) -> String {
     match scope {
         Scope::Similar => label!("paste-scope-similar", count = count),
@@ -50,7 +56,8 @@ pub fn scope_text(scope: Scope, count: usize) -> String {
     }
 }
 
-/// Each meaning with its caption below the text and its description in the list. `columns` names the variables.
+/// Each meaning with two labels: the caption below a token, and the option in the drop-down list. `columns` are the
+/// table's variables with their headings.
 pub fn meanings(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> {
     let same = |meaning, text: String| (meaning, text.clone(), text);
     let mut all = vec![
@@ -75,7 +82,7 @@ pub fn meanings(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> 
     all
 }
 
-/// What the table holds, and why it needs a check.
+/// Says how many nodes were read, which values were ignored, and what the parser had to assume.
 pub fn report(reading: &Reading, nodes: usize) -> String {
     let mut sentences = vec![label!("paste-read", count = nodes)];
     let mut unused = reading.parts.iter().filter(|it| it.meaning == Meaning::Unused && (it.is_value || it.is_role));

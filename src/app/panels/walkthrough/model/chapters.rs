@@ -1,5 +1,7 @@
-//! The chapters of an included lesson. The draft holds one reference for all of them, but each is a numbered step when
-//! the walkthrough plays, and so also in the editor.
+//! Counts and selects the chapters of a lesson that a [walkthrough](crate::app::panels::walkthrough) includes.
+//!
+//! The draft stores them as one [`Step`], such as "chapters 2 to 4". When played they are three numbered steps, and the
+//! editor lists them that way too.
 
 use super::lessons::unit_of;
 use crate::lesson::unit::Unit;
@@ -7,14 +9,14 @@ use crate::lesson::walkthrough::{Step, Walkthrough};
 
 #[derive(Clone, Copy, Debug)]
 pub enum ChapterMsg {
-    /// Selects a chapter by the index of its reference in the draft, and by its number in the lesson.
+    /// Selects a chapter by the index of its step in the draft, and by its number in the lesson.
     Select(usize, u16),
-    /// Removes the selected chapter from its reference.
+    /// Removes the selected chapter from the walkthrough.
     Delete,
 }
 
-/// The numbers of the included chapters; none for a moment or an unknown lesson. All chapters that the lesson lacks are
-/// represented by a single number.
+/// The numbers of the chapters that a step includes; empty unless it names a known lesson. If the range goes beyond the
+/// lesson's end, only the first missing number is listed.
 pub fn numbers(step: &Step, units: &[Unit]) -> Vec<u16> {
     let Some(count) = unit_of(step, units).and_then(|unit| u16::try_from(unit.step_count()).ok()) else {
         return Vec::new();
@@ -23,7 +25,7 @@ pub fn numbers(step: &Step, units: &[Unit]) -> Vec<u16> {
     (first..=last.min(first.max(count + 1))).collect()
 }
 
-/// The number of steps that play for one part of a draft.
+/// How many steps are played for one step of the draft.
 pub fn length(step: &Step, units: &[Unit]) -> usize {
     numbers(step, units).len().max(1)
 }
@@ -33,8 +35,7 @@ pub fn step_count(walkthrough: &Walkthrough, units: &[Unit]) -> usize {
     walkthrough.steps.iter().map(|step| length(step, units)).sum()
 }
 
-/// A reference to those of a step's chapters that `is_kept` accepts, which must be consecutive. `None` if there are
-/// none.
+/// A copy of `step` with only the chapters that `is_kept` accepts, which must be consecutive. `None` if there are none.
 pub fn narrowed(step: &Step, units: &[Unit], is_kept: impl Fn(u16) -> bool) -> Option<Step> {
     let kept: Vec<u16> = numbers(step, units).into_iter().filter(|&number| is_kept(number)).collect();
     Some(Step { chapters: Some([*kept.first()?, *kept.last()?]), ..step.clone() })

@@ -1,8 +1,9 @@
-//! Edits the choices of a question. Each has its own field, so the correct answer stays with a choice whatever its text
-//! becomes.
+//! Edits the answers of a multiple-choice question in a [walkthrough](crate::app::panels::walkthrough). Each choice has
+//! its own field, so the correct one stays marked whatever its text becomes.
 
 use crate::lesson::walkthrough::{CHOICES_MAX, Step};
 
+/// An edit to the list of choices. Each number is the index of a choice.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum ChoiceEdit {
@@ -26,6 +27,7 @@ impl ChoiceEdit {
     #[must_use]
     pub fn apply(self, step: &Step) -> Option<Step> {
         let text = |at: usize| step.choices.get(at).cloned().unwrap_or_default();
+        // The text of each choice, and whether it is the correct one.
         let mut all: Vec<_> = (0..field_count(step)).map(|at| (text(at), step.right == Some(at))).collect();
         match self {
             Self::Write(at, text) => all.get_mut(at)?.0 = text,
@@ -43,7 +45,7 @@ impl ChoiceEdit {
             }
             Self::Remove(at) if at < all.len() => drop(all.remove(at)),
             Self::Swap(from, to) if from.max(to) < all.len() => all.swap(from, to),
-            Self::Mark(right) => all.iter_mut().enumerate().for_each(|(at, choice)| choice.1 = right == Some(at)),
+            Self::Mark(right) => all.iter_mut().enumerate().for_each(|(at, (_, is_right))| *is_right = right == Some(at)),
             Self::Remove(_) | Self::Swap(..) => {}
         }
         while all.pop_if(|(text, is_right)| text.is_empty() && !*is_right).is_some() {}

@@ -1,4 +1,6 @@
-//! Writing a walkthrough. The draft accepts any text; limits are checked when it is played or shared.
+//! The state and the messages of the editor in which a teacher writes a [walkthrough](crate::app::panels::walkthrough).
+//!
+//! The draft accepts any text; limits are checked when it is played or shared.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Document, Draft};
@@ -35,10 +37,12 @@ pub enum AuthorMsg {
     Preview,
 }
 
+/// The state of the walkthrough editor.
 #[derive(Clone, Debug, Default)]
 pub struct Author {
     /// A copy of the open draft's content.
     pub draft: Walkthrough,
+    /// The index of the selected step.
     pub selected: usize,
     /// The number of the selected chapter, if the selection is one chapter of an included lesson.
     pub(crate) chapter: Option<u16>,
@@ -46,6 +50,7 @@ pub struct Author {
     pub is_active: bool,
     /// Whether the storage rejected the last change.
     pub is_unsaved: bool,
+    /// The open draft with its undo history. Every edit goes through it.
     pub(crate) stored: Draft<Walkthrough>,
 }
 
@@ -67,11 +72,14 @@ pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Key
 }
 
 impl Author {
+    /// Selects the last step, because [`Self::select`] limits the index.
+    pub(super) const LAST_STEP: usize = usize::MAX;
+
     /// The draft that this tab had open before a reload, in this version or in version 1.1.
     pub(crate) fn restore(outside: &dyn PageEnvironment) -> Self {
         let released = || Draft::load(outside.tab_item(RELEASED_TAB_DRAFT)?.parse().ok()?, outside);
         let Some(stored) = Draft::restore(outside).or_else(released) else { return Self::default() };
-        let mut author = Self { stored, selected: usize::MAX, is_active: true, ..Self::default() };
+        let mut author = Self { stored, selected: Self::LAST_STEP, is_active: true, ..Self::default() };
         author.refresh();
         author
     }
@@ -87,7 +95,7 @@ impl Author {
         self.stored.others(outside)
     }
 
-    /// Selects a step, or the last one.
+    /// Selects a step. An index beyond the end selects the last one.
     pub(crate) fn select(&mut self, index: usize) {
         self.selected = index.min(self.draft.steps.len().saturating_sub(1));
     }

@@ -1,9 +1,10 @@
-//! The lessons that a draft can include.
+//! Looks up the built-in lessons ([`Unit`]s) that a [walkthrough](crate::app::panels::walkthrough) can include, and
+//! estimates how long they take.
 
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 
-/// The lessons and figures. The other scenarios have no chapters.
+/// Those that have chapters: the lessons and the paper's figures, but not the other scenarios.
 pub fn includable(units: &[Unit]) -> impl Iterator<Item = &Unit> {
     units.iter().filter(|unit| unit.step_count() > 0)
 }
@@ -18,7 +19,8 @@ pub fn suggestion(draft: &Walkthrough, units: &[Unit]) -> Option<String> {
     successors.rfind(|next| !next.is_empty()).or(units.first().map(|unit| &unit.lesson.name)).cloned()
 }
 
-/// The numbers of the first and the last included chapter, limited to those that exist.
+/// The numbers of the first and the last included chapter, limited to those that exist. A step without a range includes
+/// them all.
 pub fn range(step: &Step, unit: &Unit) -> [usize; 2] {
     step.chapters.unwrap_or([1, u16::MAX]).map(|number| usize::from(number).clamp(1, unit.step_count()))
 }

@@ -1,4 +1,4 @@
-//! State and update logic.
+//! The state and update logic of the walkthrough editor.
 
 pub mod chapters;
 pub mod choices;

@@ -1,4 +1,7 @@
-//! Applies edits to the draft of a walkthrough.
+//! Handles the messages of the [walkthrough](crate::app::panels::walkthrough) editor: adding, editing, moving and
+//! deleting steps, and switching between drafts.
+//!
+//! One step can include a range of a lesson's chapters. Inserting or deleting inside that range splits the step in two.
 
 use super::chapters::{ChapterMsg, narrowed, numbers};
 use super::editor::{Author, AuthorMsg, keystroke};
@@ -16,9 +19,11 @@ use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 use crate::lesson::{Course, goal};
 
+/// Identifies the title when keystrokes are grouped for undo. The other fields use their step's index as the row.
 const TITLE_FIELD: Field = (usize::MAX, 0);
 
 impl Author {
+    /// Applies a message to a copy of the draft, and stores any change so that it can be undone.
     pub(crate) fn update(
         &mut self,
         msg: AuthorMsg,
@@ -137,7 +142,7 @@ impl Author {
         self.show_selected().into_iter().collect()
     }
 
-    /// Selects the step that takes the chapter's number, so that a run of steps can be deleted one by one.
+    /// Removes the selected chapter and selects what follows it, so that several can be deleted in a row.
     fn delete_chapter(&mut self, units: &[Unit], outside: &mut dyn PageEnvironment) -> Result<(), Effect> {
         let Some((chapter, lesson)) = self.selected_chapter(units).zip(self.draft.steps.get(self.selected)) else {
             return Ok(());
@@ -155,6 +160,7 @@ impl Author {
         Ok(())
     }
 
+    /// Handles undo, redo and the list of drafts. The other messages are for the state editor.
     pub(crate) fn edit_document(
         &mut self,
         msg: &DocumentMsg,
@@ -185,7 +191,7 @@ impl Author {
     ) -> Vec<Effect> {
         let has_switched = self.stored.switch(target, outside);
         if *self.stored.content() != self.draft {
-            (self.selected, self.chapter) = (usize::MAX, None);
+            (self.selected, self.chapter) = (Self::LAST_STEP, None);
         }
         let mut effects = self.show(run);
         effects.extend((!has_switched).then(|| Effect::rejection(label!("draft-not-left"))));
@@ -201,6 +207,7 @@ impl Author {
         Some(Effect::ShowStep(Box::new(step)))
     }
 
+    /// Ends any walkthrough that is playing, and shows the editor with its current step selected.
     fn show(&mut self, run: RunContext<'_>) -> Vec<Effect> {
         if let Some(course) = run.walkthrough().and(run.school.course()) {
             (self.selected, self.chapter) = (course.part(), playing_chapter(course));
@@ -222,9 +229,11 @@ fn playing_chapter(course: &Course) -> Option<u16> {
     let reference = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
     let (steps, _) = course.agenda().nth(course.part())?;
     let first = reference.chapters.map_or(1, |[first, _]| first);
-    first.checked_add(u16::try_from(course.place().0 - steps.start).ok()?)
+    let (current_step, _) = course.place();
+    first.checked_add(u16::try_from(current_step - steps.start).ok()?)
 }
 
+/// A step that shows the run as it is on screen. If the run is too long, this adds a rejection to `effects` instead.
 fn capture_step(run: RunContext<'_>, effects: &mut Vec<Effect>) -> Option<Step> {
     if run.session?.position() > EVENTS_MAX {
         effects.push(Effect::rejection(label!("author-run-too-long", limit = EVENTS_MAX)));

@@ -1,4 +1,5 @@
-//! The sequence diagram of a chain: only its events and their messages.
+//! The sequence diagram of the *Why?* panel. It shows only the events of one [`Chain`] of causes, each as a numbered
+//! marker, and the messages ([`Hop`]s) that they depend on.
 
 use super::text::{action, name};
 use crate::app::common::view::rpc::{Namer, describe};
@@ -11,6 +12,7 @@ use crate::sim::{Action, Command};
 use crate::text::Sentence;
 use crate::tr;
 
+/// The few words beside an event's marker; empty if it needs none.
 fn caption(session: &Session, link: &Link) -> Sentence {
     let (say, name) = (wording::phrases(session), |entry| name(session, entry));
     match link.event {
@@ -46,7 +48,7 @@ fn caption(session: &Session, link: &Link) -> Sentence {
     }
 }
 
-/// The diagram, and a numbered marker for each link. `here` is the position of the cursor.
+/// The diagram, and a marker for each event of the chain.
 #[must_use]
 pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Marker>) {
     let mut hops: Vec<Hop> = Vec::new();

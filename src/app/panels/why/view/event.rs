@@ -1,4 +1,7 @@
-//! One sentence for an event that has no kind of link of its own.
+//! The fallback sentences of the *Why?* panel, for events that have no wording of their own in [`super::text`].
+//!
+//! They reuse the text of the nodes' notes, in which a node records each decision with its reason, and shorten it to
+//! one sentence.
 
 use crate::app::common::view::wording;
 use crate::explain::{Explanation, Trigger, explain_step};
@@ -39,14 +42,15 @@ pub(super) fn clause(mut text: Sentence) -> Sentence {
     text
 }
 
-/// The rejection of a request.
+/// Says why a node rejected a request in this event.
 pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
     let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
     clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
 
-/// The action of a step, or else its deciding note. A delivery reads the same whether or not it was made by hand.
+/// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
+/// same way whether it was due or the user ran it early.
 pub(super) fn describe(session: &Session, step: u64) -> Sentence {
     let as_if_due = |event: &TraceEvent| match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,

@@ -1,4 +1,5 @@
-//! The name and the sentence of each fault, request and setting.
+//! Names and describes the possible causes in the *Why?* panel. Each is a [`Factor`]: a fault, a request or a setting,
+//! such as a crash or a slow link. It consists of one or more actions, which are its `parts`.
 
 use super::event::clause;
 use crate::app::common::view::wording::{self, language};
@@ -18,6 +19,7 @@ fn list(mut items: Vec<Sentence>) -> Sentence {
     }
 }
 
+/// A noun phrase for a factor that affects `nodes` and consists of `count` actions.
 fn name(session: &Session, kind: Kind, nodes: ReplicaSet, count: usize) -> Sentence {
     let message = match kind {
         Kind::Crash => "factor-crash",
@@ -47,7 +49,7 @@ fn name(session: &Session, kind: Kind, nodes: ReplicaSet, count: usize) -> Sente
     tr!(message, nodes = wording::phrases(session).nodes(nodes), count = count)
 }
 
-/// The names of some of a chain's causes. An event number tells apart those of `all` that have the same name.
+/// Lists `factors` by name. One that shares its name with another of `all_causes` gets its event number.
 pub(super) fn names(session: &Session, some: &[Factor], all: &[Factor]) -> Sentence {
     let nodes = some.iter().map(Factor::nodes).fold(ReplicaSet::default(), ReplicaSet::union);
     if some.len() > 1 && some.len() == nodes.len() as usize && some.iter().all(|it| it.kind == Kind::Crash) {
@@ -61,7 +63,7 @@ pub(super) fn names(session: &Session, some: &[Factor], all: &[Factor]) -> Sente
     list(some.iter().map(unique).collect())
 }
 
-/// "the links 1 → 2 and 1 ⇄ 3", or "all links"
+/// Names the network links that a factor affects: "the links 1 → 2 and 1 ⇄ 3", or "all links".
 fn links(session: &Session, factor: &Factor) -> Sentence {
     let mut all: Vec<(ReplicaId, ReplicaId)> = Vec::new();
     for link in factor.parts.iter().filter_map(Part::link) {
@@ -144,6 +146,7 @@ pub(super) fn repair(session: &Session, factor: &Factor) -> Sentence {
     }
 }
 
+/// Describes a protocol setting that the explanation depends on, such as lease reads or a changed rule.
 pub(super) fn premise(session: &Session, premise: Premise) -> Sentence {
     let protocol = &session.base().protocol;
     let timing = protocol.timing();

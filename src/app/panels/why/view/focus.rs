@@ -1,4 +1,5 @@
-//! Turns the headline of a moment into the question that *Why?* answers first.
+//! Chooses the question that the *Why?* panel answers first. It follows the narration's headline: if that announces a
+//! commit, for example, the panel explains why the entry was committed.
 
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::stage::narration::view::lost_write::LostWrite;
@@ -8,8 +9,9 @@ use crate::explain::{Headline, headline};
 use crate::session::Session;
 use crate::text::{Part, Referent};
 
+/// The topic of the current headline, with the log entry and the candidate that it names.
 fn focus(session: &Session) -> Focus {
-    let shown = narration(session, true);
+    let shown = narration(session, /* is_single */ true);
     let offset = shown.headline.parts.iter().find_map(|part| match part {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
@@ -30,7 +32,7 @@ fn focus(session: &Session) -> Focus {
     Focus { topic, offset, node }
 }
 
-/// Asks about the present moment of a run.
+/// Prepares the present moment of a run for questions about its causes.
 #[must_use]
 pub fn inquire(session: &Session) -> Inquiry {
     Inquiry::new(session, focus(session))

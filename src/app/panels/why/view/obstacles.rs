@@ -1,4 +1,5 @@
-//! The sentence about messages that did not arrive.
+//! The sentence in the *Why?* panel that says why some nodes did not hear from others, for example because of a
+//! partition or because their heartbeats were lost.
 
 use crate::app::common::view::wording;
 use crate::cause::{Hop, Obstacle};
@@ -7,9 +8,10 @@ use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
 
-/// "3 heartbeats", or "3 messages" if they are of several kinds.
+/// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
 fn messages(session: &Session, lost: &[Hop]) -> Sentence {
-    let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, wording::words(session).pulls) {
+    let is_kraft = wording::words(session).pulls;
+    let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
         (Traffic::HEARTBEATS, Verdict::REQUEST, false) => "unheard-heartbeats",
         (Traffic::HEARTBEATS, Verdict::REQUEST, true) => "unheard-fetches",
         (Traffic::Votes, Verdict::REQUEST, _) => "unheard-vote-requests",
@@ -20,6 +22,7 @@ fn messages(session: &Session, lost: &[Hop]) -> Sentence {
     tr!(common.unwrap_or("unheard-any-message"), count = lost.len())
 }
 
+/// Says how `obstacle` kept the messages of `nodes` from reaching `to`. `lost` lists any that were lost.
 pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
         && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));

@@ -1,4 +1,8 @@
-//! What a chain concludes: its verdict on causes, the difference to the standard rules, and the general reason.
+//! The conclusions that the *Why?* panel adds to the events of a [`Chain`] of causes:
+//!
+//! - The verdict says what happens when the run is replayed without the suspected causes, such as a crash.
+//! - A deviation says what the standard rules would have done, if the user has changed a rule.
+//! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
 use super::event::{clause, rejection};
 use super::factors::names;
@@ -14,6 +18,7 @@ use crate::sim::{Property, TraceEventKind};
 use crate::text::{Phrases, Sentence};
 use crate::{label, tr};
 
+/// Says what a node would have done under the standard rules.
 fn difference(session: &Session, difference: &Difference) -> Sentence {
     let words = wording::words(session);
     match difference {
@@ -46,11 +51,13 @@ fn difference(session: &Session, difference: &Difference) -> Sentence {
     }
 }
 
-/// Says what the replays did with the only cause. "Without this" means that they simply omitted it.
+/// The verdict if there is only one cause. `result_without` says what happens in the replay without it. The sentence
+/// also says if the cause had replaced an earlier fault or setting, or began before the replay and had to be undone.
 fn sole_verdict(blame: &Blame, result: Sentence) -> Sentence {
     let cause = &blame.causes[0];
     let event = blame.start.max(cause.step());
     match cause.replaced(&[]) {
+        // The initial settings count as actions at position 0.
         Some(0) => tr!("cause-replaces-setting", event = event, result = result),
         Some(earlier) => tr!("cause-replaces-fault", earlier = earlier, event = event, result = result),
         None if blame.start > 0 && cause.step() <= blame.start => tr!("cause-undone", event = event, result = result),
@@ -58,6 +65,7 @@ fn sole_verdict(blame: &Blame, result: Sentence) -> Sentence {
     }
 }
 
+/// The second sentence of an event in the chain, if it has one: a deviation or the verdict.
 #[must_use]
 pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence> {
     if let Remark::Deviation(it) = link.remark.as_ref()? {
@@ -119,7 +127,8 @@ pub fn cause_names(session: &Session, blame: &Blame, some: &[Factor]) -> String 
     wording::plain(session, &names(session, some, &blame.causes))
 }
 
-/// The rule behind a link. One event can apply several, such as adopting a term and then granting a vote.
+/// The protocol rule behind an event of the chain. One event can apply several, such as adopting a term and then
+/// granting a vote, so this prefers the rule that the event's sentence is about.
 fn rule(session: &Session, link: &Link) -> Option<&'static str> {
     let is_meant = |note: &AnyNote| match link.event {
         Event::SteppedDown { .. } | Event::Resigned { .. } => {

@@ -1,4 +1,7 @@
-//! A chain of causes for the package and the command.
+//! The answer of the *Why?* panel as JSON, for the JavaScript package and the `raftwerk` command.
+//!
+//! It lists the events of a [chain of causes](crate::cause::Chain), and the faults, requests or settings that replays
+//! of the run have shown to be responsible.
 
 use super::focus::inquire;
 use super::remarks::{cause_names, reason, remark};
@@ -8,6 +11,7 @@ use crate::cause::{Blame, Claim, Factor, Hop, Inquiry, Investigation, Link, Rema
 use crate::session::Session;
 use serde_json::{Value, json};
 
+/// The responsible causes, whether they are necessary or sufficient, and the URL fragments of the runs without them.
 fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Value {
     let (code, sufficient) = match blame.claim {
         Claim::EachNeeded => ("each_needed", None),
@@ -34,7 +38,8 @@ fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Val
     })
 }
 
-/// The chain of a topic at the present moment, or of the one that the page opens. `None` if there is no such chain.
+/// Explains `topic` at the present moment. The default is the topic that the *Why?* panel would open with. `None` if
+/// there is no chain for the topic.
 #[must_use]
 pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let inquiry = inquire(session);
@@ -42,8 +47,8 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     report(&inquiry, topic.or(topics.first().copied())?, &topics)
 }
 
-/// Like [`causes`], but the default topic and the list of topics do not follow the headline, which any release may
-/// change.
+/// Like [`causes`], but the default topic and the list of topics do not depend on the narration's headline, which any
+/// release may change.
 #[must_use]
 pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let focused = inquire(session);
@@ -54,6 +59,7 @@ pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     report(&focused, topic, &topics).or_else(|| report(&unfocused, topic, &topics))
 }
 
+/// Finds the chain for `topic`. `topics` are all those that can be asked about, which the result lists.
 fn report(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
     let session = inquiry.session();
     let investigation = inquiry.investigate(topic)?.finish();

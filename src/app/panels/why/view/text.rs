@@ -1,4 +1,5 @@
-//! The sentences of a chain of causes.
+//! The text of the *Why?* panel: the question, such as "Why is node 2 the leader?", and one sentence for each [`Link`]
+//! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
 use super::event::{clause, describe};
 use super::{factors, obstacles};
@@ -14,7 +15,7 @@ use crate::sim::{Action, Property};
 use crate::text::{Part, Referent, Sentence};
 use crate::{label, tr};
 
-/// A write by its value, a configuration by its voters, and any other entry by its index.
+/// Names a log entry: a write by its value, a configuration by its voters, and any other entry by its index.
 pub(super) fn name(session: &Session, entry: EntryId) -> Sentence {
     match entry.payload {
         Payload::Set { key, value } => {
@@ -42,7 +43,7 @@ fn full_name(session: &Session, entry: EntryId) -> Sentence {
     }
 }
 
-/// The full name if another committed entry has the same write or the same index as its name.
+/// The entry's short name, or its full name if the short one could also mean another, committed entry.
 pub(super) fn distinct_name(session: &Session, entry: EntryId) -> Sentence {
     let (log, is_write) = (session.sim().committed_log(), matches!(entry.payload, Payload::Set { .. }));
     let is_namesake = |at| {
@@ -52,7 +53,7 @@ pub(super) fn distinct_name(session: &Session, entry: EntryId) -> Sentence {
     if (0..log.end_offset()).any(is_namesake) { full_name(session, entry) } else { name(session, entry) }
 }
 
-/// The question of a topic.
+/// The question that the panel asks about a topic, with the node and the entry that it concerns.
 #[must_use]
 pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
     let (session, (node, entry)) = (inquiry.session(), inquiry.subject(topic));
@@ -85,7 +86,7 @@ pub(super) fn rivals(chain: &Chain) -> Option<(u32, ReplicaSet)> {
     (nodes.len() > 1).then_some((term, nodes))
 }
 
-/// The question of a chain, which can name the write that a violation loses.
+/// The heading above a chain: its [`question`], or a more specific one that names a lost write or competing candidates.
 #[must_use]
 pub fn title(inquiry: &Inquiry, chain: &Chain) -> Sentence {
     let property = inquiry.session().sim().violations().first().map(|violation| violation.property);
@@ -101,18 +102,21 @@ pub fn title(inquiry: &Inquiry, chain: &Chain) -> Sentence {
     }
 }
 
+/// The user's action that was the event with this number, if that event was an action.
 pub(super) fn action(session: &Session, step: u64) -> Option<Action> {
     session.actions().iter().find(|placed| placed.step + 1 == step).map(|placed| placed.command)
 }
 
+/// Describes one event of a chain, such as a vote or a commit.
 #[must_use]
 pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
     let session = inquiry.session();
+    let is_kraft = wording::words(session).pulls;
     let (say, who) = (wording::phrases(session), |id| language().who(id));
     let (node, name) = (who(link.node.unwrap_or(ReplicaId(0))), |entry| distinct_name(session, entry));
     match link.event {
         Event::StartedElection { term, told_by: Some(leader), .. } => {
-            let message = if say.1.pulls { "cause-successor" } else { "cause-timeout-now" };
+            let message = if is_kraft { "cause-successor" } else { "cause-timeout-now" };
             tr!(message, node = node, leader = who(leader), term = say.term(term))
         }
         Event::RequestedPreVotes { told_by: Some(leader), .. } => {
@@ -131,7 +135,7 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 () if is_older && holders.intersection(voters).len() >= need => "cause-waiting-older",
                 () if is_older => "cause-waiting-older-minority",
                 () if link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
-                    if !say.1.pulls && holders.len() == 1 && need > 1 {
+                    if !is_kraft && holders.len() == 1 && need > 1 {
                         "cause-waiting-unsent"
                     } else {
                         "cause-waiting-unsynced"
@@ -158,7 +162,7 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
         Event::Voters { voters } => say.about("cause-voters", voters),
         Event::StartedElection { term, is_forced: true, .. } => tr!("cause-forced", node = node, term = say.term(term)),
         Event::StartedElection { term, leader: None, .. } => tr!("cause-timed-out", node = node, term = say.term(term)),
-        Event::StartedElection { term, leader: Some(leader), .. } if say.1.pulls => {
+        Event::StartedElection { term, leader: Some(leader), .. } if is_kraft => {
             tr!("cause-no-fetch", node = node, leader = who(leader), term = say.term(term))
         }
         Event::StartedElection { term, leader: Some(leader), silent_us, .. } => {

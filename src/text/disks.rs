@@ -1,4 +1,5 @@
-//! Phrases about disks and about work that takes time.
+//! Localised phrases about a node's disk: the data that it has lost, and the time that the node spends syncing,
+//! applying entries and taking snapshots.
 
 use super::phrases::Phrases;
 use super::sentence::Sentence;
@@ -11,8 +12,8 @@ impl Phrases<'_> {
     /// Formats a duration, in seconds if it is one second or longer.
     pub fn duration(self, us: u64) -> String {
         match u32::try_from(us) {
-            Ok(us @ ..1_000_000) => self.0.span(us),
-            _ => self.0.time(us),
+            Ok(us @ ..1_000_000) => self.language().span(us),
+            _ => self.language().time(us),
         }
     }
 
@@ -20,15 +21,16 @@ impl Phrases<'_> {
     pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
-            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.1.entries),
-            WorkKind::Apply if self.1.pulls => tr!(for self, "work-apply-records", count = entries),
+            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology().entries),
+            WorkKind::Apply if self.terminology().pulls => tr!(for self, "work-apply-records", count = entries),
             WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
             WorkKind::Snapshot => tr!(for self, "work-snapshot"),
             _ => unreachable!("{kind:?} has no phrase"),
         }
     }
 
-    /// Names the disks that had lost data by a step. A run whose disks were only wiped says so in its own sentences.
+    /// Says which nodes had lost data by a step, and how, and that the protocol assumes no such loss. Empty if disks
+    /// were only wiped, which other sentences already report.
     pub fn disk_losses(self, sim: &Sim, step: u64) -> Sentence {
         let losses = || sim.disk_losses().iter().filter(|loss| loss.step <= step);
         if losses().all(|loss| loss.cause == LossCause::Wiped) {
@@ -55,8 +57,9 @@ impl Phrases<'_> {
         tr!(for self, "work-entry-range", first = self.entry(offset), last = self.entry(offset + count - 1))
     }
 
+    /// Describes the action that sets how long a node's syncs, applies and snapshots take. Zero durations are omitted.
     pub(super) fn durations(self, id: ReplicaId, durations: Durations) -> Sentence {
-        let node = || self.0.who(id);
+        let node = || self.language().who(id);
         let sync =
             if durations.sync_mode == SyncMode::Background { "action-sync-background" } else { "action-sync-blocking" };
         let parts = [
@@ -65,7 +68,8 @@ impl Phrases<'_> {
             ("action-snapshot-time", durations.snapshot_us),
         ];
         let describe = |(message, us): (&str, u32)| {
-            (us > 0).then(|| tr!(for self, message, node = node(), duration = self.duration(us.into()), entry_word = self.1.entry).capital())
+            let (duration, entry) = (self.duration(us.into()), self.terminology().entry);
+            (us > 0).then(|| tr!(for self, message, node = node(), duration = duration, entry_word = entry).capital())
         };
         let all = self.join(parts.into_iter().filter_map(describe));
         if all.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { all }

@@ -1,4 +1,7 @@
-//! Sentences about actions and extended notes. The released language traits accept only commands.
+//! Localised sentences about the user's [`Action`]s, and about [`ExtendedNote`]s, which report disk faults and work
+//! that keeps a node busy.
+//!
+//! They are methods of [`Phrases`] because the public language traits cannot change, and know only the basic commands.
 
 use super::phrases::Phrases;
 use super::sentence::Sentence;
@@ -9,10 +12,11 @@ use crate::{label, tr};
 
 #[deny(clippy::wildcard_enum_match_arm)]
 impl Phrases<'_> {
+    /// Describes an action, such as stalling the disk of node 2.
     pub fn action(self, action: &Action) -> Sentence {
-        let node = self.0.who(action.place());
+        let node = self.language().who(action.place());
         match *action {
-            Action::Command(command) => self.0.command(&command),
+            Action::Command(command) => self.language().command(&command),
             Action::SetSyncInterval { interval_us: 0, .. } => {
                 tr!(for self, "action-sync-always", node = node).capital()
             }
@@ -36,20 +40,22 @@ impl Phrases<'_> {
         }
     }
 
+    /// Describes what a note reports about the node `id`.
     pub fn extended_note(self, id: ReplicaId, note: ExtendedNote) -> Sentence {
-        let node = self.0.who(id);
+        let node = self.language().who(id);
         match note {
             ExtendedNote::LostUnsynced { synced_us, entries } => {
-                let message = match (entries, self.1.pulls) {
+                let message = match (entries, self.terminology().pulls) {
                     (0, _) => "note-lost-unsynced",
                     (_, false) => "note-lost-unsynced-entries",
                     (_, true) => "note-lost-unsynced-records",
                 };
-                tr!(for self, message, node = node, time = self.0.time(synced_us), count = entries)
+                tr!(for self, message, node = node, time = self.language().time(synced_us), count = entries)
             }
             ExtendedNote::WorkStarted { work, entries, duration_us, is_blocking } => {
                 let message = if is_blocking { "note-work-blocks" } else { "note-work-in-background" };
-                tr!(for self, message, node = node, work = self.work(work, entries), duration = self.duration(duration_us))
+                let (work, duration) = (self.work(work, entries), self.duration(duration_us));
+                tr!(for self, message, node = node, work = work, duration = duration)
             }
             ExtendedNote::WorkFinished { work, duration_us } => {
                 let (work, duration) = (self.work(work, 0), self.duration(duration_us));
@@ -57,8 +63,8 @@ impl Phrases<'_> {
             }
             ExtendedNote::TaskQueued { work, from } => {
                 let work = self.work(work, 0);
-                match from {
-                    Some(from) => tr!(for self, "note-message-queued", node = node, work = work, from = self.0.who(from)),
+                match from.map(|sender| self.language().who(sender)) {
+                    Some(from) => tr!(for self, "note-message-queued", node = node, work = work, from = from),
                     None => tr!(for self, "note-request-queued", node = node, work = work),
                 }
             }
@@ -71,10 +77,10 @@ impl Phrases<'_> {
             }
             ExtendedNote::SyncInterrupted { .. } => tr!(for self, "note-sync-interrupted", node = node),
             ExtendedNote::BackupRestored { taken_us, entries: 0, .. } => {
-                tr!(for self, "note-backup-restored", node = node, time = self.0.time(taken_us))
+                tr!(for self, "note-backup-restored", node = node, time = self.language().time(taken_us))
             }
             ExtendedNote::BackupRestored { taken_us, offset, entries } => {
-                let (time, lost) = (self.0.time(taken_us), self.entry_range(offset, entries));
+                let (time, lost) = (self.language().time(taken_us), self.entry_range(offset, entries));
                 tr!(for self, "note-backup-lacks", node = node, time = time, lost = lost)
             }
             ExtendedNote::NoBackup => tr!(for self, "note-no-backup", node = node),
@@ -89,22 +95,22 @@ impl Phrases<'_> {
         .capital()
     }
 
-    /// A scheduled action, and why it was skipped.
+    /// Describes a scheduled action with its time, and why it was skipped if there is an `error`.
     pub fn scheduled(self, at_us: u64, action: Sentence, error: Option<&CommandError>) -> Sentence {
-        let action = tr!(for self, "view-scheduled", time = self.0.time(at_us), command = action);
-        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.0.cannot(error)));
+        let action = tr!(for self, "view-scheduled", time = self.language().time(at_us), command = action);
+        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.language().cannot(error)));
         self.join([action].into_iter().chain(failure))
     }
 
     /// Describes where a branch of `count` events diverged from its parent.
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
-        let time = self.0.time(at_us);
+        let time = self.language().time(at_us);
         tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = count)
     }
 
     /// Summarises a run: its protocol, its position and its number of actions.
     pub fn run(self, run: &Run) -> String {
         let message = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
-        label!(for self, message, protocol = self.1.protocol, event = run.position, count = run.commands.len())
+        label!(for self, message, protocol = self.terminology().protocol, event = run.position, count = run.commands.len())
     }
 }

@@ -1,8 +1,12 @@
-//! Browser operations that failed or were incomplete.
+//! The errors that the page reports when an import, an export, a save or another browser operation fails, and their
+//! localised messages.
 
 use super::fluent;
 use crate::scenario::plain;
 use serde::Deserialize;
+
+/// The length to which text from outside is shortened in a message.
+const DETAIL_LENGTH_MAX: usize = 300;
 
 /// A browser operation that failed or was incomplete. The scripts in `www/bridge` send it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -22,8 +26,9 @@ pub enum Failure {
     VideoUnsupported,
     /// The field with this label does not hold a time.
     ExportTime(String),
+    /// The time range to export is empty.
     ExportEmpty,
-    /// The range starts too long after the end of the known run.
+    /// The range to export starts too long after the part of the run that has been simulated.
     ExportTooFar,
     /// The range has too many events. It would fit if it ended at this second.
     ExportTooLong(String),
@@ -31,11 +36,11 @@ pub enum Failure {
     AnswersNotSaved,
     /// A run could not be deleted from browser storage.
     NotDeleted,
-    /// The tab showed an imported log before it was reloaded.
+    /// The imported log that the tab showed was lost when the tab was reloaded.
     LogNotKept,
     /// This policy directive or browser error prevents the search worker from starting.
     WorkerBlocked(String),
-    /// No run was found that shows a forecast.
+    /// The user asked to see a predicted outcome, but no run with that outcome was found.
     NoDemonstration,
     /// An edit of a walkthrough or a state table was rejected or not saved, for this reason.
     Walkthrough(String),
@@ -67,6 +72,7 @@ pub enum Failure {
 }
 
 impl Failure {
+    /// Whether the notice has a button to download what could not be saved.
     pub(super) const fn offers_download(&self) -> bool {
         matches!(self, Self::AnswersNotSaved)
     }
@@ -96,7 +102,7 @@ impl Failure {
             Self::SolutionNotSaved => ("failure-solution-not-saved", ""),
             Self::SolutionTooLong => ("failure-solution-too-long", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
-            Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, 300),
+            Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, DETAIL_LENGTH_MAX),
             Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),
             Self::SavedFileIncomplete => ("failure-saved-file-incomplete", ""),
             Self::SavedFileDamaged => ("failure-saved-file-damaged", ""),
@@ -110,6 +116,6 @@ impl Failure {
             Self::VideoUnsupported => ("failure-video-unsupported", ""),
             Self::WorkerBlocked(cause) => ("failure-worker-blocked", cause),
         };
-        fluent::format(code, id, &[("detail", plain(detail, 300).into())]).plain(&[])
+        fluent::format(code, id, &[("detail", plain(detail, DETAIL_LENGTH_MAX).into())]).plain(&[])
     }
 }

@@ -84,9 +84,11 @@ macro_rules! language {
 pub(super) static LANGUAGES: &[Source] =
     &[Source { code: "en", name: "English", embedded: embed!("en") }, language!("zh", "中文")];
 
+const FALLBACK_INDEX: usize = 0;
+
 static DOWNLOADED: [OnceLock<Wording>; LANGUAGES.len()] = [const { OnceLock::new() }; LANGUAGES.len()];
 
-/// The code of the pseudo-language whose wording is frozen in `package.ftl`.
+/// The code of a pseudo-language for output that programs read. Its wording is frozen in `package.ftl`.
 pub(super) const PACKAGE: &str = "package";
 
 /// The number of bundles: one for each language, then the package's.
@@ -157,9 +159,9 @@ impl From<&str> for Argument {
     }
 }
 
-/// The position of a language's bundle, below [`COUNT`].
+/// The position of a language's bundle, below [`BUNDLE_COUNT`].
 pub(super) fn index(code: &str) -> usize {
-    if code == PACKAGE { LANGUAGES.len() } else { LANGUAGES.iter().position(|it| it.code == code).unwrap_or(0) }
+    if code == PACKAGE { LANGUAGES.len() } else { LANGUAGES.iter().position(|it| it.code == code).unwrap_or(FALLBACK_INDEX) }
 }
 
 fn wording(index: usize) -> Option<Wording> {
@@ -177,8 +179,9 @@ pub(crate) fn supply(code: &str, files: Vec<String>) {
     DOWNLOADED[index(code)].get_or_init(|| files.into_iter().map(|file| &*file.leak()).collect::<Vec<_>>().leak());
 }
 
+/// The JSON text of the first lesson, which is the last file of each language.
 pub(super) fn first_lesson(code: &str) -> &'static str {
-    wording(index(code)).or_else(|| wording(0)).and_then(<[_]>::last).copied().unwrap_or_default()
+    wording(index(code)).or_else(|| wording(FALLBACK_INDEX)).and_then(<[_]>::last).copied().unwrap_or_default()
 }
 
 fn glossary_term(key: &str) -> Option<GlossaryTerm> {
@@ -227,8 +230,10 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     })
 }
 
+/// Formats a message in a language, or in English if that lacks it. If a run's changed `rules` have their own version
+/// of the message, that is used instead.
 fn resolve(code: &str, rules: Rules, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
-    let text = [index(code), 0].into_iter().map(bundle).find_map(|bundle| {
+    let text = [index(code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
         let counterpart = rules.counterpart(id, |id| bundle.has_message(id));
         let text = bundle.format_pattern(
@@ -265,6 +270,7 @@ pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence 
     format_under(code, Rules::STANDARD, id, arguments)
 }
 
+/// Like [`format()`], for a run whose protocol rules may have been changed.
 pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let mut values = FluentArgs::new();
     for ((name, argument), marker) in arguments.iter().zip(MARKERS) {
@@ -274,6 +280,7 @@ pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&st
         }
     }
     let text = resolve(code, rules, id, Some(&values));
+    // The markers come in pairs, so every second section is a glossary term.
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))
             if position % 2 == 1
@@ -286,6 +293,7 @@ pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&st
     sections.reduce(Sentence::and).unwrap_or_default()
 }
 
+/// Replaces each marker in a formatted message with its argument.
 fn substitute(text: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let (mut sentence, mut start) = (Sentence::default(), 0);
     for (at, marker) in text.char_indices().filter(|(_, letter)| MARKERS.contains(letter)) {

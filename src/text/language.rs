@@ -20,12 +20,13 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
         "en"
     }
 
+    /// A protocol's vocabulary, such as “term” or “epoch”.
     fn words(&self, family: Family) -> &'static Terminology;
 
     /// The short name of a message, for lists and labels.
     fn message(&self, summary: &MessageSummary<AnyKind>) -> String;
 
-    /// The protocol's rule behind a note.
+    /// The protocol's rule behind a note, which is a node's record of something that it did and why.
     fn rule_of(&self, note: &AnyNote) -> &'static str;
 
     /// The vocabulary of the protocol that a run uses.
@@ -35,13 +36,14 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
 
     /// The rule that a step followed; `None` if the step decided nothing.
     fn rule(&self, explanation: &Explanation) -> Option<&'static str> {
-        // A new leader's first entry only follows from its election.
+        // `why` is the step's cause and `then` its effect. The effect's rule is preferred, except after an election,
+        // which matters more than the new leader's first entry.
         let election = explanation.why.filter(|(_, it)| it.role_change().is_some_and(|it| it.to == RoleKind::Leader));
         election.or(explanation.then).or(explanation.why).map(|(_, note)| self.rule_of(&note))
     }
 }
 
-/// Text about the trace of a real cluster.
+/// Text about the logs that were imported from a real cluster.
 pub trait Traces {
     /// Describes a violation.
     fn wrong(&self, fault: &trace::Fault) -> Sentence;
@@ -65,6 +67,7 @@ pub trait Traces {
     fn line(&self, number: u32) -> String;
 }
 
+/// Sentences about what happens in a simulated run.
 pub trait Events {
     /// Describes a step in one or two sentences, with a reference.
     fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence;
@@ -81,7 +84,7 @@ pub trait Events {
     /// Explains why a command cannot be executed.
     fn cannot(&self, why: &CommandError) -> Sentence;
 
-    /// Reports that no branch can be created, because the limit of `most` has been reached.
+    /// Reports that no branch can be created, because the limit of `limit` has been reached.
     fn too_many_branches(&self, most: usize) -> Sentence;
 }
 

@@ -1,4 +1,4 @@
-//! The available languages, and the current one.
+//! The languages in which the page can be shown, and the global choice of the current one.
 
 use super::catalogue::{Locale, Localized};
 use super::fluent::{LANGUAGES, PACKAGE, Source, is_available};
@@ -35,6 +35,7 @@ pub struct LanguageInfo {
     pub code: &'static str,
     /// The language's name for itself.
     pub name: &'static str,
+    /// All of the language's text.
     pub catalogue: &'static dyn Language,
 }
 
@@ -65,7 +66,7 @@ pub static TONGUES: [LanguageInfo; LANGUAGES.len()] = {
 /// The index of the current language in [`TONGUES`].
 static CURRENT: AtomicUsize = AtomicUsize::new(0);
 
-/// Does nothing if the code is unknown or its wording has not been downloaded.
+/// Makes a language the current one. Does nothing if the code is unknown or its wording has not been downloaded.
 pub(crate) fn select_language(code: &str) {
     if let Some(index) = TONGUES.iter().position(|it| it.code == code && is_available(code)) {
         CURRENT.store(index, Ordering::Relaxed);

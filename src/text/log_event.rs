@@ -1,4 +1,4 @@
-//! Chooses the Fluent message for an event of an imported log.
+//! Describes one event from the logs of a real cluster in a localised sentence, such as a node's timeout or vote.
 
 use super::language::Language;
 use super::sentence::{Part, Referent, Sentence};

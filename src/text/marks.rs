@@ -8,28 +8,42 @@ pub enum LegendSymbol {
     Leader,
     Down,
     Paused,
+    /// A node's election timer.
     Patience,
     Unattached,
     Prospective,
     Resigned,
+    /// A request.
     Question,
+    /// A response.
     Answer,
     Entries,
     Heartbeat,
     Lost,
     Held,
+    /// A committed entry.
     Done,
+    /// An uncommitted entry.
     NotDone,
     Missing,
+    /// A conflicting entry.
     WillBeCut,
+    /// A partition.
     Island,
+    /// A slow link.
     Slow,
+    /// A link that is blocked in one direction.
     CutOneWay,
     Client,
+    /// A leader's time in office, on the timeline.
     Reign,
+    /// An election, on the timeline.
     Asked,
+    /// One of the user's actions, on the timeline.
     Act,
+    /// The events after the current position.
     Ahead,
+    /// A safety violation.
     Broken,
     Terms,
 }

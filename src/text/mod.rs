@@ -1,6 +1,8 @@
-//! The catalogue turns codes into sentences. The wording is in `locales/`, behind the trait [`Language`].
+//! Turns what happens in a run into localised text, for the page, the tests and exports.
 //!
-//! Every sentence and name that the page, the tests and exports show for something in a run comes from here.
+//! The engine reports events and their reasons as enums. A [`Language`] chooses a Fluent message from `locales/` for
+//! each, and returns a [`Sentence`], in which nodes and entries are selectable. [`Terminology`] has the words that
+//! differ between Raft and KRaft.
 
 #[expect(clippy::disallowed_methods, reason = "a `Locale` carries the rules")]
 mod catalogue;

@@ -1,4 +1,5 @@
-//! Notices that the page shows beside the narration. A notice is a code; the catalogue has its sentence.
+//! The short notices with which the page responds to the user, such as “this link cannot be opened”.
+//! [`PageTexts::notice`](super::PageTexts::notice) gives each its localised text.
 
 use super::failure::Failure;
 use crate::scenario::link::LinkError;

@@ -1,4 +1,5 @@
-//! The page's own text: its buttons, the headline, and the short sentences in the cluster view.
+//! Declares the localised text of the page's interface: buttons, labels, and the narration, which is a headline about
+//! the cluster's state with a line about the last change. `catalogue/page.rs` implements it.
 
 use super::released_labels::PageLabels;
 use super::{Notice, Sentence, Terminology};
@@ -55,7 +56,7 @@ pub trait PageTexts {
     /// The line below the headline: one short sentence about the last change.
     fn brief(&self, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence;
 
-    /// Introduces the cluster before anything has happened. `of` is the number of voters.
+    /// Introduces the cluster before anything has happened. `voters` is the number of voters.
     fn start(&self, words: &Terminology, of: u32) -> Sentence;
 
     /// Explains why a node is in its current state.
@@ -82,7 +83,7 @@ pub trait PageTexts {
     /// The label of a message in flight; empty if its symbol is sufficient.
     fn message_short(&self, summary: &MessageSummary<AnyKind>) -> &'static str;
 
-    /// The accessible name of a message in flight. `says` is its label, and `entries` is the number of entries that it
+    /// The accessible name of a message in flight. `label` is its label, and `entries` is the number of entries that it
     /// carries.
     fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, says: &str, entries: usize) -> Sentence;
 
@@ -165,16 +166,16 @@ pub trait PageTexts {
     /// Repeats the user's answer to a question that came with a link.
     fn you_said(&self, answer: &str) -> String;
 
-    /// States the correct answer to a link's question, after the user's answer `said`.
+    /// States the correct answer to a link's question, after the user's `guess`.
     fn right_is(&self, said: Option<&str>, right: &str) -> String;
-    /// Compares the learner's prediction with the outcome. `said` is `None` without a prediction. A node that is `None`
-    /// means that the answer is no node.
+    /// Compares the node that the learner predicted with the actual one. `prediction` is `None` if none was made. An
+    /// inner `None`, like an `actual` of `None`, means “none of the nodes”.
     fn guessed(&self, said: Option<Option<ReplicaId>>, was: Option<ReplicaId>, is_right: bool) -> Sentence;
 
-    /// Reports how many random runs a search has tried without success, and its speed.
+    /// Reports how many random runs the search for a safety violation has tried without success, and its speed.
     fn hunted(&self, events: u64, runs: u64, a_second: f64) -> String;
 
-    /// Reports the size to which a found run has been shrunk.
+    /// Reports the size to which a run with a violation has been shrunk.
     fn made_small(&self, acts: usize, events: u64, is_done: bool) -> String;
 
     /// Describes the outcome that the run would have had without an action.

@@ -1,4 +1,7 @@
-//! Combines everything needed to describe a run: a language, the vocabulary of the run's protocol, and its rules.
+//! [`Phrases`] formats localised text about one run. It combines a language, the vocabulary of the run's protocol, and
+//! the rules that the user has changed, for which some messages have another wording.
+//!
+//! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
 
 use super::changed_rules::Rules;
 use super::fluent::{Argument, format_under};
@@ -22,11 +25,21 @@ impl<'a> Phrases<'a> {
         Self(language, words, Rules::STANDARD)
     }
 
-    /// Implements `tr!(for phrases, ...)`.
-    pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-        format_under(self.0.code(), self.2, id, arguments)
+    pub const fn language(self) -> &'a dyn Language {
+        self.0
     }
 
+    pub const fn terminology(self) -> &'a Terminology {
+        self.1
+    }
+
+    /// Implements `tr!(for phrases, ...)`.
+    pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
+        let Self(language, _, rules) = self;
+        format_under(language.code(), rules, id, arguments)
+    }
+
+    /// Names a set of nodes as a list of their numbers.
     pub fn nodes(self, set: ReplicaSet) -> Sentence {
         let numbers = set.iter().map(|id| id.to_string());
         let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
@@ -44,11 +57,11 @@ impl<'a> Phrases<'a> {
     }
 
     pub fn term(self, term: u32) -> Sentence {
-        Part::Thing(Referent::Term(term), format!("{} {term}", self.1.epoch).into()).into()
+        Part::Thing(Referent::Term(term), format!("{} {term}", self.terminology().epoch).into()).into()
     }
 
     pub fn entry(self, offset: u64) -> Sentence {
-        Part::Thing(Referent::Entry(offset), format!("{} {}", self.1.entry, self.1.number(offset)).into()).into()
+        Part::Thing(Referent::Entry(offset), format!("{} {}", self.terminology().entry, self.terminology().number(offset)).into()).into()
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
@@ -56,31 +69,35 @@ impl<'a> Phrases<'a> {
         tr!(for self, message, nodes = self.nodes(nodes), count = nodes.len()).capital()
     }
 
+    /// Joins sentences into a paragraph, and skips empty ones.
     pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
         let all = sentences.into_iter().filter(|sentence| !sentence.is_empty());
         all.reduce(|first, second| tr!(for self, "answer-join", first = first, second = second)).unwrap_or_default()
     }
 
     pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, need: u32) -> Sentence {
-        tr!(for self, "headline-pre-vote", nodes = self.nodes(candidates), count = candidates.len(), votes = votes, need = need).capital()
+        let (nodes, count) = (self.nodes(candidates), candidates.len());
+        tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = need).capital()
     }
 
     pub fn split_vote(self, term: u32) -> Sentence {
         tr!(for self, "headline-split-vote", term = self.term(term))
     }
 
-    /// Compares logs as voters do: by last term, then by length.
-    pub fn log_behind(self, own: (u32, u64), ahead: ReplicaSet, theirs: (u32, u64)) -> Sentence {
-        let message = if own.0 < theirs.0 { "answer-last-term-lower" } else { "answer-log-shorter" };
-        let (nodes, word) = (self.nodes(ahead), self.1.epoch);
-        tr!(for self, message, nodes = nodes, word = word, term = own.0, length = own.1).by("Raft §5.4.1")
+    /// Explains why a node's log is behind those of the nodes `ahead`: by its last term, or else by its length.
+    pub fn log_behind(self, (term, length): (u32, u64), ahead: ReplicaSet, (their_term, _): (u32, u64)) -> Sentence {
+        let message = if term < their_term { "answer-last-term-lower" } else { "answer-log-shorter" };
+        let (nodes, word) = (self.nodes(ahead), self.terminology().epoch);
+        tr!(for self, message, nodes = nodes, word = word, term = term, length = length).by("Raft §5.4.1")
     }
 
+    /// Explains that a KRaft election lacks votes because the `wiped` voters have new disks.
     pub fn disks_replaced(self, wiped: ReplicaSet, need: u8) -> Sentence {
         self.join([tr!(for self, "answer-needs-votes", need = need), self.about("answer-new-disks", wiped)])
             .by("KIP-853")
     }
 
+    /// Explains that elections fail because a round trip takes longer than the timeout.
     pub fn too_slow(self, round_trip_us: u64, timeout_us: u64) -> Sentence {
         tr!(for self, "answer-too-slow", trip = round_trip_us / 1_000, timeout = timeout_us.div_ceil(1_000))
             .by("Raft §5.6")

@@ -1,4 +1,7 @@
-//! Label tables that the released [`PageTexts::page`](super::PageTexts::page) returns. The product does not use them.
+//! Structs of localised interface labels, which [`PageTexts::page`](super::PageTexts::page) returns.
+//!
+//! They exist only to keep the library's public API compatible; the page looks up its labels directly. Each field is
+//! declared together with its value, in which `label` translates a Fluent id.
 
 /// The label of an action in a menu, and the key that triggers it while the menu is open.
 pub type ActLabel = (&'static str, char);

@@ -1,4 +1,7 @@
-//! The sentences that depend on a run's rules. The released methods of the same names describe the standard rules.
+//! Describes a run in sentences that respect the protocol rules that the user has disabled or changed.
+//!
+//! Each method forwards to the language trait's method of the same name, through a [`Locale`] that carries the run's
+//! rules. Called directly, those traits would describe the standard rules.
 
 use super::catalogue::Locale;
 use super::language::{Answers, Events};
@@ -12,40 +15,47 @@ use crate::sim::{TraceEvent, Violation};
 #[expect(clippy::disallowed_methods, reason = "the locale carries the rules")]
 impl Phrases<'_> {
     fn locale(self) -> Locale {
-        Locale(self.0.code(), self.2)
+        let Self(language, _, rules) = self;
+        Locale { code: language.code(), rules }
     }
 
-    /// For the sentences about the step with this trace.
+    /// Adapts the wording to the circumstances of the step with this trace, such as a timeout that the user forced.
     #[must_use]
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        Self(self.0, self.1, self.2.in_step(trace))
+        let Self(language, terminology, rules) = self;
+        Self(language, terminology, rules.in_step(trace))
     }
 
+    /// One action or decision of a node, with its reason.
     pub fn note(self, id: ReplicaId, note: &AnyNote) -> Sentence {
         self.locale().note(id, note)
     }
 
     pub fn step(self, explanation: &Explanation) -> Sentence {
-        self.locale().step(self.1, explanation)
+        self.locale().step(self.terminology(), explanation)
     }
 
+    /// The answer to a question such as “why is this entry not committed?”.
     pub fn because(self, question: Question, because: &QuestionAnswer) -> Sentence {
-        self.locale().because(self.1, question, because)
+        self.locale().because(self.terminology(), question, because)
     }
 
+    /// Why a node is in its current state.
     pub fn reason(self, reason: Reason) -> Sentence {
-        self.locale().reason(self.1, reason)
+        self.locale().reason(self.terminology(), reason)
     }
 
+    /// One short sentence about the last change.
     pub fn brief(self, change: Change, around: &ChangeContext) -> Sentence {
-        self.locale().brief(self.1, change, around)
+        self.locale().brief(self.terminology(), change, around)
     }
 
+    /// The cluster's state in a few words.
     pub fn headline(self, headline: &Headline) -> Sentence {
-        self.locale().headline(self.1, headline)
+        self.locale().headline(self.terminology(), headline)
     }
 
     pub fn violation(self, violation: &Violation) -> Sentence {
-        self.locale().violation(self.1, violation)
+        self.locale().violation(self.terminology(), violation)
     }
 }

@@ -1,9 +1,10 @@
-//! Frozen names that the package and the command share.
+//! Text that the npm package and the `raftwerk` command print for other programs, and that therefore never changes.
 
 use super::fluent::{PACKAGE, format};
 use crate::trace::Import;
 
-/// The title of a log section, as programs compare it. A section without a title is numbered.
+/// The title of one section of an imported log, such as a test case. A section without a title is numbered. If it
+/// begins because the cluster started anew, the title also says why.
 #[must_use]
 pub fn stable_section_title(import: &Import, section: usize) -> String {
     let title = match import.sections[section].title.as_str() {

@@ -1,4 +1,5 @@
-//! Implements [`Traces`] with the messages in `trace.ftl`.
+//! Localised text about the logs imported from a real cluster, mainly the violations of Raft that the log checker finds
+//! in them. It implements [`Traces`] with the messages in `trace.ftl`.
 
 use super::catalogue::Localized;
 use super::fluent;
@@ -46,6 +47,7 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
     }
 }
 
+/// The Fluent id of the rule that a fault violates.
 const fn rule(wrong: FaultKind) -> &'static str {
     match wrong {
         FaultKind::VotedTwice { .. } => "trace-rule-one-vote",
@@ -95,7 +97,8 @@ impl<L: Localized> Traces for L {
 
     fn understood(&self, trace: &Trace) -> String {
         let (events, nodes) = (trace.events.len(), trace.names.len());
-        label!(in self, "trace-counts", events = events, nodes = nodes, others = trace.unread.0)
+        let (unread_lines, _) = trace.unread;
+        label!(in self, "trace-counts", events = events, nodes = nodes, others = unread_lines)
     }
 
     fn line(&self, number: u32) -> String {

@@ -1,34 +1,36 @@
-//! Beats in a script. Each states the event that its sentence is about, and fails if the run has another.
+//! Creates the beats of a lesson. A [`Beat`] ties one sentence to an event of the run, and says what the page marks
+//! while the sentence is shown.
+//!
+//! A script names the event that it expects. If the run has another, the method returns an error, which rejects the
+//! seed.
 
-use crate::nodes::id;
+use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
 use raftwerk::decision::{Decision, Outcome, rejected_change};
 use raftwerk::explain::{Change, change};
 use raftwerk::lesson::beat::{Beat, TaskMark};
 use raftwerk::raft::checks::RuleName;
 
-/// In place of a node: the one that decides first.
-pub const ANY: u8 = 0;
-
 impl Script {
     /// A beat at the last event, which must have made this change.
     pub fn changed(&mut self, expected: Change) -> Result<Beat, String> {
         let found = change(self.session.last_step(), false);
         claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
-        Ok(Beat { position: self.linger(), ..Beat::default() })
+        Ok(Beat { position: self.bookmark_position(), ..Beat::default() })
     }
 
-    /// A beat at the last event, for a sentence about the state that it has left.
+    /// A beat at the last event, which marks nothing yet. It suits a sentence about the current state.
     pub fn moment(&self) -> Beat {
         Beat { position: self.session.position(), ..Beat::default() }
     }
 
-    /// A beat at a node's first decision with this outcome after a position. `rule` must have decided it.
+    /// A beat at the node's first decision with this outcome after the position `after`, such as a rejected vote. Fails
+    /// unless `rule` was the reason. The page explains the decision in a callout.
     pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
         find(Decision::since(&self.session, after), node, outcome, rule)
     }
 
-    /// Like [`Self::decided`], for the last such decision so far.
+    /// Like [`Self::decision_after`], for the last such decision so far.
     pub fn last_decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
         find(Decision::since(&self.session, after).into_iter().rev(), node, outcome, rule)
     }
@@ -63,24 +65,24 @@ fn find(
     rule: RuleName,
 ) -> Result<Beat, String> {
     let (position, decision) = (decisions.into_iter())
-        .find(|(_, decision)| decision.outcome == outcome && (node == ANY || decision.node == id(node)))
+        .find(|(_, decision)| decision.outcome == outcome && (node == ANY_NODE || decision.node == id(node)))
         .ok_or(format!("node {node} decides {outcome:?}"))?;
     let found = decision.check.name;
     claim(found == rule, &format!("node {node} decides {outcome:?} by {found:?}, not by {rule:?}"))?;
     Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
 }
 
-/// Derives further beats at the same event.
+/// Derives another beat at the same event, for a further sentence.
 pub trait Marks {
     /// Marks these nodes, without a callout.
     fn marking(&self, nodes: &[u8]) -> Beat;
-    /// Also frames their entries at an index, counted from 1.
+    /// Marks these nodes, and their log entries at an index, counted from 1.
     fn framing(&self, nodes: &[u8], index: u64) -> Beat;
     /// Marks a client, counted from 1.
     fn at_client(&self, client: u8) -> Beat;
-    /// Marks a card in the executor lanes of the same nodes.
+    /// Marks a task in the executor panel, on the nodes that this beat marks.
     fn at_task(&self, task: TaskMark) -> Beat;
-    /// Makes the run wait for the reader.
+    /// The same beat, at which playback pauses until the reader continues.
     fn stopping(&self) -> Beat;
 }
 

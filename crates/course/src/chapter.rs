@@ -1,4 +1,7 @@
-//! A chapter as a script declares it: its question, its beats, and what its text refers to.
+//! The builder with which a lesson's script declares a chapter.
+//!
+//! A chapter plays a part of a run while its opening sentences appear, may ask a question, and then plays on to show
+//! the answer. Each sentence has a [`Beat`], which places it in the run. The text itself is in the lesson's `en.toml`.
 
 use crate::challenges::design::Design;
 use raftwerk::lesson::beat::{Beat, Beats};
@@ -8,14 +11,17 @@ use raftwerk::session::Condition;
 
 #[derive(Default)]
 pub struct Chapter {
-    /// The part that all variants share.
+    /// The part that is the same for every seed: the question, the index of the run and the marked nodes.
     pub shared: lesson::Chapter,
     pub beats: Beats,
     /// The position in the run at which the question is asked.
     pub position: u64,
+    /// The position at which the answer can be seen.
     pub answer_position: Option<u64>,
+    /// See [`Self::on_screen()`].
     pub references: &'static str,
     pub exercise: Option<fn() -> Design>,
+    /// The majority that the student selects, if the chapter asks for one.
     pub group: Option<Group>,
     pub is_thumbnail: bool,
 }
@@ -26,8 +32,9 @@ impl Chapter {
         Self::default()
     }
 
-    /// Multiple choice: the correct choice is the one whose condition holds at the answer. One more choice in the text
-    /// means "none of these", and a second is always wrong.
+    /// Multiple choice, with a condition for each choice: the correct one is that whose condition holds at the answer.
+    /// The text may have one more choice, which is correct if no condition holds, so one condition makes a yes-or-no
+    /// question. A second extra choice is always wrong.
     pub fn choices(conditions: &[Condition]) -> Self {
         Self::asking(Question::Choices(conditions.to_vec()))
     }
@@ -37,7 +44,7 @@ impl Chapter {
         Self::choices(&[])
     }
 
-    /// The answer is a node for which the condition holds, with its number in place of 0.
+    /// The student picks a node. It is correct if the condition holds with that node in place of `ANY_NODE`.
     pub fn node(condition: Condition) -> Self {
         Self::asking(Question::Node(condition))
     }
@@ -62,36 +69,37 @@ impl Chapter {
         self
     }
 
-    /// Highlights nodes in a chapter without beats.
+    /// Marks nodes in a chapter without beats.
     pub fn highlighting(mut self, nodes: &[u8]) -> Self {
         self.shared.looks_at = nodes.to_vec();
         self
     }
 
-    /// The words for the things that the text refers to, separated by spaces.
+    /// Names what the text needs on screen, separated by spaces, such as `"log partition"`. `<votes` is needed only
+    /// before the answer, and `>votes` only after it. `docs/maintaining/lessons.md` lists the names.
     pub fn refers_to(self, references: &'static str) -> Self {
         Self { references, ..self }
     }
 
-    /// One beat for each sentence of `says`. The question is asked at the last one.
+    /// One beat for each sentence of the text's `says` field. The question is asked at the last one.
     pub fn opening(mut self, beats: &[Beat]) -> Self {
         self.beats.opening = beats.to_vec();
         self.at(beats.last().expect("a chapter opens with a beat").position)
     }
 
-    /// One beat for each sentence of `shows`. The answer is marked at the last one.
+    /// One beat for each sentence of the text's `shows` field. The answer is judged at the last one.
     pub fn answer(mut self, beats: &[Beat]) -> Self {
         self.beats.answer = beats.to_vec();
         self.answered_at(beats.last().expect("an answer has a beat").position)
     }
 
-    /// The moment and the nodes that the chapter's `why` is about, if not those of the answer.
+    /// The moment and the nodes that the follow-up question (`why` in the text) is about, if not those of the answer.
     pub fn follow_up(mut self, beat: Beat) -> Self {
         self.beats.follow_up = Some(beat);
         self
     }
 
-    /// Places a chapter without beats.
+    /// Sets the position in the run at which a chapter without beats starts.
     pub fn at(self, position: u64) -> Self {
         Self { position, ..self }
     }

@@ -3,12 +3,25 @@
 use raftwerk::raft::RoleKind;
 use raftwerk::session::Condition;
 
-/// A node is the leader; 0 is any node.
+/// A safety property has been violated.
+pub const SAFETY_VIOLATED: Condition = Condition::Broken;
+
+/// Exactly this many more voters could fail, and a majority would still be running.
+pub const fn tolerates_failures(count: u32) -> Condition {
+    Condition::Spare(count)
+}
+
+/// Before the last election, the cluster had no leader for at least this long.
+pub const fn leaderless_for_ms(from_ms: u64) -> Condition {
+    Condition::Gap { from_ms }
+}
+
+/// The node is a leader.
 pub const fn leads(node: u8) -> Condition {
     Condition::Role { node, role: RoleKind::Leader }
 }
 
-/// A node knows that the entry at an offset is committed; 0 is any node.
+/// The node knows that the entry at an offset is committed. Offsets count from 0, so offset 0 is index 1.
 pub const fn committed(node: u8, offset: u64) -> Condition {
     Condition::Committed { node, offset }
 }

@@ -1,6 +1,8 @@
-//! Turns the folders of the lessons into the files that the page loads.
+//! Turns the folders of the lessons into the JSON files that the page loads.
 //!
-//! Each script runs with many seeds. A seed becomes a variant only if all of the script's claims hold.
+//! Each lesson's script is played with many seeds. A seed with which all of its [claims](crate::script::claim) hold
+//! becomes a [`Variant`]: another run for the same text. The runs of all lessons go into one file, and the text into
+//! one per language.
 
 use crate::challenges::cases::{self, CASES};
 use crate::chapter::Chapter;
@@ -17,7 +19,7 @@ use raftwerk::text::TONGUES;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The lesson that is part of the page.
+/// The lesson that is compiled into the page, so that it opens without a download.
 const EMBEDDED: &str = "who-leads";
 const VARIANTS: usize = 12;
 const VARIANTS_MIN: usize = 10;
@@ -33,16 +35,19 @@ struct Entry {
     /// For each variant, the beats of each chapter.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     beats: Vec<Vec<Beats>>,
-    /// By the number of the chapter that they follow.
+    /// The ungraded challenges, by the number of the chapter that they follow.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     exercises: BTreeMap<usize, Challenge>,
+    /// For each chapter in which the student selects a majority, which one that is.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     groups: Vec<Group>,
-    /// For each chapter and the challenge. The page embeds them, so they have a file of their own.
+    /// What each chapter, and then the challenge, needs on screen. This is compiled into the page, so it is written to
+    /// a file of its own.
     #[serde(skip)]
     references: Vec<String>,
 }
 
+/// The entry of a ready-made scenario, which is listed with the lessons but has no script.
 fn scenario(name: &str) -> Entry {
     Entry {
         lesson: scenarios::card(name),
@@ -76,7 +81,7 @@ fn play(plan: &Plan) -> Result<Vec<(u64, Played)>, String> {
     Ok(accepted)
 }
 
-/// The challenge, with its cases if the lesson follows the paper.
+/// Builds the final challenge. In the lessons that follow the paper, it also has variations, its [`cases`].
 fn challenge(plan: &Plan) -> Result<Challenge, String> {
     let mut challenge = (plan.challenge)().build()?;
     for case in (0..CASES).filter(|_| plan.topic == Topic::Paper) {
@@ -92,6 +97,7 @@ fn exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, String>
         .collect()
 }
 
+/// What a chapter needs on screen. If its exercise has needs of its own, they follow after ` | `.
 fn references(chapter: &Chapter) -> String {
     match chapter.exercise.map(|design| design().refers_to) {
         Some(exercise) if !exercise.is_empty() => format!("{} | {exercise}", chapter.references),
@@ -117,8 +123,8 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
     Ok(())
 }
 
-/// The part of a chapter that all variants share. A program that ignores the beats highlights the nodes that they mark
-/// at the question.
+/// The part of a chapter that all variants share. For programs that ignore the beats, `looks_at` has the nodes that are
+/// marked when the question is asked, if all variants agree on them.
 fn shared_chapter(index: usize, played: &[(u64, Played)]) -> lesson::Chapter {
     let mut variants = played.iter().map(|(_, played)| &played.chapters[index]);
     let first = variants.next().expect("a variant");
@@ -127,6 +133,7 @@ fn shared_chapter(index: usize, played: &[(u64, Played)]) -> lesson::Chapter {
     lesson::Chapter { looks_at: common.unwrap_or_else(|| first.shared.looks_at.clone()), ..first.shared.clone() }
 }
 
+/// Plays and assembles one lesson. `next` is the id of the lesson that follows it.
 fn entry(name: String, plan: &Plan, next: String, text: &LessonText) -> Result<Entry, String> {
     let mut played = play(plan)?;
     played.iter_mut().try_for_each(|(_, played)| fit_to_text(&mut played.chapters, text))?;

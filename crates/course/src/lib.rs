@@ -1,7 +1,8 @@
-//! The sources of the lessons, the story and the rule demos. See `docs/maintaining/lessons.md`.
+//! Generates the teaching material that the page loads: the lessons, the story *Invent Raft*, and a demo of what breaks
+//! without each rule. See `docs/maintaining/lessons.md`.
 //!
-//! A script drives the engine and checks its claims while it runs. `cargo xtask fix` writes the resulting files, and
-//! `tests/app/lessons/` verifies that the committed files are current.
+//! Scripts drive the simulator, and check that each run does what its text says. `cargo xtask fix` writes the resulting
+//! files, and `tests/app/lessons/` verifies that the committed files are current.
 
 mod beats;
 mod challenges;

@@ -2,6 +2,9 @@
 
 use raftwerk::raft::ReplicaId;
 
+/// In place of a node number, matches any node.
+pub const ANY_NODE: u8 = 0;
+
 /// Stands for the first client where a node number is expected, such as on one side of a partition.
 pub const CLIENT: u8 = 33;
 

@@ -1,4 +1,5 @@
-//! The definition of a lesson, and the result of its script.
+//! What each [lesson](crate::lessons) gives the generator: a [`LessonPlan`] with its script and metadata, and the
+//! [`PlayedLesson`] that the script returns for each seed.
 
 use crate::challenges::design::Design;
 use crate::chapter::Chapter;
@@ -22,7 +23,9 @@ type Play = fn(u64) -> Result<Played, String>;
 pub struct Plan {
     pub topic: Topic,
     pub play: Play,
+    /// Describes the challenge that ends the lesson.
     pub challenge: fn() -> Design,
+    /// How long a student is expected to need.
     pub minutes: u8,
     /// The seeds to try before all others. The first one that passes becomes the default variant.
     pub seeds: &'static [u64],
@@ -51,19 +54,19 @@ impl Plan {
 
 /// The result of a script with one seed.
 pub struct Played {
-    /// The link of each run.
+    /// Each run, encoded as a link.
     pub runs: Vec<String>,
     pub chapters: Vec<Chapter>,
 }
 
 impl Played {
-    /// Claims that no run violates a safety property.
+    /// Collects the runs and chapters. Rejects the seed if any run violates a safety property.
     pub fn safe(runs: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
         claim(runs.iter().all(|run| run.is_safe()), "every run is safe")?;
         Self::new(runs, chapters)
     }
 
-    /// Claims that a run violates a safety property.
+    /// Collects the runs and chapters. Rejects the seed unless some run violates a safety property.
     pub fn with_violation(runs: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
         claim(runs.iter().any(|run| !run.is_safe()), "a run violates a safety property")?;
         Self::new(runs, chapters)

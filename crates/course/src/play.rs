@@ -1,4 +1,4 @@
-//! Plays a sequence of events that is written in a short notation.
+//! Plays a sequence of events that is written in a short notation, for the rule demos and the engine's tests.
 //!
 //! Messages arrive and election timers expire only where the sequence says so. A node that an event affects runs all its
 //! due tasks at once. During `+`, the time advances in one jump, and the nodes then run their due tasks in order. An event
@@ -29,23 +29,26 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, LinkConditions, Property, SendOutcome, TraceEventKind};
 use std::collections::BTreeMap;
 
-/// So long that no message arrives by itself.
+/// A latency so long that no message arrives by itself.
 const FAR_US: u32 = 600_000_000;
 
 /// A message in flight: from, to, and its number on the link.
 type Flight = (ReplicaId, ReplicaId, u32);
 
+/// A cluster that is driven by the notation.
 pub struct Play {
     pub session: Session,
-    /// Oldest first.
+    /// The messages in flight, oldest first.
     flights: Vec<Flight>,
+    /// The messages that `1>2=a` has set aside, by name.
     kept: BTreeMap<char, Flight>,
-    /// What clients and whoever asked for something heard.
+    /// The responses to requests, such as `NOT_LEADER` or a value that was read.
     said: Vec<String>,
-    /// The chunks of snapshots that were sent, by receiver.
+    /// The receiver and the number of each snapshot chunk that was sent.
     chunks: Vec<(u8, u8)>,
+    /// The last value that `P` has written.
     value: u64,
-    /// Servers that noticed a broken rule themselves and stopped.
+    /// The fatal errors with which nodes have stopped.
     pub faults: Vec<String>,
     /// How much time passes between two events, as long as nothing is due.
     apart_us: u64,
@@ -59,7 +62,7 @@ fn set(text: &str) -> ReplicaSet {
     digits(text).into_iter().map(id).collect()
 }
 
-/// The settings that rows assume unless they say otherwise.
+/// The settings that sequences assume unless they say otherwise.
 pub fn usual() -> ClassicSettings {
     ClassicSettings {
         election_max_ms: 3_600_000,
@@ -69,17 +72,17 @@ pub fn usual() -> ClassicSettings {
     }
 }
 
-/// The same run in both forms of the clients' work.
+/// The same Raft cluster in each of the two executor modes.
 pub fn both(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
     [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|form| Play::new(servers, form, &change))
 }
 
-/// Three servers, and nothing unusual.
+/// Three nodes with the default settings, in both executor modes.
 pub fn three() -> [Play; 2] {
     both(3, |_| ())
 }
 
-/// Servers of which only the first few belong to the cluster at first.
+/// A cluster in both executor modes, in which only the first `members` nodes start as members.
 pub fn of_which(members: u8, servers: u8) -> [Play; 2] {
     both(servers, |raft| raft.newcomers = ReplicaSet::first(servers).without(ReplicaSet::first(members)))
 }
@@ -91,8 +94,8 @@ impl Play {
         Self::of(servers, form, ProtocolSettings::Classic(raft))
     }
 
-    /// The run of a script as people see it: with a little time between its events, and messages that fly. It begins at the
-    /// moment before the first promise is broken, or before the last event.
+    /// Plays events for a viewer, with normal latencies and a little time between them. Returns a link that opens just
+    /// before the first safety violation, or else before the last event.
     pub fn shown(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
         let mut play = Self::of(servers, ExecutorMode::SeparateEvents, protocol);
         let mut settings = play.session.base().clone();
@@ -107,7 +110,7 @@ impl Play {
         record.to_link()
     }
 
-    /// Servers of any protocol.
+    /// A cluster of either protocol.
     pub fn of(servers: u8, form: ExecutorMode, protocol: ProtocolSettings) -> Self {
         let links = LinkConditions { latency_min_us: FAR_US, latency_max_us: FAR_US, ..LinkConditions::default() };
         let client = ClientSettings { form, ..ClientSettings::default() };
@@ -126,7 +129,7 @@ impl Play {
         }
     }
 
-    /// Does something, if that is possible here, and notes what comes of it.
+    /// Performs a command if it is possible, and records the messages, responses and faults that result.
     fn act(&mut self, command: Command) {
         let now_us = self.session.playhead_us();
         let next_us = self.session.next_due_us().saturating_sub(1);
@@ -180,6 +183,7 @@ impl Play {
         }
     }
 
+    /// Delivers messages between these nodes until none is left, and drops all others.
     fn deliver_among(&mut self, some: ReplicaSet) {
         for _ in 0..10_000 {
             self.lose(|(from, to, _)| !some.contains(*from) || !some.contains(*to));
@@ -192,6 +196,7 @@ impl Play {
         panic!("it never ends\n#{}", self.link());
     }
 
+    /// Advances the time in one jump, during which all nodes are paused.
     fn pass(&mut self, ms: u64) {
         let running: Vec<ReplicaId> =
             self.session.sim().ids().filter(|&id| self.session.sim().replica(id).is_some()).collect();
@@ -204,13 +209,15 @@ impl Play {
         }
     }
 
+    /// Removes the oldest message on a link such as `1>2` from `flights`, and returns it.
     fn take(&mut self, link: &str) -> Option<Flight> {
         let (from, to) = link.split_once('>').expect("two servers, like 1>2");
         let (from, to) = (id(digits(from)[0]), id(digits(to)[0]));
-        let place = self.flights.iter().position(|flight| (flight.0, flight.1) == (from, to))?;
+        let place = self.flights.iter().position(|&(sender, receiver, _)| (sender, receiver) == (from, to))?;
         Some(self.flights.remove(place))
     }
 
+    /// Blocks the link between two nodes, or all links of one node.
     fn cut(&mut self, between: &[u8]) {
         let others: Vec<u8> = match between {
             [_, other] => vec![*other],
@@ -223,14 +230,14 @@ impl Play {
         }
     }
 
-    /// Plays events.
+    /// Plays events that are separated by spaces.
     pub fn play(&mut self, events: &str) {
         for event in events.split_whitespace() {
             self.event(event);
         }
     }
 
-    /// Plays a script that was written for other rules, under which a message that it keeps may not exist.
+    /// Plays a sequence that was written for other rules. Skips holding or delivering a message that does not exist.
     pub fn play_possible(&mut self, events: &str) {
         for event in events.split_whitespace() {
             let is_possible = match (event.split_once('='), event.strip_prefix('~')) {
@@ -307,7 +314,7 @@ impl Play {
         }
     }
 
-    // What can be said of the servers.
+    // The state that tests inspect. Nodes count from 1.
 
     pub fn at(&self, shown: u8) -> &ClassicReplica {
         let replica =
@@ -315,14 +322,14 @@ impl Play {
         replica.classic().expect("it speaks the paper's Raft")
     }
 
-    /// What was answered since this was asked last.
+    /// The responses since the last call.
     pub fn said(&mut self) -> Vec<String> {
         std::mem::take(&mut self.said)
     }
 
     /// The chunks that were sent to a server so far.
     pub fn chunks(&self, to: u8) -> Vec<u8> {
-        self.chunks.iter().filter(|chunk| chunk.0 == to).map(|chunk| chunk.1).collect()
+        self.chunks.iter().filter(|&&(receiver, _)| receiver == to).map(|&(_, chunk)| chunk).collect()
     }
 
     /// The terms of the entries that are in a server's log.
@@ -331,7 +338,7 @@ impl Play {
         (log.start().end_offset..log.end_offset()).filter_map(|at| log.get(at)).map(|entry| entry.epoch).collect()
     }
 
-    /// The place of the entry before the first that is kept.
+    /// The term and index of the last entry that has been compacted away.
     pub fn base(&self, shown: u8) -> (u32, u64) {
         let start = self.at(shown).log().start();
         (start.epoch, start.end_offset)
@@ -363,18 +370,17 @@ impl Play {
         let running = sim.ids().filter(|&id| sim.replica(id).is_some()).map(|id| id.0 + 1);
         running
             .map(|shown| (shown, self.role(shown)))
-            .filter(|(_, role)| role.0 == RoleKind::Leader)
-            .map(|(shown, role)| (shown, role.1))
+            .filter_map(|(shown, (role, term))| (role == RoleKind::Leader).then_some((shown, term)))
             .collect()
     }
 
-    /// The latest configuration that a server knows: the voters, the old ones, the learners.
+    /// The index of a node's latest configuration, and its voters, old voters and learners.
     pub fn members(&self, shown: u8) -> (u64, [Vec<u8>; 3]) {
         let (index, it) = self.at(shown).members().latest();
         (index, [it.voters, it.old, it.learners].map(|set| set.iter().map(|id| id.0 + 1).collect()))
     }
 
-    /// The voters by the latest configuration that a server knows, if nothing else is in it.
+    /// The voters of a node's latest configuration, which must not be joint or have learners.
     pub fn voters(&self, shown: u8) -> Vec<u8> {
         let (_, [voters, old, learners]) = self.members(shown);
         assert!(old.is_empty() && learners.is_empty(), "{old:?} {learners:?}");
@@ -383,7 +389,7 @@ impl Play {
 
     /// Whether a message is in flight from one to another.
     pub fn flies(&self, from: u8, to: u8) -> bool {
-        self.flights.iter().any(|flight| (flight.0, flight.1) == (id(from), id(to)))
+        self.flights.iter().any(|&(sender, receiver, _)| (sender, receiver) == (id(from), id(to)))
     }
 
     pub fn broken(&self) -> Vec<Property> {

@@ -1,11 +1,11 @@
 //! The names that the script of a lesson uses.
 
-pub use crate::beats::{ANY, Marks};
+pub use crate::beats::Marks;
 pub use crate::chapter::Chapter;
-pub use crate::conditions::{committed, leads};
-pub use crate::nodes::{CLIENT, id};
+pub use crate::conditions::*;
+pub use crate::nodes::{ANY_NODE, CLIENT, id};
 pub use crate::plan::{Plan, Played, Topic};
-pub use crate::script::{Claim, Script, Timeouts, claim, initial_state};
+pub use crate::script::{Claim, RUN_START, Script, Timeouts, claim, initial_state};
 pub use raftwerk::decision::Outcome::*;
 pub use raftwerk::lesson::beat::{Beat, TaskMark};
 pub use raftwerk::raft::checks::RuleName;

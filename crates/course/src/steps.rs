@@ -1,6 +1,7 @@
-//! Actions as data, which a challenge schedules at fixed times. The methods of `Script` have the same names.
+//! Actions on a cluster as data, in which a challenge lists its setup and its solution. [`Step::actions`] translates
+//! each into commands of the simulator.
 //!
-//! Nodes count from 1.
+//! Nodes count from 1, and the first field of a step is usually its node. All writes and reads use the key x.
 
 use crate::nodes::{id, ids};
 use raftwerk::raft::{MemberChange, ReplicaSet};
@@ -13,12 +14,14 @@ pub enum Step {
     ForceTimeout(u8),
     Crash(u8),
     Restart(u8),
+    /// Restarts a node with an empty disk.
     RestartWiped(u8),
     ShutDown(u8),
     Pause(u8),
     Resume(u8),
     /// Appends a value for x at a node.
     Write(u8, u64),
+    /// Splits the network into these groups of nodes.
     Partition(&'static [&'static [u8]]),
     Heal,
     /// Blocks the link between two nodes in both directions.
@@ -30,6 +33,7 @@ pub enum Step {
     Hold(u8, u8),
     Release(u8, u8),
     Duplicate(u8, u8),
+    /// Transfers leadership from the first node to the second.
     Transfer(u8, u8),
     /// Asks a leader to change the membership.
     ChangeMembers(u8, MemberChange, &'static [u8]),
@@ -42,13 +46,16 @@ pub enum Step {
     ClientRead,
     /// The client writes at this interval.
     WriteEvery(u32),
+    /// Sets how long a node's disk takes to sync.
     SetSyncTime(u8, u32, SyncMode),
+    /// Sets how often a node's disk syncs. With 0, it syncs before the node acknowledges.
     SetSyncInterval(u8, u32),
     TakeBackup(u8),
     RestoreBackup(u8),
 }
 
 impl Step {
+    /// The simulator's actions for this step. Waiting has none, and is left to the caller.
     pub fn actions(self, sim: &Sim) -> Vec<Action> {
         let message = |from, to| {
             let numbers = sim.flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));

@@ -1,4 +1,7 @@
-//! Reads the text of a lesson from its `<language>.toml`, and converts it into the form that the page loads.
+//! Reads the text of a lesson from its `<language>.toml`, and converts it into the JSON form that the page loads.
+//!
+//! The `Written` types are the TOML, and the `Text` types the JSON. The conversion removes the markup and joins the
+//! sentences, each of which belongs to one [beat](raftwerk::lesson::beat::Beat), a moment of the run.
 
 use crate::files;
 use raftwerk::lesson::beat::sentences;
@@ -13,9 +16,12 @@ use std::collections::BTreeMap;
 #[serde(deny_unknown_fields)]
 struct WrittenLesson {
     title: String,
+    /// The section of the Raft paper.
     section: Option<String>,
+    /// Keywords for the search.
     #[serde(default)]
     found_by: String,
+    /// The report that the lesson retells.
     source: Option<Source>,
     #[serde(default)]
     outline: Vec<OutlineLine>,
@@ -36,16 +42,22 @@ struct Source {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct WrittenChapter {
+    /// The opening sentences.
     says: Prose,
+    /// The question.
     asks: Option<String>,
     #[serde(default)]
     choices: Vec<Choice>,
-    /// For a question whose answer is a node.
+    /// The feedback on a wrong answer, if the student picks a node rather than a choice.
     wrong: Option<String>,
+    /// The sentences that accompany the run as it reveals the answer.
     shows: Option<Prose>,
+    /// The explanation of the answer.
     then: Option<String>,
+    /// The rule that concludes the lesson.
     rule: Option<String>,
     button: Option<String>,
+    /// A follow-up question.
     why: Option<Box<Self>>,
     exercise: Option<ChallengeText>,
 }
@@ -63,13 +75,14 @@ enum Prose {
 #[serde(deny_unknown_fields)]
 struct Choice {
     text: String,
-    /// Absent for the correct choice.
+    /// Why this choice is wrong. Absent for the correct choice.
     #[serde(default)]
     wrong: String,
     /// Its place from 1, if the choices are to be put in order.
     position: Option<usize>,
 }
 
+/// The text of a challenge: its situation (`says`), its goal (`asks`) and the explanation after it (`then`).
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChallengeText {
@@ -78,14 +91,17 @@ pub struct ChallengeText {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     settings: Vec<String>,
     hints: Vec<String>,
+    /// For each check of the goal, what is missing while that check fails.
     lacks: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     failures: Vec<String>,
+    /// Replaces the usual message of success.
     #[serde(skip_serializing_if = "Option::is_none")]
     verdict: Option<String>,
     then: String,
 }
 
+/// A search result: phrasings of a question, its answer, and the chapter that covers it.
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answer {
@@ -129,6 +145,7 @@ pub struct ChapterText {
     order: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     shows: Option<String>,
+    /// For each beat, the phrase to highlight in its sentence.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     marked: Vec<String>,
     /// For each beat, whether its sentence defines a term.

@@ -80,6 +80,7 @@ fn add_asset(site: &mut Site, tag: &StartTag<usize>, root: &Path) -> Result<Stri
     }
 }
 
+/// Compiles the binary of a `rel="rust"` link, adds its files, and returns the HTML that replaces the link.
 fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Binary) -> Result<Site>) -> Result<String> {
     let name = attribute(tag, "data-bin").context("data-bin is missing")?;
     let features = attribute(tag, "data-cargo-features").unwrap_or_default();
@@ -96,7 +97,7 @@ fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Bina
             let content = output.files.remove(&format!("{name}{suffix}")).context("the bindings are incomplete")?;
             site.files.insert(format!("{stem}{suffix}"), content);
         }
-        // The tag of `pattern_script` in Trunk.toml, with the size that the progress of the download needs.
+        // The same tag as `pattern_script` in Trunk.toml, plus the wasm's size for showing the download's progress.
         html = format!(
             r#"<script type="module" src="./boot.js" data-js="{stem}.js" data-wasm="{stem}_bg.wasm" data-bytes="{bytes}"></script>"#
         );

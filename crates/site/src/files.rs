@@ -1,4 +1,5 @@
-//! A static site in memory.
+//! [`Site`], a static site in memory, and the build steps that work on its files: joining stylesheets, filling the
+//! service worker's offline cache list, and compressing.
 
 use anyhow::{Context, Result, ensure};
 use flate2::{Compression, write::GzEncoder};
@@ -10,13 +11,14 @@ use walkdir::WalkDir;
 
 /// Files that the service worker does not cache by name. `index.html` is cached as `./`.
 const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
-/// The program that reads logs and mail. It is cached when it is first used.
+/// The wasm binary that parses imported logs and mail in a worker. It is cached when it is first used.
 pub(crate) const READER: &str = "raftwerk-logs";
 
 /// The folder with a file for each lesson and language. The offline copy and the single file have all lessons anyway.
 pub(crate) const LINKED_LESSONS: &str = "lessons/linked/";
 
-/// The group of a file that gets a hashed copy. A group shares one hash, so a host has all of a language or none of it.
+/// For a file that the page loads on demand, the group with which it shares the hash in its name; otherwise `None`. The
+/// files of a language form one group, so that their versions never mix.
 pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     match name.split('/').collect::<Vec<_>>()[..] {
         ["locales", language, _] => Some(language),
@@ -28,7 +30,8 @@ pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     }
 }
 
-/// The page does not load type declarations, and it embeds the runs of the changed rules.
+/// Whether the service worker lists a file for offline use. The page never loads type declarations, and has the demos
+/// of `lessons/rules/` compiled in.
 fn is_cached(name: &str) -> bool {
     !ONLINE_ONLY.contains(&name)
         && (is_hashed(name) || on_demand_group(name).is_none())

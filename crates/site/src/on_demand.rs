@@ -12,7 +12,8 @@ impl Site {
         self.add_hashed_copies()
     }
 
-    /// The program of a worker has no hash yet, because a script names it, not the HTML.
+    /// Adds a hash to the names of the log reader's script and wasm. They have none yet, because a script loads them,
+    /// not the HTML.
     fn hash_reader(&mut self) -> Result<()> {
         let mut files = Vec::new();
         for suffix in [".js", "_bg.wasm"] {
@@ -24,7 +25,8 @@ impl Site {
         self.replace("bridge/reader.js", READER, &stem)
     }
 
-    /// The originals stay, because cached copies of version 1.3 request them.
+    /// Copies each on-demand file to a hashed name. The originals stay, because cached pages of version 1.3 request
+    /// them.
     fn add_hashed_copies(&mut self) -> Result<()> {
         let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (name, content) in &self.files {

@@ -1,4 +1,5 @@
-//! Pages to read, which need no script: their template, their preview tags and the sitemap.
+//! The site's static pages, which are the manual and the lessons' articles: their HTML template, their tags for link
+//! previews, and the sitemap.
 
 use crate::files::Site;
 use anyhow::Result;
@@ -7,7 +8,7 @@ use anyhow::Result;
 const PUBLIC_PAGE: &str = r#"<meta property="og:type""#;
 const PREVIEW_IMAGE: &str = r#"<meta property="og:image" content=""#;
 
-/// A page to read. `content` and `navigation` are HTML; the other fields are plain text.
+/// A static page. `content` and `navigation` are HTML; the other fields are plain text.
 pub struct Page<'a> {
     /// A language tag, such as `en`.
     pub language: &'a str,
@@ -48,7 +49,7 @@ fn public_url(base: &str, path: &str) -> String {
     escape(&format!("{base}{path}").replace("/index.html", "/"))
 }
 
-/// The language of a reading page, and its path within that language.
+/// Splits the path of a lesson's article, `read/<language>/<page>`, into its language and page.
 fn reading_page(path: &str) -> Option<(&str, &str)> {
     path.strip_prefix("read/")?.split_once('/')
 }
@@ -57,7 +58,7 @@ fn reading_page(path: &str) -> Option<(&str, &str)> {
 fn translations(base: &str, path: &str, paths: &[String]) -> String {
     let Some((_, page)) = reading_page(path) else { return String::new() };
     let link = |other: &String| {
-        let (language, _) = reading_page(other).filter(|it| it.1 == page)?;
+        let (language, _) = reading_page(other).filter(|&(_, other_page)| other_page == page)?;
         Some(format!(r#"<link rel="alternate" hreflang="{language}" href="{}">"#, public_url(base, other)))
     };
     paths.iter().filter_map(link).collect()

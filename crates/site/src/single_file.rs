@@ -40,7 +40,8 @@ fn base85(bytes: &[u8]) -> String {
     text
 }
 
-/// Escapes a script's other characters, so that it keeps its hash if an editor saves the file in another encoding.
+/// Escapes a script's non-ASCII characters, so that the hash in the Content Security Policy still matches if an editor
+/// saves the file in another encoding.
 fn ascii(script: &str) -> String {
     let escape = |unit: u16| match u8::try_from(unit) {
         Ok(byte) if byte.is_ascii() => char::from(byte).to_string(),
@@ -50,7 +51,8 @@ fn ascii(script: &str) -> String {
 }
 
 impl Site {
-    /// Files with equal contents, such as a hashed copy and its original, are stored once.
+    /// Builds the uncompressed archive. Files with equal contents, such as a hashed copy and its original, are stored
+    /// once.
     fn archive(&self) -> Vec<u8> {
         let (mut index, mut contents, mut offsets) = (String::new(), Vec::new(), BTreeMap::new());
         for (name, content) in &self.files {

@@ -64,7 +64,8 @@ impl Compiler {
         Ok(())
     }
 
-    /// Binding and optimising are slow, so their output is reused until Cargo writes a new wasm file.
+    /// Generates the bindings, with TypeScript declarations if `typescript` is set, and runs `wasm-opt`. Both are slow,
+    /// so their output is reused until Cargo writes a new wasm file.
     fn bind(&self, binary: &Binary, module: &str, typescript: bool) -> Result<Site> {
         let wasm = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");
         let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));

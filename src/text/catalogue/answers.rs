@@ -1,4 +1,8 @@
-//! Answers to questions about a moment, and the safety properties.
+//! Localised answers to the user's questions, such as “why is this entry not committed?”, and the texts of the safety
+//! properties and the glossary.
+//!
+//! [`Sentence::by`] cites a source: the Raft paper, the dissertation (`D §`), or Kafka's KIPs and issues if the
+//! protocol is KRaft ([`Terminology::pulls`]).
 
 use super::glossary;
 use super::locale::Localized;
@@ -8,14 +12,16 @@ use crate::sim::{Property, Violation};
 use crate::text::{Answers, Events, GlossaryTerm, Phrases, Sentence, Terminology};
 
 impl<L: Localized> Answers for L {
+    /// Puts the answer that `explain` has computed into words.
     fn because(&self, words: &Terminology, question: Question, because: &QuestionAnswer) -> Sentence {
         let entry = match question {
             Question::WhyNotCommitted { offset } => offset,
+            // The answers to these questions name no entry.
             Question::WhyNotElected { .. } | Question::WhyNobodyElected | Question::WhyRefused { .. } => 0,
         };
         let cite = |kip, paper| if words.pulls { kip } else { paper };
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
-        let phrases = Phrases(self, words, self.locale().1);
+        let phrases = Phrases(self, words, self.locale().rules);
         match *because {
             QuestionAnswer::IsCommitted { holders } => {
                 say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)
@@ -95,7 +101,8 @@ impl<L: Localized> Answers for L {
                     refusing.contains(leader).then(|| say!(self, "because-leader-rejects", leader)),
                     (!voters.is_empty()).then(|| say!(self, "because-others-follow", voters, leader)),
                 ];
-                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(cite("KIP-996 · KAFKA-17641", "D §9.6"))
+                let reference = cite("KIP-996 · KAFKA-17641", "D §9.6");
+                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(reference)
             }
             QuestionAnswer::VotesAreGone { gone: voters, need } => {
                 say!(self, "because-votes-cast", need, voters, term_word = words.epoch).by("Raft §5.2")
@@ -126,6 +133,7 @@ impl<L: Localized> Answers for L {
             Property::LinearizableReads => self.label("property-linearizable-reads"),
             Property::ExactlyOnce => self.label("property-exactly-once"),
         };
+        let (commit_word, _) = words.committed;
         let meaning = match property {
             Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word = words.epoch),
             Property::LeaderAppendOnly => text!(self, "guarantee-leader-append-only", entries_word = words.entries),
@@ -139,12 +147,12 @@ impl<L: Localized> Answers for L {
                 text!(self, "guarantee-state-machine-safety", entries_word = words.entries, index_word = words.place)
             }
             Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word = words.epoch),
-            Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word = words.committed.0),
+            Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word),
             Property::HighWatermarkOnMajority => {
-                text!(self, "guarantee-high-watermark-on-majority", commit_word = words.committed.0)
+                text!(self, "guarantee-high-watermark-on-majority", commit_word)
             }
             Property::LeaderHighWatermark => {
-                text!(self, "guarantee-leader-high-watermark", commit_word = words.committed.0)
+                text!(self, "guarantee-leader-high-watermark", commit_word)
             }
             Property::LinearizableReads => self.label("guarantee-linearizable-reads").into(),
             Property::ExactlyOnce => self.label("guarantee-exactly-once").into(),
@@ -152,10 +160,12 @@ impl<L: Localized> Answers for L {
         (name, meaning)
     }
 
+    /// A glossary term and its definition.
     fn art(&self, words: &Terminology, art: GlossaryTerm) -> (&'static str, String) {
         glossary::define(self.locale(), words, art)
     }
 
+    /// Links the glossary terms in a text.
     fn with_arts(&self, _: &Terminology, before: &[&str], text: &str) -> Sentence {
         glossary::link_terms(self.locale(), before, text)
     }

@@ -1,4 +1,5 @@
-//! Describes the user's commands, and why one cannot be executed.
+//! Localised sentences for the user's commands to the simulation, such as crashing a node or dropping a message, and
+//! for the reasons why one cannot be executed.
 
 use super::labels::timer_name;
 use super::locale::{Locale, Localized, selectable};
@@ -18,14 +19,9 @@ fn named(event: EventName) -> Sentence {
 }
 
 pub fn describe(locale: Locale, command: &Command) -> Sentence {
-    let message = |name: FlightName| {
-        say!(
-            locale,
-            "command-message",
-            noun = selectable(Referent::Message(name), locale.label("label-message").into()),
-            from = name.0,
-            to = name.1
-        )
+    let message = |name @ (from, to, ..): FlightName| {
+        let noun = selectable(Referent::Message(name), locale.label("label-message").into());
+        say!(locale, "command-message", noun, from, to)
     };
     match *command {
         Command::Crash { replica: node, keep_unflushed: true } => say!(locale, "command-flush-and-crash", node),

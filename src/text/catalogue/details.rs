@@ -1,4 +1,5 @@
-//! The fields of nodes, links and messages, and their values.
+//! The localised names and values of the fields that the inspector shows for a node, a link or a message. [`Details`]
+//! describes each method.
 
 use super::labels::short_names;
 use super::locale::Localized;
@@ -29,6 +30,7 @@ impl<L: Localized> Details for L {
         }
     }
 
+    /// Translates the name that the engine gives a field. Identifiers such as `nextIndex` stay as they are.
     fn protocol_field(&self, name: &'static str) -> &'static str {
         match name {
             "applied to" => self.label("field-applied-up-to"),
@@ -83,6 +85,7 @@ impl<L: Localized> Details for L {
                 let pairs = self.locale().list(map.iter().map(|(key, value)| self.write(*key, *value)));
                 if pairs.is_empty() { say!(self, "value-empty") } else { pairs }
             }
+            // The last leader change of which the state machine was notified.
             Value::Told(None) => say!(self, "value-not-notified"),
             Value::Told(Some((epoch, leader))) => self.told(words, epoch, leader),
             Value::EpochEnd(end) => {
@@ -98,6 +101,8 @@ impl<L: Localized> Details for L {
         }
     }
 
+    /// Abbreviates an entry for a cell of the log table: `LC` is a leader change, `V` a set of voters, and `kv1` the
+    /// upgrade to `kraft.version` 1.
     fn short_payload(&self, payload: Payload) -> String {
         match payload {
             Payload::LeaderChange { .. } => "LC".to_owned(),

@@ -1,4 +1,5 @@
-//! Describes one step of a run.
+//! Describes one step of a run in localised sentences, from its [`Explanation`]: what triggered it, what the nodes
+//! decided, and how client requests advanced.
 
 use super::labels::{client_timer_name, timer_name};
 use super::locale::{Locale, Localized, selectable};
@@ -9,6 +10,8 @@ use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX
 use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
 impl<L: Localized> Events for L {
+    /// Joins the user's command, the step's cause, up to two client events (`calls`) and its effect. A fatal error or a
+    /// rejected request replaces them. A step is open while it still has tasks to run.
     fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence {
         let locale = self.locale();
         if let Some((node, fault)) = explanation.fault {
@@ -28,7 +31,7 @@ impl<L: Localized> Events for L {
         let cause = explanation.why.as_ref().map(|(node, note)| self.note(*node, note));
         let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
         let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
-        // The client's call already says that the node accepted the request.
+        // The sentence about the client's request already says that the node accepted the request.
         let is_acceptance =
             explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
         let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
@@ -52,17 +55,18 @@ impl<L: Localized> Events for L {
     }
 
     fn fault(&self, words: &Terminology, node: ReplicaId, fault: Fault) -> Sentence {
+        let (commit_word, _) = words.committed;
         match fault {
             Fault::ContradictoryLeader { epoch: term } => {
                 say!(self, "halt-contradictory-leader", node, term = self.locale().term(words, term))
             }
             Fault::TruncationBelowHighWatermark { offset, high_watermark: committed } => {
-                say!(self, "halt-truncation", node, offset, commit_word = words.committed.0, committed)
+                say!(self, "halt-truncation", node, offset, commit_word, committed)
             }
             Fault::RequestCalledInvalid => say!(self, "halt-invalid-request", node),
             Fault::SnapshotMismatch => say!(self, "halt-snapshot-mismatch", node),
             Fault::HighWatermarkBack { from, to } => {
-                say!(self, "halt-commit-decreased", node, commit_word = words.committed.0, from, to)
+                say!(self, "halt-commit-decreased", node, commit_word, from, to)
             }
             Fault::ExecutorFull => say!(self, "halt-executor-full", node),
             Fault::TaskLoop => say!(self, "halt-task-loop", node),
@@ -79,7 +83,8 @@ impl<L: Localized> Events for L {
     }
 }
 
-/// Describes a step without notes by its trigger.
+/// Describes a step in which no node decided anything by what triggered it. A delivery is wasted if its receiver is
+/// down.
 fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
@@ -172,6 +177,7 @@ fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote)
     .capital()
 }
 
+/// Says that a node rejected a request, and why.
 pub fn rejected(locale: Locale, words: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
     let reason = match error {
         RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {

@@ -1,8 +1,10 @@
-//! Defines technical terms and finds them in a text.
+//! The glossary: the localised definitions of terms such as “leader”, and the search that makes them selectable in a
+//! text.
 
 use super::locale::{Locale, Localized, selectable};
 use crate::text::{GlossaryTerm, Referent, Sentence, Terminology};
 
+/// A term's name and definition. KRaft ([`Terminology::pulls`]) has other names for some.
 pub fn define(locale: Locale, words: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
     match term {
         GlossaryTerm::Node => (locale.label("glossary-node"), locale.label("glossary-node-meaning").into()),
@@ -67,7 +69,8 @@ pub fn further_terms(locale: Locale) -> Vec<(&'static str, &'static str)> {
     ]
 }
 
-/// Makes the first use of each term selectable, unless one of the texts in `before` already uses it.
+/// Makes the first use of each term selectable, unless one of the `earlier_texts` already uses it. Each `forms-`
+/// message lists a term's word forms, separated by commas.
 pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
     let terms = [
         (GlossaryTerm::Leader, locale.label("forms-leader")),

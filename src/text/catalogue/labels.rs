@@ -1,4 +1,5 @@
-//! Short names for timers, tasks, entries and nodes.
+//! Short localised names for timers, executor tasks, entries and nodes, and the formats of times. [`Labels`] describes
+//! each method in full.
 
 use super::locale::{Locale, Localized, selectable};
 use crate::raft::{
@@ -44,10 +45,12 @@ pub fn short_names(locale: Locale, ids: impl Iterator<Item = ReplicaId>) -> Sent
 }
 
 impl<L: Localized> Labels for L {
+    /// `node 3` or `client 1`.
     fn who(&self, id: ReplicaId) -> Sentence {
         self.locale().participant(id)
     }
 
+    /// `3` or `c1`.
     fn mark(&self, id: ReplicaId) -> Sentence {
         match client_number(id) {
             Some(client) => selectable(Referent::Client(client), format!("c{}", client + 1)),
@@ -80,6 +83,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
+    /// The expired timers and the `count` messages that a poll task will handle.
     fn poll_finds(&self, timers: &[Timer], count: usize) -> Sentence {
         let messages = (count > 0).then(|| say!(self, "label-message-count", count));
         let work = self.locale().list(timers.iter().map(|&timer| timer_name(self.locale(), timer)).chain(messages));
@@ -130,6 +134,7 @@ impl<L: Localized> Labels for L {
         say!(self, "label-pending", owner, event).capital()
     }
 
+    /// Why a message is not delivered: it is held, or its receiver is paused.
     fn waits(&self, is_held: bool) -> &'static str {
         if is_held { self.label("label-held") } else { self.label("label-queued") }
     }
@@ -138,6 +143,7 @@ impl<L: Localized> Labels for L {
         say!(self, "value-in-term", subject = words.role(role), term = self.locale().term(words, term))
     }
 
+    /// A node's role, or why it is down.
     fn condition(&self, words: &Terminology, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str {
         match (role, ended) {
             (Some(role), _) => words.role(role),
@@ -194,6 +200,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
+    /// Describes a cell of the log table.
     fn record(&self, words: &Terminology, payload: Payload, term: u32, state: usize, reason: Sentence) -> Sentence {
         // In the order of `view::CellState`.
         let state = match state {
@@ -213,6 +220,7 @@ impl<L: Localized> Labels for L {
         )
     }
 
+    /// The leader and term of which a state machine was last notified.
     fn told(&self, words: &Terminology, term: u32, leader: Option<ReplicaId>) -> Sentence {
         let subject = leader.map_or_else(|| say!(self, "value-no-nodes"), |id| self.who(id));
         say!(self, "value-in-term", subject, term = self.locale().term(words, term))

@@ -3,7 +3,7 @@
 use super::locale::{Locale, Localized};
 use crate::text::{LegendSection, LegendSymbol};
 
-/// Built once per language, so the sections can be leaked.
+/// Each symbol with its name and meaning, under headings. This is built once per language, so it can be leaked.
 pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
     let section = |heading, signs: Vec<_>| -> LegendSection { (heading, signs.leak()) };
     vec![
@@ -96,6 +96,7 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
     ]
 }
 
+/// Each keyboard shortcut with its effect.
 pub fn keys(locale: Locale) -> Vec<(&'static str, &'static str)> {
     vec![
         (locale.label("key-space"), locale.label("key-play")),

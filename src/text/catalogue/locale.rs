@@ -1,4 +1,5 @@
-//! A language's messages, and the names that its sentences give to nodes, terms and entries.
+//! [`Locale`] selects the wording of messages. It also builds the pieces that many sentences share: lists, and the
+//! selectable names of nodes, clients, terms and entries.
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
@@ -7,9 +8,13 @@ use crate::text::fluent::{self, Argument};
 use crate::text::{Part, Referent, Sentence, Terminology};
 use std::fmt::Debug;
 
-/// A language, identified by its folder in `locales/`, and the rules that it describes.
+/// A language, identified by its folder in `locales/`, and the protocol rules of the run that it describes. Some
+/// messages have another wording if the user has changed a rule.
 #[derive(Clone, Copy, Debug)]
-pub struct Locale(pub &'static str, pub Rules);
+pub struct Locale {
+    pub code: &'static str,
+    pub rules: Rules,
+}
 
 /// A type that has a locale, and therefore implements [`Language`](crate::text::Language).
 pub trait Localized: Sync + Debug {
@@ -17,7 +22,7 @@ pub trait Localized: Sync + Debug {
 
     /// A message without arguments.
     fn label(&self, id: &str) -> &'static str {
-        fluent::constant(self.locale().0, id)
+        fluent::constant(self.locale().code, id)
     }
 }
 
@@ -50,14 +55,14 @@ impl IntoArgument for ReplicaSet {
     }
 }
 
-/// Text that selects `thing` when it is clicked.
+/// Text that selects `referent` when it is clicked.
 pub fn selectable(thing: Referent, text: String) -> Sentence {
     Part::Thing(thing, text.into()).into()
 }
 
 impl Locale {
     pub const fn standard(code: &'static str) -> Self {
-        Self(code, Rules::STANDARD)
+        Self { code, rules: Rules::STANDARD }
     }
 
     pub fn argument(self, value: impl IntoArgument) -> Argument {

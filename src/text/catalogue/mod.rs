@@ -1,13 +1,17 @@
-//! The one implementation of [`Language`]. It chooses a message, its arguments and its reference; the wording is in
-//! `locales/<language>/*.ftl`.
+//! Implements [`Language`] and its supertraits once, for all languages.
+//!
+//! The code chooses a Fluent message, its arguments, and the source that it cites; the wording is in
+//! `locales/<language>/*.ftl`. This file forwards what depends on the protocol to `classic` (the paper's Raft) or
+//! `kraft`.
 
-/// Formats a message as a [`Sentence`]: `say!(locale, "id", node, count = 3)`.
+/// Formats a message as a [`Sentence`]: `say!(locale, "id", node, count = 3)`. A bare `node` is short for `node =
+/// node`, so the variable's name must match the Fluent argument.
 macro_rules! say {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
     ($locale:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
         let locale = $locale.locale();
-        $crate::text::fluent::format_under(locale.0, locale.1, $id, &[
+        $crate::text::fluent::format_under(locale.code, locale.rules, $id, &[
             $((stringify!($name), locale.argument(say!(@value $name $($value)?)))),*
         ])
     }};
@@ -43,14 +47,14 @@ use std::sync::OnceLock;
 
 impl<L: Localized> Language for L {
     fn code(&self) -> &'static str {
-        self.locale().0
+        self.locale().code
     }
 
     fn words(&self, family: Family) -> &'static Terminology {
         static WORDS: [OnceLock<[Terminology; 2]>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
         let locale = self.locale();
         let [kraft, classic] =
-            WORDS[fluent::index(locale.0)].get_or_init(|| [kraft::words(locale), classic::words(locale)]);
+            WORDS[fluent::index(locale.code)].get_or_init(|| [kraft::words(locale), classic::words(locale)]);
         match family {
             Family::KRaft => kraft,
             Family::Classic => classic,
@@ -89,6 +93,7 @@ fn message_label(locale: Locale, summary: &MessageSummary<AnyKind>) -> &'static 
     }
 }
 
+/// Describes something that a node did, and its reason.
 fn describe_note(locale: Locale, node: ReplicaId, note: &AnyNote) -> Sentence {
     match note {
         Either::KRaft(note) => kraft::notes::describe(locale, locale.words(Family::KRaft), node, note),

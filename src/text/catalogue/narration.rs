@@ -1,4 +1,8 @@
-//! The headline, the line below it, and the reason for a node's state.
+//! The localised narration of a run: a headline about the cluster's state, a line about the last change, and the reason
+//! for a node's state.
+//!
+//! `explain` decides what to say, and this file picks the message. Throughout, `need` is the size of a quorum, and
+//! `left` the number of voters that are running. [`Terminology::pulls`] is true for KRaft.
 
 use super::events;
 use super::locale::{Locale, Localized, selectable};
@@ -12,10 +16,12 @@ fn written(locale: Locale, write: Write) -> Sentence {
     selectable(Referent::Entry(write.offset), locale.write(write.key, write.value))
 }
 
+/// Says which safety property is violated, or names the committed write that is `missing` if there is one.
 fn violation(locale: Locale, words: &Terminology, property: Property, term: u32, missing: Option<Write>) -> Sentence {
     if let Some(write) = missing {
         return say!(locale, "violated-write-lost", write = written(locale, write));
     }
+    let (commit_word, _) = words.committed;
     match property {
         Property::ElectionSafety => say!(locale, "violated-election-safety", term = locale.term(words, term)).capital(),
         Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
@@ -27,10 +33,10 @@ fn violation(locale: Locale, words: &Terminology, property: Property, term: u32,
             say!(locale, "violated-state-machine-safety", entries_word = words.entries, index_word = words.place)
         }
         Property::MonotonicEpoch => say!(locale, "violated-monotonic-epoch", term_word = words.epoch),
-        Property::MonotonicCommit => say!(locale, "violated-monotonic-commit", commit_word = words.committed.0),
+        Property::MonotonicCommit => say!(locale, "violated-monotonic-commit", commit_word),
         Property::HighWatermarkOnMajority => say!(locale, "violated-high-watermark-on-majority"),
         Property::LeaderHighWatermark => {
-            say!(locale, "violated-leader-high-watermark", commit_word = words.committed.0)
+            say!(locale, "violated-leader-high-watermark", commit_word)
         }
         Property::LinearizableReads => say!(locale, "violated-linearizable-reads"),
         Property::ExactlyOnce => say!(locale, "violated-exactly-once"),
@@ -60,9 +66,9 @@ pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sen
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
         Headline::PreVote { candidates, votes, need } => {
-            Phrases(&locale, words, locale.1).pre_vote(candidates, votes, need)
+            Phrases(&locale, words, locale.rules).pre_vote(candidates, votes, need)
         }
-        Headline::SplitVote { epoch, .. } => Phrases(&locale, words, locale.1).split_vote(epoch),
+        Headline::SplitVote { epoch, .. } => Phrases(&locale, words, locale.rules).split_vote(epoch),
         Headline::Nobody => say!(locale, "headline-no-leader"),
         Headline::Waits { write, on: count, need, is_old } => {
             let nodes = if words.pulls {
@@ -87,6 +93,7 @@ pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sen
     }
 }
 
+/// One short sentence about the last change, for the line below the headline.
 pub fn brief(locale: Locale, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence {
     let ChangeContext { need, of: voters, left, role, epoch: term, leader, write, .. } = *around;
     match change {
@@ -136,6 +143,7 @@ pub fn brief(locale: Locale, words: &Terminology, change: Change, around: &Chang
     .capital()
 }
 
+/// Introduces a cluster of `count` voters before anything has happened.
 pub fn introduction(locale: Locale, words: &Terminology, count: u32) -> Sentence {
     match count {
         1 => say!(locale, "brief-start-alone"),
@@ -144,6 +152,7 @@ pub fn introduction(locale: Locale, words: &Terminology, count: u32) -> Sentence
     }
 }
 
+/// Why a node is in its current state, such as a candidate that still lacks votes.
 pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
     match reason {
         Reason::Down { epoch: term, entries: 0 } => say!(locale, "reason-down-empty", term = locale.term(words, term)),
@@ -167,9 +176,9 @@ pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
         Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
-        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words, locale.1).log_behind(own, ahead, theirs),
+        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words, locale.rules).log_behind(own, ahead, theirs),
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => Phrases(&locale, words, locale.1).about("reason-lacks-majority", voters),
+        Reason::LacksMajorityOf(voters) => Phrases(&locale, words, locale.rules).about("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }
 }

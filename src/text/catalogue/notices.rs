@@ -1,4 +1,4 @@
-//! Notices and error messages.
+//! The localised text and button of each [`Notice`] that the page shows, and the messages for invalid links and input.
 
 use super::locale::{Locale, Localized};
 use crate::scenario::link::LinkError;
@@ -6,7 +6,7 @@ use crate::scenario::{Code, InputError};
 use crate::session::{ActError, BRANCHES_MAX, Difference};
 use crate::text::{Events, Failure, Labels, Notice};
 
-/// The detail is always English, so other languages add the category.
+/// Describes invalid input. The error's detail is always in English, so other languages add its translated category.
 pub fn invalid_input(locale: Locale, error: &InputError) -> String {
     let detail = error.says.as_str();
     match error.code {
@@ -20,6 +20,7 @@ pub fn invalid_input(locale: Locale, error: &InputError) -> String {
     }
 }
 
+/// A heading for a link that cannot be opened, and what to do about it.
 pub fn invalid_link(locale: Locale, error: &LinkError) -> (&'static str, String) {
     match error {
         LinkError::Damaged => (locale.label("link-damaged"), locale.label("link-damaged-help").into()),
@@ -47,8 +48,9 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
             cannot_open(text!(locale, "notice-unknown-version", version = version.to_string()))
         }
         Notice::CannotRead(reason) => cannot_open(reason.clone()),
-        Notice::Failed(failure) => failure.text(locale.0),
+        Notice::Failed(failure) => failure.text(locale.code),
         Notice::LostRun => locale.label("notice-lost-run").into(),
+        // The replay of a shared run has diverged. The text names the two points between which it did.
         Notice::Differs(first, commands) => {
             let after = |number: usize| {
                 if number == 0 { say!(locale, "notice-the-start") } else { say!(locale, "notice-command", number) }
@@ -85,6 +87,7 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
     }
 }
 
+/// The label of a notice's button, if it has one.
 pub fn button(locale: Locale, notice: &Notice) -> Option<&'static str> {
     Some(match notice {
         Notice::Failed(failure) if failure.offers_download() => locale.label("notice-download"),

@@ -1,4 +1,5 @@
-//! The short texts of the page that depend on the run.
+//! Implements [`PageTexts`], the localised text of the page's interface: labels of the cluster view, client outcomes,
+//! feedback in lessons, and the progress of the search for violations. The trait describes each method in full.
 
 use super::locale::{Locale, Localized};
 use super::tables::tables;
@@ -72,6 +73,7 @@ impl<L: Localized> PageTexts for L {
         settings::setting(self.locale(), path)
     }
 
+    /// The label of a rule that can be disabled.
     fn switch(&self, name: &str) -> &'static str {
         settings::rule(self.locale(), name)
     }
@@ -88,6 +90,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "name-sentences", first, second)
     }
 
+    /// Describes a partition by its sides.
     fn water(&self, groups: &[ReplicaSet]) -> Sentence {
         match *groups {
             [first, second] => say!(self, "view-two-sides", first, second),
@@ -132,14 +135,17 @@ impl<L: Localized> PageTexts for L {
         text!(self, "view-behind", count)
     }
 
+    /// One of the two majorities of joint consensus.
     fn must_agree(&self, is_new: bool, need: u32, voters: u32) -> String {
         if is_new { text!(self, "view-new-voters", need, voters) } else { text!(self, "view-old-voters", need, voters) }
     }
 
+    /// When a node's election timeout expires.
     fn patience(&self, us: u64) -> Sentence {
         say!(self, "view-timeout", time = self.time(us))
     }
 
+    /// The nodes on the same side of a partition.
     fn island(&self, nodes: ReplicaSet) -> Sentence {
         say!(self, "view-side", nodes)
     }
@@ -154,6 +160,7 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-message", message, from, to)
     }
 
+    /// The labels of a leader's bar in the timeline, the longest first.
     fn reign(&self, words: &Terminology, leader: ReplicaId, term: u32) -> [Sentence; 3] {
         [self.told(words, term, Some(leader)), self.locale().term(words, term), term.into()]
     }
@@ -174,6 +181,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "view-on-nodes", count)
     }
 
+    /// Which rules are changed, in a short and a full form.
     fn altered(&self, words: &Terminology, rules: &[&str]) -> (String, String) {
         if rules.is_empty() {
             return Default::default();
@@ -189,10 +197,12 @@ impl<L: Localized> PageTexts for L {
         self.locale().paragraph([action].into_iter().chain(failure))
     }
 
+    /// The default name of a branch of the run. Branch 0 is the original.
     fn future(&self, id: u32) -> String {
         if id == 0 { self.label("view-original").into() } else { text!(self, "view-branch", number = id + 1) }
     }
 
+    /// Where a branch of `count` events diverged from its parent.
     fn future_left(&self, parent: &str, fork: &Fork, count: u64) -> Sentence {
         say!(
             self,
@@ -247,6 +257,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// What really became of a request, whatever its client knows.
     fn truth(&self, words: &Terminology, fate: RequestResult, offset: u64) -> String {
         let outcome = match fate {
             RequestResult::Committed => self.label("client-committed"),
@@ -257,6 +268,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "client-outcome-at", outcome, index = words.number(offset))
     }
 
+    /// Feedback on a predicted node. The outer `None` is no prediction, and the inner one “none of the nodes”.
     fn guessed(&self, guess: Option<Option<ReplicaId>>, answer: Option<ReplicaId>, is_right: bool) -> Sentence {
         let name = |id: Option<ReplicaId>| id.map_or_else(|| say!(self, "quiz-none-of-them"), |id| self.who(id));
         match (guess.map(name), name(answer)) {
@@ -302,11 +314,13 @@ impl<L: Localized> PageTexts for L {
         text!(self, "quiz-minutes", minutes)
     }
 
+    /// The progress of the search for a violation.
     fn hunted(&self, events: u64, runs: u64, rate: f64) -> String {
         let [runs, events, rate] = [runs as f64, events as f64, rate].map(|count| large_number(self.locale(), count));
         text!(self, "search-progress", runs, events, rate)
     }
 
+    /// The size to which a run with a violation has been shrunk.
     fn made_small(&self, actions: usize, events: u64, is_done: bool) -> String {
         let events = large_number(self.locale(), events as f64);
         if is_done {
@@ -316,6 +330,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// How that run would end without one of its actions.
     fn without(&self, outcome: &str) -> String {
         text!(self, "search-without", outcome)
     }

@@ -2,7 +2,8 @@
 
 use super::locale::{Locale, Localized};
 
-/// The label of a setting, and its unit or a hint.
+/// The label of the setting at a path of the scenario format, and its unit or a hint. Both are empty for an unknown
+/// path.
 pub fn setting(locale: Locale, path: &str) -> (&'static str, &'static str) {
     match path {
         "replicas" => (locale.label("setting-nodes"), locale.label("setting-node-range")),
@@ -76,6 +77,7 @@ pub fn choices(locale: Locale) -> Vec<(&'static str, Vec<&'static str>)> {
     ]
 }
 
+/// The label of the rule with this key; empty if the key is unknown.
 pub fn rule(locale: Locale, key: &str) -> &'static str {
     match key {
         "one_vote" => locale.label("switch-one-vote"),

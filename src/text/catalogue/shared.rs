@@ -1,10 +1,10 @@
-//! Messages that both protocols use.
+//! Localised text that Raft and KRaft share: client messages, votes, and rejected membership changes.
 
 use super::locale::{Locale, Localized};
 use crate::raft::{ChangeError, ReplicaId, Verdict};
 use crate::text::Sentence;
 
-/// The label of a client's message. A request shows its command instead.
+/// The label of a message to or from a client while it is in flight. A request has none, because it shows its command.
 pub fn client_label(locale: Locale, verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::REQUEST => "",
@@ -13,6 +13,7 @@ pub fn client_label(locale: Locale, verdict: Verdict) -> &'static str {
     }
 }
 
+/// The name of such a message in lists.
 pub fn client_message(locale: Locale, verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::REQUEST => locale.label("message-request"),
@@ -21,6 +22,7 @@ pub fn client_message(locale: Locale, verdict: Verdict) -> &'static str {
     }
 }
 
+/// A node votes for a candidate whose log (`theirs`) is behind its own (`ours`), which only a changed rule allows.
 pub fn voted_for_older(
     locale: Locale,
     node: ReplicaId,
@@ -60,6 +62,7 @@ pub fn vote_rejected(
     }
 }
 
+/// The candidate `node` receives a voter's response, and now has `have` of the `need` votes.
 pub fn vote_counted(
     locale: Locale,
     node: ReplicaId,

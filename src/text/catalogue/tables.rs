@@ -1,4 +1,5 @@
-//! Labels without arguments, collected once per language.
+//! Caches the lists of labels that the language traits return as `'static` references, such as the legend and the
+//! options of each setting. They are built on first use, once per language.
 
 use super::locale::{Locale, Localized};
 use super::{glossary, legend, settings};
@@ -7,14 +8,16 @@ use std::sync::OnceLock;
 
 pub struct Tables {
     pub page: PageLabels,
+    /// The path of each setting that has options, with their labels.
     pub choices: Vec<(&'static str, Vec<&'static str>)>,
     signs: Vec<LegendSection>,
+    /// Each keyboard shortcut with its effect.
     keys: Vec<(&'static str, &'static str)>,
 }
 
 pub fn tables(locale: Locale) -> &'static Tables {
     static TABLES: [OnceLock<Tables>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
-    TABLES[fluent::index(locale.0)].get_or_init(|| Tables {
+    TABLES[fluent::index(locale.code)].get_or_init(|| Tables {
         page: PageLabels::translated(&|id| locale.label(id)),
         choices: settings::choices(locale),
         signs: legend::legend_sections(locale),

@@ -1,4 +1,7 @@
-//! The cases of the course's challenges. They differ enough that the solution of one rarely solves another.
+//! Builds the *cases* of a challenge: six variations, so that repeating the solution of one rarely solves another.
+//!
+//! A case renumbers the nodes, may add committed entries to the start of each log, and applies any changes that the
+//! challenge itself defines.
 
 use super::cast::Cast;
 use super::design::Design;
@@ -8,11 +11,14 @@ use raftwerk::lesson::challenge::Challenge;
 
 pub const CASES: usize = 6;
 
+/// For each case, the nodes that replace node 1, node 2, and so on.
 static THREE_NODES: [[u8; 3]; CASES] = [[1, 2, 3], [2, 3, 1], [3, 1, 2], [2, 1, 3], [3, 2, 1], [1, 3, 2]];
 static FIVE_NODES: [[u8; 5]; CASES] =
     [[1, 2, 3, 4, 5], [4, 3, 5, 1, 2], [2, 5, 1, 3, 4], [5, 1, 4, 2, 3], [3, 4, 2, 5, 1], [2, 4, 5, 3, 1]];
+/// For each case, the number of committed entries to add to the start of each log.
 const PREFIXES: [u8; CASES] = [0, 1, 2, 1, 0, 2];
 
+/// Concatenates steps. The result is leaked, because a [`ChallengeSpec`] holds static slices.
 pub fn joined(parts: &[&[Step]]) -> &'static [Step] {
     parts.concat().leak()
 }
@@ -27,6 +33,7 @@ fn number_entries(design: &mut Design) {
     design.setup = joined(&[&[Wait(10)], design.setup]);
 }
 
+/// Builds the case with this index, with a single seed.
 pub fn build(mut design: Design, case: usize) -> Result<Challenge, String> {
     if let Some(vary) = design.vary {
         vary(&mut design, case);
@@ -38,6 +45,6 @@ pub fn build(mut design: Design, case: usize) -> Result<Challenge, String> {
     if has_logs {
         number_entries(&mut design);
     }
-    // A run's seed identifies its case.
+    // Each case takes its seed from another hundred, so that a run's seed identifies its case.
     Ok(Challenge { roles: roles.to_vec(), ..design.build_with_seeds(100 * (case as u64 + 1), 1)? })
 }

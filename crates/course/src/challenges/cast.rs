@@ -1,4 +1,7 @@
-//! Gives the roles of a design to other nodes, and puts committed entries before its logs.
+//! Rewrites a challenge into an equivalent one that looks different, for one of its [cases](super::cases).
+//!
+//! The nodes are renumbered, and committed entries may be added to the start of each log. Every node number, offset and
+//! value in the steps and checks changes to match. A *role* is the number of a node in the original challenge.
 
 use super::design::Design;
 use crate::nodes::id;
@@ -18,7 +21,7 @@ pub struct Cast {
 
 impl Cast {
     pub fn apply(&self, design: Design) -> Design {
-        // A prefix uses up term 1 of a cluster that would start empty.
+        // The added entries are from term 1. If the cluster would have started empty, all later terms shift by one.
         let terms = u32::from(self.prefix > 0 && design.clusters[0].starts.is_empty());
         let steps = |all: &[Step]| &*Vec::leak(all.iter().map(|&step| self.step(step)).collect());
         let checks = |all: &[Check]| all.iter().map(|check| self.check(check, terms)).collect();

@@ -1,4 +1,5 @@
-//! The clusters with which several lessons and challenges start.
+//! The clusters with which several lessons and challenges start. Each is a [`Run`] without events, whose settings a
+//! `change` closure can adjust.
 
 use crate::nodes::ids;
 use crate::script::{Script, Timeouts, initial_state};
@@ -41,11 +42,12 @@ pub fn with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u3
     run
 }
 
-/// Three voters, and the nodes that can join them.
+/// A cluster in which the `joining` nodes are running, but are not members yet.
 pub fn growing(nodes: u8, joining: &[u8]) -> Run {
     manual(nodes, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(joining).collect()))
 }
 
+/// One node for each log, which lists the terms of its entries. All are in `term`, and have committed the first entry.
 pub fn with_logs(logs: &[&[u32]], term: u32) -> Run {
     let mut run = manual(u8::try_from(logs.len()).expect("a few nodes"), |_| ());
     run.starts = logs.iter().map(|log| initial_state(log, term, 1)).collect();

@@ -1,8 +1,12 @@
-//! Turns the description of a challenge into its run, and finds the seeds with which it is fair.
+//! Describes a challenge, and builds it. In a challenge, the student gets a prepared cluster, and must reach a goal
+//! with a few kinds of action or by choosing a setting.
+//!
+//! Building schedules all steps at fixed times, and then looks for *fair* seeds: those with which the author's solution
+//! succeeds, and merely waiting does not.
 
 use crate::conditions::leads;
 use crate::plain::plain;
-use crate::script::{Script, claim};
+use crate::script::{RUN_START, Script, claim};
 use crate::steps::Step;
 use raftwerk::lesson::challenge::{Challenge, Check, Outcome, Tool};
 use raftwerk::scenario::Run;
@@ -13,8 +17,9 @@ const SEEDS: usize = 6;
 /// If fewer than one seed in ten passes, the solution depends on luck.
 const SEEDS_TRIED: u64 = 60;
 
+/// A challenge as its author writes it. An exercise is an ungraded challenge between two chapters.
 pub struct Design {
-    /// The cluster under each setting, starting with the initial one.
+    /// The cluster under each setting that the student can choose, starting with the initial one.
     pub clusters: Vec<Run>,
     /// The steps before the start.
     pub setup: &'static [Step],
@@ -32,7 +37,7 @@ pub struct Design {
     pub turn_ms: u64,
     /// Checks that must all hold at once.
     pub goal: Vec<Check>,
-    /// Checks that each end the attempt.
+    /// Checks that each end the attempt as a failure, unless the goal is reached.
     pub failures: Vec<Check>,
     /// Whether a safety violation is intended. Otherwise it ends the attempt.
     pub is_unsafe: bool,
@@ -40,22 +45,24 @@ pub struct Design {
     pub settles: bool,
     /// The index of the cluster that the solution uses.
     pub setting: usize,
-    /// One turn passes after each step.
+    /// The author's solution. `play_after_action_ms` passes after each step.
     pub solution: &'static [Step],
-    /// What the text refers to, as for a chapter. An exercise has its chapter's references by default.
+    /// What the text needs on screen, as for a chapter. An exercise shows the same as its chapter by default.
     pub refers_to: &'static str,
-    /// Changes the design for the case with this index.
+    /// Adapts the challenge for the [case](super::cases) with this index.
     pub vary: Option<fn(&mut Self, usize)>,
-    /// Whether the cases put committed entries before the logs.
+    /// Whether a case may add up to two committed entries to the start of each log, so that a goal at index 1 moves to
+    /// index 2 or 3.
     pub has_prefixes: bool,
 }
 
+/// The defaults of a challenge on one cluster.
 pub fn on(cluster: Run) -> Design {
-    among(vec![cluster], 0)
+    among(vec![cluster])
 }
 
-/// A challenge with several settings, of which the solution uses `setting`.
-pub fn among(clusters: Vec<Run>, setting: usize) -> Design {
+/// The defaults of a challenge in which the student chooses among clusters with different settings.
+pub fn among(clusters: Vec<Run>) -> Design {
     Design {
         clusters,
         setup: &[],
@@ -69,7 +76,7 @@ pub fn among(clusters: Vec<Run>, setting: usize) -> Design {
         failures: Vec::new(),
         is_unsafe: false,
         settles: false,
-        setting,
+        setting: 0,
         solution: &[],
         refers_to: "",
         vary: None,
@@ -85,7 +92,7 @@ pub fn not(check: Check) -> Check {
     Check::Not(Box::new(check))
 }
 
-/// Each step with its time. `gap_ms` passes after each.
+/// Gives each step its time, from `at_ms` onward and `gap_ms` apart. Also returns the time after the last step.
 fn timed(steps: &[Step], mut at_ms: u64, gap_ms: u64) -> (Vec<(u64, Step)>, u64) {
     let mut all = Vec::new();
     for &step in steps {
@@ -104,9 +111,11 @@ impl Design {
     pub fn build_with_seeds(self, first: u64, count: usize) -> Result<Challenge, String> {
         let (setup, end_ms) = timed(self.setup, 0, 0);
         let start_ms = end_ms + 10;
-        let given = setup.into_iter().chain(timed(self.events, start_ms, 0).0).map(|step| (step, false));
-        let mut steps: Vec<_> =
-            given.chain(timed(self.solution, start_ms, self.turn_ms).0.into_iter().map(|step| (step, true))).collect();
+        let (scheduled_steps, _) = timed(self.events, start_ms, 0);
+        let (solution_steps, _) = timed(self.solution, start_ms, self.turn_ms);
+        // The run contains all steps. The flag tells which of them belong to the solution.
+        let mut steps: Vec<_> = setup.into_iter().chain(scheduled_steps).map(|step| (step, false)).collect();
+        steps.extend(solution_steps.into_iter().map(|step| (step, true)));
         steps.sort_by_key(|&((at_ms, _), _)| at_ms);
 
         let (mut plans, mut solution) = (Vec::new(), Vec::new());
@@ -159,12 +168,12 @@ fn describe(what: &str, outcome: Outcome, session: &Session) -> String {
     format!("{what} ends with {outcome:?} at {} ms: {nodes:?}", session.playhead_us() / 1_000)
 }
 
-/// The solution must succeed, and waiting must not, except under the setting that is the whole solution.
+/// Checks that a seed is fair. Waiting may succeed only under the right setting, if choosing it is the whole solution.
 fn check(challenge: &Challenge, given: &[Check], seed: u64) -> Result<(), String> {
     for setting in 0..challenge.runs.len() {
         let mut session = challenge.start(setting, seed).ok_or("the run is invalid")?;
         claim(session.skipped().next().is_none(), "every step of the setup is possible")?;
-        claim(given.iter().all(|check| check.holds(&session, 0)), "the start is as described")?;
+        claim(given.iter().all(|check| check.holds(&session, RUN_START)), "the start is as described")?;
         claim(challenge.evaluate(&session).is_none(), "the challenge is open at its start")?;
         let outcome = challenge.wait(&mut session);
         if outcome == Outcome::Solved && (setting != challenge.setting || !challenge.solution.is_empty()) {

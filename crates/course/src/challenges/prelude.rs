@@ -3,8 +3,8 @@
 pub use super::cases::{CASES, joined};
 pub use super::clusters::*;
 pub use super::design::{Design, among, leader, not, on};
-pub use crate::conditions::committed;
-pub use crate::nodes::{CLIENT, ids};
+pub use crate::conditions::*;
+pub use crate::nodes::{ANY_NODE, CLIENT};
 pub use crate::script::initial_state;
 pub use crate::steps::Step::{self, *};
 pub use crate::steps::latency;

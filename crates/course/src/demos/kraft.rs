@@ -1,25 +1,30 @@
-//! A script for each rule of KRaft. `tests/engine/kraft/switches.rs` runs each one with and without its rule.
+//! For each rule of KRaft that can be disabled, a sequence of events that violates a safety property without it.
+//!
+//! The events are in the [short notation](crate::play): `T1 1>3 K3 U3 P1 *` times out node 1, delivers its message to
+//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `tests/engine/kraft/switches.rs`
+//! plays each sequence with and without its rule.
 
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use raftwerk::raft::{ProtocolSettings, ReplicaSet};
 use raftwerk::sim::Property;
 
-/// A rule, how many replicas there are and how many of them only observe, the events, and what breaks.
+/// The rule, the number of nodes, how many of them are observers, the events, and the violated property.
 pub type Script = (&'static str, u8, u8, &'static str, Property);
 
 pub const SCRIPTS: [Script; 6] = [
     ("one_vote", 3, 0, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
     ("vote_on_disk", 3, 0, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
     ("compare_logs", 3, 0, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
-    // More records than one answer brings, so that the first answers bring none of the new epoch.
+    // The 70 records exceed one Fetch response, so the first responses have no record of the new epoch.
     ("own_epoch", 3, 0, "T1 * P1x70 x K1 T3 3>2 2>3 x K3 U1 T1 *12 K1 U3 T3 *23", Property::LeaderHighWatermark),
     ("only_voters", 5, 2, "T1 *123 +1000 * cut2 cut3 P1 *145 K1 heal T2 *23", Property::LeaderCompleteness),
     ("one_change", 5, 0, "T1 * cut1 rm5@1 rm4@1 rm3@1 rm2@1 P1 T2 *2345", Property::LeaderCompleteness),
 ];
 
+/// The settings of a demo, with its rule on or off.
 pub fn settings((rule, servers, observers, ..): &Script, is_on: bool) -> ProtocolSettings {
     let mut settings = ProtocolSettings::KRaft(KRaftSettings {
-        // Nothing runs out by itself.
+        // No election starts by itself.
         election_timeout_ms: 1_800_000,
         fetch_timeout_ms: 3_600_000,
         fetch_max_wait_ms: 3_600_000,
@@ -36,6 +41,7 @@ pub fn settings((rule, servers, observers, ..): &Script, is_on: bool) -> Protoco
     settings
 }
 
+/// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
-    SCRIPTS.iter().map(|script| (script.0, settings(script, false), script.1, script.3)).collect()
+    SCRIPTS.iter().map(|demo @ &(rule, nodes, _, events, _)| (rule, settings(demo, false), nodes, events)).collect()
 }

@@ -1,4 +1,5 @@
-//! The runs behind *Show me what breaks*: one for each rule that can be disabled.
+//! Generates the runs behind the button *Show me what breaks*: one for each rule that can be disabled, and one for each
+//! unsafe [`Variant`] of a rule. Each file maps their names to links.
 
 pub mod kraft;
 pub mod raft;
@@ -22,9 +23,11 @@ pub fn generate() -> [(String, String); 3] {
     ]
 }
 
-/// Each demo is a rule, the settings without that rule, the number of nodes, and the events.
+/// Plays a protocol's demos, and checks that exactly those of the safety rules end in a violation. Each demo is a rule,
+/// the settings without that rule, the number of nodes, and the events.
 fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
-    assert_eq!(all.len(), ProtocolSettings::rules(all[0].1.family()).len(), "one for each rule");
+    let (_, settings, ..) = &all[0];
+    assert_eq!(all.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");
     let run = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, &str)| {
         assert!(!language().switch(rule).is_empty(), "{rule} has no name");
         let shown = Play::shown(servers, protocol, events);
@@ -40,8 +43,9 @@ fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, St
     json(name, &runs)
 }
 
+/// The name of a variant, and the link to a run in which it violates a safety property.
 fn counterexample(variant: Variant) -> (String, String) {
-    let (_, given, events) = raft::BREAKING_VARIANTS.iter().find(|script| script.0 == variant).expect("a script");
+    let (_, given, events) = raft::BREAKING_VARIANTS.iter().find(|(other, ..)| *other == variant).expect("a script");
     let mut protocol = ProtocolSettings::Classic(raft::settings(given, None));
     protocol.apply_change(variant.name());
     (variant.name().to_owned(), plain(&Play::shown(given.servers, protocol, events)))

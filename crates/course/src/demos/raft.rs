@@ -1,11 +1,15 @@
-//! A script for each rule of Raft. `tests/engine/classic/switches.rs` runs each one with and without its rule.
+//! For each rule of Raft that can be disabled, a sequence of events that goes wrong without it.
+//!
+//! The events are in the [short notation](crate::play): `T1 1>3 K3 U3 P1 *` times out node 1, delivers its message to
+//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `tests/engine/classic/switches.rs`
+//! plays each sequence with and without its rule.
 
 use crate::play::usual;
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
 use raftwerk::raft::{ProtocolSettings, ReplicaSet, Variant};
 use raftwerk::sim::Property;
 
-/// What a script starts from.
+/// The cluster on which a sequence is played.
 pub struct Given {
     pub servers: u8,
     /// How many of them belong to the cluster at first.
@@ -32,7 +36,7 @@ pub fn settings(given: &Given, off: Option<Rule>) -> ClassicSettings {
     raft
 }
 
-/// The scripts that violate a safety property without their rule.
+/// The sequences that violate a safety property without their rule.
 pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
     (Rule::OneVote, THREE, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
     (Rule::VoteOnDisk, THREE, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
@@ -100,13 +104,14 @@ pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
     (Rule::RunOnce, THREE, "T1 * reg@1 * 2#1@1 2#1@1 *", Property::ExactlyOnce),
 ];
 
-/// The scripts that make less progress without their rule.
+/// The sequences that stay safe without their rule, but make less progress.
 pub const HINDERING: [(Rule, Given, &str); 3] = [
     (Rule::PreVoteLease, Given { change: |raft| raft.rules.pre_vote = true, ..THREE }, "T1 * H1 * cut13 T3 *23 H1 *12"),
     (Rule::CatchUp, Given { servers: 4, ..THREE }, "T1 * K3 add4@1 *12 P1 *12"),
     (Rule::TransferWhenCaughtUp, THREE, "T1 * P1 *12 to3@1 *"),
 ];
 
+/// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
     let demo = |rule: Rule, given: &Given, events| {
         (rule.name(), ProtocolSettings::Classic(settings(given, Some(rule))), given.servers, events)
@@ -118,7 +123,8 @@ pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)>
 /// The Raft of Figure 2, on three nodes.
 const PLAIN: Given = Given { change: |raft| (raft.rules.no_op, raft.refused) = (false, WhenRefused::Waits), ..THREE };
 
-/// A script for each unsafe variant. It uses only the features and the faults that the bug needs.
+/// A sequence for each unsafe [`Variant`], a typical bug in an implementation. It uses only the features and the faults
+/// that the bug needs.
 pub const BREAKING_VARIANTS: [(Variant, Given, &str); 12] = [
     (Variant::VolatileTerm, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
     (Variant::VolatileVote, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),

@@ -1,4 +1,11 @@
 //! The lessons, one in each folder. A lesson's id is the name of its folder, with hyphens.
+//!
+//! A folder has the lesson's text (`en.toml`, `zh.toml`), its final challenge (`challenge.rs`) and its script
+//! (`mod.rs`). The script's `play` function drives one or more simulated clusters, and returns the chapters, which say
+//! where in those runs each sentence and question appears.
+//!
+//! `play` is tried with many seeds, which all share one text. So it [claims](crate::script::claim) whatever the text
+//! says, and a seed with which a claim fails is skipped. Nodes and log indexes count from 1, and offsets from 0.
 
 use crate::plan::Plan;
 

@@ -1,4 +1,6 @@
-//! Figures 7 and 8 of the paper as walkthroughs. Their notes are the chapters in `<language>.toml`.
+//! Plays Figures 7 and 8 of the Raft paper, and captures them as walkthroughs: series of saved moments that the reader
+//! steps through. The note for each step is a chapter in `<language>.toml`. A log is written as the terms of its
+//! entries.
 
 use crate::script::{Script, Timeouts, claim, initial_state};
 use raftwerk::lesson::walkthrough::Step;
@@ -10,6 +12,7 @@ fn named(run: &Script, names: &[&str]) -> Script {
     Script::of(base)
 }
 
+/// Captures the current moment, to be shown in the view with this name.
 fn step(run: &Script, view: &str) -> Step {
     Step { view: view.to_owned(), ..Step::at(&run.session) }
 }
@@ -18,6 +21,7 @@ fn has_logs(run: &Script, logs: &[&[u32]]) -> bool {
     run.nodes().map(|node| run.log(node)).eq(logs.iter().copied())
 }
 
+/// A new leader, L, repairs the logs of six followers.
 pub fn seven() -> Result<Vec<Step>, String> {
     let logs: [&[u32]; 7] = [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -71,6 +75,7 @@ fn restart_and_run_for_leader(run: &mut Script, node: u8) {
     run.force_timeout(node);
 }
 
+/// An entry of an earlier term reaches a majority, and is then either overwritten (d) or committed (e).
 pub fn eight() -> Result<Vec<Step>, String> {
     let mut run = named(
         &Script::new(5, 1, Timeouts::Forced).starting_from(vec![initial_state(&[1], 1, 1); 5]),

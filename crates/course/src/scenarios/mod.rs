@@ -1,4 +1,5 @@
-//! The scenarios that have a card below the lessons. Their text is in `<language>.toml`.
+//! The ready-made runs that the page lists below the lessons. Two are walkthroughs of figures from the paper, and the
+//! others are read from `scenarios/`. Their text is in `<language>.toml`.
 
 mod figures;
 
@@ -7,7 +8,7 @@ use raftwerk::lesson::Lesson;
 use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::scenario::Run;
 
-/// The `Lesson::path` of a scenario.
+/// The section of the list (`Lesson::path`) that has the scenarios.
 const PATH: usize = 6;
 
 pub const ALL: [&str; 8] = [
@@ -21,7 +22,7 @@ pub const ALL: [&str; 8] = [
     "bad-network",
 ];
 
-/// A card without chapters, which links to `still`.
+/// A scenario's entry in the list: a [`Lesson`] without chapters, whose `still` is the link that it opens.
 pub fn card(name: &str) -> Lesson {
     let walkthrough =
         |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);
@@ -41,7 +42,7 @@ pub fn card(name: &str) -> Lesson {
     }
 }
 
-/// What each step of a walkthrough refers to.
+/// What each step of a walkthrough needs on screen, such as the logs or the entry at index 2.
 pub fn references(name: &str) -> &'static [&'static str] {
     match name {
         "figure-7" => &["log", "log", "log nextIndex", "log nextIndex", "log"],

@@ -1,4 +1,6 @@
-//! What a script does to its cluster.
+//! The actions with which a lesson's [`Script`] drives its cluster: writes, faults, and control over single messages.
+//!
+//! An impossible action panics, unless the method returns a `Result`: that error only rejects the current seed.
 
 use super::{Claim, Script, claim};
 use crate::nodes::{id, ids};
@@ -11,7 +13,7 @@ impl Script {
         self.session.act(command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
     }
 
-    /// Takes steps that the script shares with a challenge. An impossible one rejects the seed.
+    /// Performs steps in order. An impossible one rejects the seed.
     pub fn take(&mut self, steps: &[Step]) -> Claim {
         for &step in steps {
             if let Step::Wait(ms) = step {
@@ -87,7 +89,7 @@ impl Script {
         claim(self.session.step(), "the message arrives")
     }
 
-    /// Holds the only message from one node to another.
+    /// Holds back the only message from one node to another, until it is [released](Self::release).
     pub fn hold(&mut self, from: u8, to: u8) -> Result<FlightName, String> {
         let name @ (from, to, number, is_copy) = self.only_message(from, to)?;
         self.act(Command::SetHeld { from, to, number, is_copy, is_held: true });

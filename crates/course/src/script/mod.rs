@@ -1,4 +1,7 @@
-//! A cluster that a lesson's script drives. Nodes and clients count from 1, and times are in milliseconds.
+//! [`Script`] is the simulated cluster that a [lesson](crate::lessons) drives to record its run.
+//!
+//! This file creates and configures it. The submodules act on it, let time pass and read its state. Nodes and clients
+//! count from 1, and times are in milliseconds.
 
 mod actions;
 mod state;
@@ -12,7 +15,10 @@ use raftwerk::raft::{ProtocolSettings, ReplicaId};
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 
-/// An error names the claim that fails with this seed.
+/// The start of a run, as a time or as a position. A position is the number of events that the run has executed.
+pub const RUN_START: u64 = 0;
+
+/// The result of a [`claim`]. An error has the statement that is false with this seed.
 pub type Claim = Result<(), String>;
 
 /// States something that the lesson's text relies on. A seed with which it is false is skipped.
@@ -46,12 +52,12 @@ impl Script {
         Self::of(Run::new(ProtocolSettings::Classic(settings), nodes, seed))
     }
 
-    /// A run with the rules that new runs on the page have.
+    /// Starts from a run, with the rules that new runs on the page have.
     pub fn of(run: Run) -> Self {
         Self { session: Session::from_run(run.into_new_run()).expect("a valid run") }
     }
 
-    /// A cluster after the steps with which its challenge also starts.
+    /// A cluster with this seed, after the steps of `setup`.
     pub fn prepared(mut cluster: Run, seed: u64, setup: &[Step]) -> Result<Self, String> {
         cluster.seed = seed;
         let mut run = Self::of(cluster);
@@ -64,7 +70,7 @@ impl Script {
         Self::kraft(seed, brokers, KRaftSettings::default())
     }
 
-    /// Like [`Self::controllers`], with any settings. Node 1 starts as a candidate, so it is usually the leader.
+    /// Like [`Self::kraft_with_brokers`], with any settings. Node 1 starts as a candidate, so it is usually the leader.
     pub fn kraft(seed: u64, brokers: u8, mut settings: KRaftSettings) -> Self {
         let nodes = 3 + brokers;
         (3..nodes).for_each(|broker| settings.observers.insert(ReplicaId(broker)));
@@ -100,7 +106,7 @@ impl Script {
         self.rebuild(|run| run.starts = states)
     }
 
-    /// Disables the rule with this key.
+    /// Disables a rule of the protocol, such as `one_vote`.
     pub fn without(self, rule: &str) -> Self {
         self.rebuild(|run| {
             run.protocol.switch(rule, false);

@@ -1,4 +1,5 @@
-//! What a script can observe.
+//! The state of the cluster that a lesson's [`Script`] can read, to wait for something or to check what its text says.
+//! Nodes count from 1.
 
 use super::Script;
 use crate::nodes::id;
@@ -17,6 +18,7 @@ impl Script {
         all.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
     }
 
+    /// `None` if the node is down.
     pub fn role(&self, node: u8) -> Option<RoleKind> {
         self.session.sim().replica(id(node)).map(|replica| replica.status().role)
     }
@@ -86,7 +88,7 @@ impl Script {
         Some(message)
     }
 
-    /// Whether a node gave this reason in the last event.
+    /// Whether a node recorded this [`Note`], the reason for something that it did, in the last event.
     pub fn has_noted(&self, note: Note) -> bool {
         self.session.last_step().iter().any(|event| event.what == TraceEventKind::Note(Either::Classic(note)))
     }

@@ -1,9 +1,11 @@
-//! How a script lets time pass.
+//! The ways in which a lesson's [`Script`] advances the simulation: for a duration, or until something happens.
+//!
+//! The session's playhead is the current simulated time, which may lie between two events. An error rejects the seed.
 
 use super::{Claim, Script, claim};
 use raftwerk::raft::{RoleKind, Timer, TimerKind};
 
-/// How long [`Script::until`] waits.
+/// The simulated time after which [`Script::run_until`] gives up.
 const LIMIT_US: u64 = 120_000_000;
 
 impl Script {
@@ -15,14 +17,19 @@ impl Script {
         self.session.set_playhead(until_us);
     }
 
-    /// Lets up to 20 ms pass without an event, so that the next action has a time of its own. Returns the position.
-    pub fn linger(&mut self) -> u64 {
+    /// Lets up to 20 ms pass without an event, so that the next action has a time of its own.
+    pub fn linger(&mut self) {
         let now_us = self.session.playhead_us();
         self.session.set_playhead((now_us + 20_000).min(self.session.next_due_us().saturating_sub(1)).max(now_us));
+    }
+
+    /// Returns the current position, at which a chapter can be placed, and [idles briefly](Self::idle_briefly).
+    pub fn bookmark_position(&mut self) -> u64 {
+        self.linger();
         self.session.position()
     }
 
-    /// Runs event by event until a condition holds.
+    /// Runs event by event until a condition holds. `awaited` describes it for the error message.
     pub fn until(&mut self, awaited: &str, holds: impl Fn(&Self) -> bool) -> Claim {
         let end_us = self.session.playhead_us() + LIMIT_US;
         while !holds(self) {

@@ -1,4 +1,8 @@
-//! Parts 1 to 4: from one server to majorities.
+//! Parts 1 to 4 of the [story](super) *Invent Raft*: from one server to majorities.
+//!
+//! The servers store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
+//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
+//! steps, and a cue for each sentence.
 
 use super::cues::Event::{Crashed, Fails, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{at, still};
@@ -31,6 +35,7 @@ fn confirmed_by_all(servers: u8) -> Protocol {
     Protocol::naive(servers, Vocabulary::Confirmations).quorums(1, servers)
 }
 
+/// The backup takes over after two seconds without a heartbeat.
 fn with_takeover() -> Protocol {
     copied_later(2).timeout(2_000).told_with(Vocabulary::Heartbeats)
 }
@@ -41,6 +46,8 @@ fn surviving_a_crash(design: &Protocol, tools: &'static [Tool]) -> Design {
     Design { tools, goal, failures: vec![Check::Running(0)], solution: &[Crash(1)], ..design.target() }
 }
 
+/// Part 1: a crash makes a saved bid unavailable. A spare server or an old archive loses bids, but a live copy has
+/// them.
 pub fn one_server() -> Vec<Chapter> {
     let design = Protocol::naive(1, Vocabulary::Server);
     let auction = design.clip(
@@ -84,6 +91,7 @@ pub fn one_server() -> Vec<Chapter> {
     vec![watch("auction", auction), attack, repair]
 }
 
+/// Part 2: the primary answers before its copy arrives, so a bid can be lost. It must wait for a confirmation.
 pub fn backup() -> Vec<Chapter> {
     let design = copied_later(2);
     let failures = design.clip(
@@ -135,6 +143,7 @@ pub fn backup() -> Vec<Chapter> {
     vec![watch("failures", failures), attack, repair]
 }
 
+/// Part 3: waiting for both servers stops all bidding when one crashes. Either must be able to continue alone.
 pub fn waiting_for_both() -> Vec<Chapter> {
     let design = confirmed_by_all(2);
     let attack = design.attack(
@@ -186,6 +195,7 @@ pub fn waiting_for_both() -> Vec<Chapter> {
     vec![attack, Chapter { suspends_rule: true, ..repair }]
 }
 
+/// Part 4: a partition looks like a crash, so both servers continue alone and disagree. Only a majority may continue.
 pub fn going_on_alone() -> Vec<Chapter> {
     let design = with_takeover();
     let attack = design.attack(

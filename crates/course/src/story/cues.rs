@@ -1,4 +1,7 @@
-//! The beats of the story. Each names the event that its sentence is about, and the generator finds it in the run.
+//! Places the sentences of the [story](super) in their runs.
+//!
+//! The author writes a [`Cue`] for each sentence: the event that it is about, and what the page marks meanwhile.
+//! [`resolve_cues`] finds those events in the run, and so turns each cue into a [`Beat`], which has a position.
 
 use crate::nodes::id;
 use raftwerk::decision::{Decision, Outcome};
@@ -12,7 +15,7 @@ use raftwerk::sim::{Command, TraceEventKind};
 /// How many events may lie between two beats.
 const STEPS_MAX: usize = 500;
 
-/// Nodes count from 1.
+/// What a cue waits for. Nodes count from 1.
 #[derive(Clone, Copy, Debug)]
 pub enum Event {
     /// The moment of the previous beat.
@@ -23,6 +26,7 @@ pub enum Event {
     Healed,
     /// A node appends a value to its log.
     Stored(u8, u64),
+    /// A leader has committed this value, so its client is told that it is saved.
     Saved(u64),
     /// A node sends a heartbeat, or entries again.
     Sends(u8),
@@ -31,6 +35,7 @@ pub enum Event {
     Leads(u8),
     /// A node's next decision with this outcome, which the named rule must have made.
     Decides(u8, Outcome, RuleName),
+    /// The cluster shows this flaw, such as two leaders in one term.
     Fails(Flaw),
 }
 
@@ -38,6 +43,7 @@ pub enum Event {
 pub struct Cue {
     event: Event,
     beat: Beat,
+    /// Whether the story's article shows this moment as its figure.
     is_deciding: bool,
 }
 
@@ -65,23 +71,25 @@ impl Cue {
         self.marking(nodes)
     }
 
+    /// Marks one of the two clients, who bid in an auction.
     pub const fn about(mut self, bidder: Bidder) -> Self {
         self.beat.client = Some(bidder as u8);
         self
     }
 
+    /// Shows a callout that explains the node's decision.
     pub const fn with_callout(mut self) -> Self {
         self.beat.is_decision = true;
         self
     }
 
-    /// The run waits here for the reader. Without such a cue, the last one is the deciding one.
+    /// The decisive moment: playback pauses for the reader, and the article shows it as its figure.
     pub const fn deciding(mut self) -> Self {
         (self.beat.stops, self.is_deciding) = (true, true);
         self
     }
 
-    /// The article shows this beat, but the run does not wait.
+    /// The article shows this moment as its figure, but playback does not pause.
     pub const fn illustrated(mut self) -> Self {
         self.is_deciding = true;
         self
@@ -136,6 +144,7 @@ impl Event {
         }
     }
 
+    /// Steps the session to this event. One that describes a state may hold already.
     fn advance(self, session: &mut Session) {
         let is_state = matches!(self, Self::Still | Self::Fails(_) | Self::Saved(_));
         if is_state && self.has_happened(session, None) {
@@ -149,12 +158,12 @@ impl Event {
     }
 }
 
-/// The index of the cue that a still of the clip shows.
+/// The index of the cue that the article's figure shows: the chosen one, or else the last.
 pub fn deciding(cues: &[Cue]) -> usize {
     cues.iter().position(|cue| cue.is_deciding).unwrap_or(cues.len() - 1)
 }
 
-/// Plays a run through its cues.
+/// Plays a run to each cue in turn, and returns their beats.
 pub fn beats(session: &mut Session, cues: &[Cue]) -> Vec<Beat> {
     let beat = |Cue { event, beat, .. }: &Cue| {
         event.advance(session);

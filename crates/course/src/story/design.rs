@@ -1,4 +1,8 @@
-//! A design of the story as the settings of a cluster, and the chapters that can be made from it.
+//! The building blocks of the [story](super), in which the student breaks and repairs ever better protocols for an
+//! auction.
+//!
+//! Each protocol is a [`ProtocolDesign`]. From it come [`Clip`]s, which are narrated parts of a run with a [`Cue`] for
+//! each sentence, and the chapters that use them.
 
 use super::cues::{Cue, beats, deciding};
 use crate::challenges::clusters::live;
@@ -21,9 +25,11 @@ pub const PAUSE: Step = Step::Wait(170);
 /// Node 1 is elected, and all nodes know that the first bid is saved.
 pub const FIRST_BID: &[Step] = &[Step::ForceTimeout(1), Step::Wait(300), Step::Write(1, 1), Step::Wait(1_000)];
 
+/// One stage of the protocol: Raft with some rules disabled or changed.
 #[derive(Clone)]
 pub struct Protocol {
     run: Run,
+    /// The terms that the story has introduced so far, and that the picture may use.
     vocabulary: Vocabulary,
 }
 
@@ -55,6 +61,7 @@ impl Protocol {
         self.change(|raft| raft.off.set_variant(variant, true))
     }
 
+    /// Sets how many nodes it takes to elect a leader, and to commit an entry.
     pub fn quorums(&self, election: u8, commit: u8) -> Self {
         self.change(|raft| raft.off.set_quorum(Some(Quorum::new(election, commit))))
     }
@@ -63,7 +70,8 @@ impl Protocol {
         self.change(|raft| (raft.election_min_ms, raft.election_max_ms) = (ms, ms))
     }
 
-    /// With a seed at which node 2 is clearly the first to time out after [`FIRST_BID`], as the text says.
+    /// Makes the election timeouts random, with a seed at which node 2 is clearly the first to time out after
+    /// [`FIRST_BID`], as the text says.
     pub fn random_timeouts(&self) -> Self {
         let mut design = self.change(|raft| (raft.election_min_ms, raft.election_max_ms) = (1_500, 3_000));
         loop {
@@ -98,22 +106,23 @@ impl Protocol {
         Clip { end: beats[beats.len() - 1].position, beats, deciding: deciding(cues), ..clip }
     }
 
-    /// A clip of `steps` that ends well. It continues by itself until its last cue.
+    /// A clip that starts after `setup`, shows `steps`, and plays on to its last cue. It counts as a success unless a
+    /// flaw is [declared](EndingWith::ending_with).
     pub fn clip(&self, setup: &[Step], steps: &[Step], cues: &[Cue]) -> Clip {
         let mut run = self.start(setup);
-        let start = run.linger();
+        let start = run.bookmark_position();
         run.take(steps).expect("possible steps");
         run.session.seek(start);
         self.told(&run.session, cues)
     }
 
-    /// The defaults of an attack on this design.
+    /// The defaults of a challenge on this design.
     pub fn target(&self) -> Design {
         let defaults = on(self.run.clone());
         Design { setup: FIRST_BID, is_unsafe: true, settles: true, turn_ms: 170, limit_ms: 120_000, ..defaults }
     }
 
-    /// `opening` marks the start of the task, and `cues` tell its solution.
+    /// A chapter in which the student must cause `flaw`. `opening` narrates the task, and `solution_cues` its solution.
     pub fn attack(&self, id: &str, flaw: Flaw, mut design: Design, opening: &[Cue], cues: &[Cue]) -> Chapter {
         design.goal.push(Check::Flaw(flaw));
         let challenge = challenge(id, design);
@@ -143,7 +152,7 @@ impl Failing for Clip {
     }
 }
 
-/// It has one seed, because the beats of a solution name positions.
+/// Builds a challenge with a single seed, because the narration of its solution is tied to positions in one run.
 pub fn challenge(id: &str, design: Design) -> Box<Challenge> {
     let first_seed = design.clusters[0].seed;
     Box::new(design.build_with_seeds(first_seed, 1).unwrap_or_else(|error| panic!("{id}: {error}")))
@@ -164,6 +173,8 @@ pub fn aftermath(attack: &Chapter, cues: &[Cue]) -> Clip {
     Clip { start: solution.end, deciding: beats.len() - 1, beats, ..solution.clone() }
 }
 
+/// A chapter in which the student chooses among three repairs. Each has a clip in `trials`, and the one without a flaw
+/// is right. In `retest`, the student then attacks the repaired design.
 pub fn repair(id: &str, opening: Clip, trials: [Clip; 3], retest: Design) -> Chapter {
     chapter(id, opening, Activity::Repair { trials: trials.into(), retest: challenge(id, retest) })
 }

@@ -1,10 +1,15 @@
-//! Parts 5 and 6: terms, votes and timeouts.
+//! Parts 5 and 6 of the [story](super) *Invent Raft*: terms, votes and timeouts.
+//!
+//! The nodes store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
+//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
+//! steps, and a cue for each sentence.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Restarted, Saved, Stored, TimesOut};
 use super::cues::{at, still};
 use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, repair, watch};
 use crate::challenges::design::Design;
+use crate::nodes::ANY_NODE;
 use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, Wait, Write};
 use raftwerk::decision::Outcome::{GrantVote, RejectVote, StepDown};
 use raftwerk::lesson::challenge::{Check, Tool};
@@ -16,13 +21,14 @@ use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
 pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), Wait(10), ForceTimeout(2), Wait(250)];
-const SECOND_TERM: Check = Check::Is(Condition::Term { node: 0, from: 2 });
+const SECOND_TERM: Check = Check::Is(Condition::Term { node: ANY_NODE, from: 2 });
 
 pub fn with_terms(nodes: u8) -> Protocol {
     Protocol::naive(nodes, Vocabulary::Terms).with(Rule::OneVote)
 }
 
-/// The student starts elections by hand, and time hardly passes between them.
+/// A challenge in which the student starts elections by hand, with hardly any time between them. It is lost once a
+/// leader has lasted a second, or a second term begins.
 fn racing(design: &Protocol) -> Design {
     Design {
         setup: &[],
@@ -34,6 +40,7 @@ fn racing(design: &Protocol) -> Design {
     }
 }
 
+/// Part 5: nodes that vote for every candidate elect two leaders. The repair is one stored vote per term.
 pub fn free_voting() -> Vec<Chapter> {
     let design = Protocol::naive(3, Vocabulary::Roles);
     let election = design.clip(
@@ -107,6 +114,7 @@ fn crashing_the_leader(design: &Protocol) -> Design {
     Design { tools: &[Tool::Crash], failures: followers.into(), solution: &[Crash(1)], ..design.target() }
 }
 
+/// Part 6: equal timeouts split every vote. Longer timeouts or more nodes do not help, but random timeouts do.
 pub fn equal_timeouts() -> Vec<Chapter> {
     let design = with_terms(3).timeout(2_000);
     let attack = design.attack(

@@ -1,4 +1,8 @@
-//! Parts 7 to 9: the rules that protect the log.
+//! Parts 7 to 9 of the [story](super) *Invent Raft*: the rules that protect the log.
+//!
+//! The entries are the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
+//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
+//! steps, and a cue for each sentence.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Receives, Restarted, Stored, TimesOut};
@@ -19,12 +23,12 @@ use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];
-/// It includes a heartbeat, and the repair of a log that may follow.
+/// How long the run plays after a student's action: enough for a heartbeat, and the repair of a log that may follow.
 const TURN_MS: u64 = 1_200;
 pub const STALE_CANDIDATE: &[Step] = &[Crash(1), PAUSE, Restart(3), PAUSE, ForceTimeout(3), PAUSE];
 pub const MISSED_ENTRY: &[Step] = &[Restart(3), PAUSE, Write(2, 3), Wait(250)];
 
-/// A challenge keeps its steps for the life of the program.
+/// Concatenates steps. The result is leaked, because a challenge holds static slices.
 fn join(first: &[Step], second: &[Step]) -> &'static [Step] {
     [first, second].concat().leak()
 }
@@ -34,6 +38,7 @@ pub fn one_behind() -> &'static [Step] {
     join(FIRST_BID, &[Crash(3), Write(1, 2), Wait(1_000)])
 }
 
+/// Node 2 has become the leader while node 3 is down and one entry behind.
 pub fn new_leader() -> &'static [Step] {
     join(one_behind(), &[ForceTimeout(2), Wait(250)])
 }
@@ -67,10 +72,12 @@ pub fn old_entry() -> &'static [Step] {
     join(leftovers(), REELECTION)
 }
 
+/// Node 3 returns and times out twice, because node 2 has already voted in the first of those terms.
 pub fn second_try() -> &'static [Step] {
     join(STALE_CANDIDATE, &[ForceTimeout(3)])
 }
 
+/// Three nodes with terms, one vote per term and these further rules.
 pub fn with_logs(rules: &[Rule]) -> Protocol {
     rules.iter().fold(with_terms(3).told_with(Vocabulary::Logs), |design, &rule| design.with(rule))
 }
@@ -90,6 +97,7 @@ fn long_log() -> &'static [Step] {
 
 const LONG_LOG_RETURNS: &[Step] = &[Crash(2), PAUSE, Heal, Wait(400), ForceTimeout(1)];
 
+/// Part 7: a leader with a stale log erases a committed bid. Voters must compare last terms, and then lengths.
 pub fn anyone_may_win() -> Vec<Chapter> {
     let (design, compared) = (with_logs(&[]), with_logs(&[Rule::CompareLogs]));
     let log = design.clip(
@@ -166,6 +174,7 @@ fn misplaced_entry() -> Cue {
     at(Decides(3, Append, RuleName::Consistency))
 }
 
+/// Part 8: a follower that has missed an entry appends the next at the wrong index. It needs the consistency check.
 pub fn blind_appends() -> Vec<Chapter> {
     let (design, checked) = (with_logs(&[Rule::CompareLogs]), with_logs(&[Rule::CompareLogs, Rule::CheckPrev]));
     let task = |design: &Protocol| Design {
@@ -209,6 +218,7 @@ pub fn blind_appends() -> Vec<Chapter> {
     vec![attack, repair]
 }
 
+/// Part 9 (Figure 8): an old entry on a majority is erased. A leader may count replicas only for its own term.
 pub fn counting_copies() -> Vec<Chapter> {
     let design = with_logs(&[Rule::CompareLogs, Rule::CheckPrev]);
     let old_commit = design.clip(

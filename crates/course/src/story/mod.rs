@@ -1,4 +1,8 @@
-//! The runs of *Invent Raft* and of the tour. See `docs/maintaining/story.md`.
+//! Generates the runs of the story *Invent Raft*, and of the short tour. See `docs/maintaining/story.md`.
+//!
+//! The story builds an auction service, whose writes are the bids of Alice and Bob. In each of its parts, the student
+//! *attacks* the current design until it shows a flaw, and chooses one of three *repairs*. A *trial* shows how each
+//! repair fares, and in the *retest* the student attacks the right one.
 
 mod copies;
 mod cues;
@@ -10,6 +14,7 @@ mod tour;
 
 use raftwerk::lesson::story::Chapter;
 
+/// The path and content of a JSON file with one chapter per line, each with the index of its part.
 fn file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {
     let in_part = |(part, chapters): (usize, Vec<Chapter>)| chapters.into_iter().map(move |it| Chapter { part, ..it });
     let chapters = parts.into_iter().enumerate().flat_map(in_part);

@@ -1,4 +1,9 @@
-//! Part 10: every earlier attack against Raft, and the limit of its liveness.
+//! Part 10, the end of the [story](super) *Invent Raft*, in which the design has become Raft.
+//!
+//! The faults that broke the earlier designs are replayed, and the auction bids of Alice and Bob survive. The student
+//! then tries freely to erase a bid, and finally stops all bidding by crashing a majority. Each
+//! [clip](super::design::ProtocolDesign::clip) is an animation, given as its setup, its steps, and a cue for each
+//! sentence.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, Fails, Leads, Restarted, Saved, Stored, TimesOut};
@@ -58,6 +63,7 @@ pub fn raft() -> Vec<Chapter> {
         &[still(), still().defining(), still()],
         &[at(Crashed(3)), at(Fails(Flaw::Stuck)).with_callout(), still()],
     );
+    // The free attack has the same cluster and tools, an unreachable goal, and only one opening sentence.
     let Activity::Attack { challenge: mut free, .. } = attack.activity.clone() else { unreachable!("it is an attack") };
     free.goal = vec![Check::Flaw(Flaw::Erased)];
     let healthy = |cues: &[Cue]| raft.clip(FIRST_BID, &[], cues);

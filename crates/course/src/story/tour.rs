@@ -1,4 +1,7 @@
-//! The tour: one run of Raft, in which every election starts by itself.
+//! The tour *Raft in three minutes*: an election, a write, a crash, a partition and its repair, in one run.
+//!
+//! Every election starts by itself, so the script searches for a seed that fits the text. It then cuts the run into
+//! chapters, with a [`Cue`] for each sentence. The writes are the auction bids of two clients, Alice and Bob.
 
 use super::cues::Event::{Crashed, Decides, Leads, Partitioned, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{Cue, at, still};
@@ -34,6 +37,7 @@ fn play(raft: &Protocol, seed: u64) -> Result<Script, String> {
     Ok(run)
 }
 
+/// The chapters, grouped into the parts of the tour.
 pub fn parts() -> Vec<Vec<Chapter>> {
     let raft = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).random_timeouts();
     let Script { mut session } = (1..).find_map(|seed| play(&raft, seed).ok()).expect("some seed fits");

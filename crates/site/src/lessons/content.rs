@@ -1,5 +1,7 @@
-//! Reads the lessons, their figures and the page's labels in one language. `docs/maintaining/lessons.md` describes the
-//! fields.
+//! Reads what the static articles are made from, in one language: the lessons, the story *Invent Raft*, the tour, their
+//! figures and the page's labels.
+//!
+//! The types mirror the JSON files in `lessons/`, whose fields `docs/maintaining/lessons.md` describes.
 
 use crate::files::Site;
 use anyhow::{Context, Result};
@@ -9,14 +11,17 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+/// The first section of the lesson list, whose lessons follow the paper and are numbered.
+pub(super) const COURSE_SECTION: usize = 0;
+
 #[derive(Deserialize)]
 pub(super) struct Lesson {
     pub name: String,
-    /// The section of the list; 0 is the course.
+    /// The section of the lesson list; see [`COURSE_SECTION`].
     pub path: usize,
     #[serde(default)]
     pub next: String,
-    /// A scenario has no duration.
+    /// `None` for a scenario, which is a ready-made run rather than a lesson.
     minutes: Option<u32>,
 }
 
@@ -33,6 +38,7 @@ pub(super) struct LessonText {
     pub answers: Vec<Answer>,
 }
 
+/// One step in the outline of a lesson's argument, or a case of the step before it.
 #[derive(Deserialize)]
 pub(super) struct OutlineLine {
     pub result: String,
@@ -45,6 +51,7 @@ pub(super) struct Successor {
     pub title: String,
 }
 
+/// A common question, in several phrasings, with its answer.
 #[derive(Deserialize)]
 pub(super) struct Answer {
     pub questions: Vec<String>,
@@ -55,20 +62,26 @@ pub(super) struct Answer {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Chapter {
+    /// The opening text. The question (`asks`) follows it.
     pub says: String,
     pub asks: String,
     pub choices: Vec<String>,
+    /// Why each choice is wrong; empty for the correct one.
     pub wrong: Vec<String>,
     /// The indexes of the choices, if they are to be put in order.
     pub order: Vec<usize>,
     pub button: String,
+    /// What happens in the run after the question.
     pub shows: String,
+    /// The explanation of the answer.
     pub then: String,
+    /// A follow-up question.
     pub why: Option<Box<Self>>,
     pub exercise: Option<Box<Self>>,
 }
 
-/// The text of a chapter of the story, or of one of its trials. Each beat is one sentence.
+/// The text of a chapter of the story, or of one of its `trials`: the options that the student can try. The fields are
+/// those of [`Chapter`], but split into sentences.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Episode {
@@ -104,6 +117,7 @@ pub(super) struct RuleBox {
     pub rules: Vec<Rule>,
 }
 
+/// A rule of Raft, the failure that it prevents, and the id of the chapter that shows that failure.
 #[derive(Deserialize)]
 pub(super) struct Rule {
     pub text: String,

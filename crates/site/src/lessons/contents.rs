@@ -1,14 +1,15 @@
-//! The list of all reading pages, and the navigation beside each.
+//! The HTML that lists the lessons among the static articles: the index page, and the navigation beside each article.
 
-use super::content::Content;
+use super::content::{COURSE_SECTION, Content};
 use super::markup::{element, link};
 use crate::pages::escape;
 
 pub(super) const INDEX: &str = "index";
 
-/// The `path` of each section, and the Fluent ids of its heading and its description, in the order of *Lessons*.
+/// The sections of the lesson list, in display order: the number (`Lesson::path`), and the Fluent ids of the heading
+/// and the description.
 const SECTIONS: [(usize, &str, &str); 6] = [
-    (0, "lessons-course", "lessons-course-about"),
+    (COURSE_SECTION, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),
     (2, "lessons-why-each-rule-matters", "lessons-rules-about"),
     (4, "lessons-clients", "lessons-clients-about"),
@@ -21,11 +22,12 @@ fn page_link(name: &str, title: &str, current: &str) -> String {
     format!("<a href=\"{name}.html\"{state}>{}</a>", escape(title))
 }
 
+/// Links to a section's lessons, without those that have been replaced.
 fn list(content: &Content, path: usize, current: &str) -> String {
     let lessons = content.lessons.iter().filter(|(lesson, text)| lesson.path == path && text.successor.is_none());
     let items: String =
         lessons.map(|(it, text)| format!("<li>{}</li>\n", page_link(&it.name, &text.title, current))).collect();
-    let tag = if path == 0 { "ol" } else { "ul" };
+    let tag = if path == COURSE_SECTION { "ol" } else { "ul" };
     format!("<{tag} class=\"pages\">\n{items}</{tag}>\n")
 }
 
@@ -51,7 +53,7 @@ pub(super) fn navigation(content: &Content, languages: &[Content], current: &str
     }
     html += &link("../../manual/index.html", content.label("manual-title"));
     html += &page_link(INDEX, content.label("reading-all-lessons"), current);
-    if let Some((path, heading, _)) = SECTIONS.into_iter().find(|section| Some(section.0) == path) {
+    if let Some((path, heading, _)) = SECTIONS.into_iter().find(|&(number, ..)| Some(number) == path) {
         html += &element("h2", content.label("story-section"));
         html.extend([&content.tour, &content.story].map(|story| page_link(story.name, &story.text.title, current)));
         html += &(element("h2", content.label(heading)) + &list(content, path, current));

@@ -1,10 +1,11 @@
-//! The page of one lesson.
+//! Renders one lesson as a static HTML article: each [`Chapter`] with its figure, its question and its collapsed
+//! answer, followed by links to the interactive challenge and the next lesson.
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
 use super::markup::{Place, element, folded, link, prose, question};
 use crate::pages::escape;
 
-/// A paragraph, and the rule with which it may end.
+/// Splits a text before its concluding “Rule:”, and renders both parts as paragraphs. The second may be empty.
 fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
     let (text, rule) = text.split_at(text.find(content.label("lessons-rule")).unwrap_or(text.len()));
     [element("p", text), element(r#"p class="rule""#, rule)]
@@ -20,7 +21,7 @@ fn follow_up(content: &Content, why: &Chapter) -> String {
     [element("p", &why.says), question(why), folded(content.label("reading-answer"), &answer)].concat()
 }
 
-/// An exercise is solved on the page, so its result is open here.
+/// An exercise can be solved only in the application, so the article shows its explanation without collapsing it.
 fn exercise(content: &Content, words: &Chapter) -> String {
     [element("p", &words.says), question(words), text_and_rule(content, &words.then).concat()].concat()
 }
@@ -40,6 +41,7 @@ fn chapter(place: Place<'_>, chapter: &Chapter) -> String {
     place.section(&html)
 }
 
+/// The steps of a lesson's argument as a numbered list, with the cases of each nested below it.
 fn outline(content: &Content, lines: &[OutlineLine]) -> String {
     if lines.is_empty() {
         return String::new();

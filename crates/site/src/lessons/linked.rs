@@ -1,7 +1,8 @@
-//! Writes each lesson into a file of its own, which a link to it downloads beside the program.
+//! Writes each lesson into a file of its own, so that a link to a lesson downloads only that one, in parallel with the
+//! wasm.
 //!
-//! The file also has what `www/opening.js` shows in the meantime. That script gets the titles, so that they need no
-//! request.
+//! The file also has a preview of each chapter, which `www/opening.js` shows while the wasm loads. The lessons' titles
+//! are written into that script, so that they need no request.
 
 use super::content::{Content, Story, read_json};
 use crate::files::{LINKED_LESSONS, Site, hash};
@@ -14,7 +15,9 @@ use std::path::Path;
 /// `raftwerk::lesson::unit::single` reads the first three fields.
 #[derive(Serialize)]
 struct LessonFile {
+    /// The name of the story or the tour, whose data has another format; `None` for an ordinary lesson.
     story: Option<&'static str>,
+    /// The recorded runs, as JSON.
     runs: String,
     text: String,
     /// The path of the lesson's reading page, if it has one.
@@ -42,7 +45,7 @@ fn first_sentence(text: &str) -> String {
     parts.take(1).collect::<String>().trim().replace('*', "")
 }
 
-/// The figure of a chapter's opening. The others show what the student has to find out.
+/// The figure of a chapter's opening, if there is one. Any other figure would give away the answer.
 fn still(content: &Content, lesson: &str, number: usize) -> Option<Still> {
     ["", "-result"].into_iter().find_map(|suffix| {
         let name = format!("{lesson}-{number}{suffix}");

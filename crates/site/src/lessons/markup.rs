@@ -1,4 +1,5 @@
-//! The HTML that the story and the lessons share. Arguments named `text` or `summary` are escaped.
+//! The pieces of HTML from which the static articles of the lessons and the story are built. Arguments named `text` or
+//! `summary` are escaped.
 
 use super::content::{Chapter, Content, Figure};
 use crate::pages::escape;
@@ -54,8 +55,8 @@ impl Place<'_> {
         format!("<section id=\"chapter-{}\">\n{html}</section>\n", self.chapter)
     }
 
-    /// The HTML `before` and `after` a still figure that links to the chapter. `tests/e2e/figures.mjs` defines the
-    /// suffixes. `None` if there is no such figure.
+    /// The HTML `before` and `after` a figure that links to the chapter; `None` if there is no such figure. `suffix`
+    /// selects among the chapter's figures, such as `-result` for its answer; `tests/e2e/figures.mjs` defines them.
     pub(super) fn illustrated(self, before: &str, suffix: &str, after: &str) -> Option<String> {
         let name = format!("{}-{}{suffix}", self.lesson, self.chapter);
         let Figure { width, height, description, play } = self.content.figures.get(&name)?;
@@ -71,11 +72,12 @@ impl Place<'_> {
         Some(format!("<div class=\"{class}\"><div>\n{before}</div>{figure}<div>\n{after}</div></div>\n"))
     }
 
-    /// Like [`Self::illustrated`], but only the text if there is no figure.
+    /// Like [`Self::with_figure`], but only the text if there is no figure.
     pub(super) fn scene(self, before: &str, suffix: &str, after: &str) -> String {
         self.illustrated(before, suffix, after).unwrap_or_else(|| [before, after].concat())
     }
 
+    /// A figure whose caption opens the chapter in the application.
     pub(super) fn figure(self, html: &str) -> String {
         figure(html, &self.url(), self.content.label("reading-run"))
     }

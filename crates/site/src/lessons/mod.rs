@@ -1,4 +1,5 @@
-//! Renders the story and the lessons into the site's `read/`, from the text that the application shows.
+//! Renders the lessons, the story *Invent Raft* and the tour as static articles in the site's `read/<language>/`. They
+//! have the same text as in the application, with figures in place of the simulation.
 
 mod content;
 mod contents;
@@ -10,12 +11,13 @@ mod story;
 use crate::files::Site;
 use crate::pages::{Page, description};
 use anyhow::Result;
-use content::Content;
+use content::{COURSE_SECTION, Content};
 use flate2::read::GzDecoder;
 use std::io::Read;
 use std::path::Path;
 
 impl Site {
+    /// The content of each language whose story is among the files of the site.
     fn read_languages(&self, root: &Path) -> Result<Vec<Content>> {
         let codes = self.files.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix("-story.json"));
         codes.map(|code| Content::read(root, code)).collect()
@@ -36,6 +38,7 @@ impl Site {
         Ok(())
     }
 
+    /// Adds the index and all articles of one language.
     fn add_language(&mut self, content: &Content, languages: &[Content]) -> Result<()> {
         let mut add = |name: &str, path: Option<usize>, title: &str, about: &str, html: String| {
             let page = Page {
@@ -56,8 +59,8 @@ impl Site {
             contents::index(content),
         );
         let (story, tour) = (&content.story, &content.tour);
-        add(story.name, Some(0), &story.text.title, content.label("welcome-story-about"), story::article(content)?);
-        add(tour.name, Some(0), &tour.text.title, content.label("tour-about"), story::tour(content)?);
+        add(story.name, Some(COURSE_SECTION), &story.text.title, content.label("welcome-story-about"), story::article(content)?);
+        add(tour.name, Some(COURSE_SECTION), &tour.text.title, content.label("tour-about"), story::tour(content)?);
         for (it, text) in &content.lessons {
             add(&it.name, Some(it.path), &text.title, &text.chapters[0].says, lesson::article(content, it, text));
         }

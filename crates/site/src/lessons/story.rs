@@ -1,4 +1,7 @@
-//! The story or the tour as one article. Only the wrong repairs are folded, and the tasks are omitted.
+//! Renders the story *Invent Raft*, or the short tour, as one static HTML article.
+//!
+//! In the application, the student breaks a protocol and then chooses among repairs. The article omits those tasks: it
+//! tells what happens, and collapses only the wrong repairs.
 
 use super::content::{Content, Episode, Story, StoryChapter};
 use super::markup::{Place, element, folded, link, prose};
@@ -6,12 +9,14 @@ use crate::pages::escape;
 use anyhow::{Context, Result};
 use serde_json::Value;
 
+/// Joins sentences into a paragraph, without the asterisks that mark phrases.
 fn sentences(place: Place<'_>, beats: &[String]) -> String {
     let separator = if place.content.language == "zh" { "" } else { " " };
     beats.join(separator).replace('*', "")
 }
 
-/// The wrong repairs, and then the right one with its `rule`.
+/// The wrong repairs, and then the right one with its `rule`. `trials` has the recorded run of each, and that of the
+/// right one ends without a flaw.
 fn repairs(place: Place<'_>, words: &Episode, clips: &Value, rule: &str) -> String {
     let (mut wrong, mut right) = (String::new(), String::new());
     for (index, trial) in words.trials.iter().enumerate() {
@@ -25,6 +30,8 @@ fn repairs(place: Place<'_>, words: &Episode, clips: &Value, rule: &str) -> Stri
     wrong + &right
 }
 
+/// Renders a chapter according to its activity: choosing a `repair`, replaying the earlier faults against Raft
+/// (`rematch`), trying to tell two runs apart (`compare`), or any other.
 fn chapter(place: Place<'_>, words: &Episode, activity: &Value, rule: &str) -> String {
     let opening = element("h3", &words.title) + &element("p", &sentences(place, &words.says));
     let (question, answer) =
@@ -44,6 +51,7 @@ fn chapter(place: Place<'_>, words: &Episode, activity: &Value, rule: &str) -> S
     })
 }
 
+/// The story's rules, arranged as in Figure 2 of the paper. Each links to the failure that it prevents.
 fn figure_2(content: &Content) -> Result<String> {
     let mut html = String::new();
     for rule_box in &content.story.text.figure {
@@ -60,6 +68,7 @@ fn figure_2(content: &Content) -> Result<String> {
     Ok(element("h3", content.label("story-figure")) + &format!("<div class=\"rule-boxes\">\n{html}</div>\n"))
 }
 
+/// The title, the note with the Fluent id `note`, and all chapters. Parts and rules are numbered as they appear.
 fn chapters(content: &Content, Story { name, chapters, text, .. }: &Story, note: &str) -> Result<String> {
     let place = |chapter| Place { content, lesson: name, chapter };
     let mut html = place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label(note));

@@ -1,4 +1,5 @@
-//! Converts one page of the manual.
+//! Converts a Markdown page of `docs/` into HTML for the online manual, and extracts its title, its description and,
+//! from the index page, the navigation.
 
 use crate::pages::{description, escape};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
@@ -95,7 +96,8 @@ pub(super) fn to_html(text: &str) -> String {
     });
     let mut output = String::new();
     html::push_html(&mut output, converted);
-    // Whatever scrolls must take the focus, a header cell needs text, and the policy forbids style attributes.
+    // For accessibility, whatever scrolls must be focusable, and a header cell needs text. The Content Security Policy
+    // forbids style attributes.
     [
         ("<table>", r#"<div class="table" tabindex="0"><table>"#),
         ("<pre>", r#"<pre tabindex="0">"#),

@@ -27,7 +27,8 @@ fn navigation(sections: &[Section], current: &str) -> String {
 }
 
 impl Site {
-    /// Adds the pages to read of the repository at `root`. Call it after [`Self::enable_offline`].
+    /// Adds the lessons' articles and the manual, from the repository at `root`. Call it after
+    /// [`Self::enable_offline`], so that a first visit does not download them.
     pub fn add_reading_pages(&mut self, root: &Path) -> Result<()> {
         self.add_lessons(root)?;
         self.add_manual(&sources::read(root, |path| self.files.contains_key(path))?)

@@ -1,4 +1,7 @@
-//! Reads `docs/` for use outside the repository, where links to source files would be dead and pages have stable paths.
+//! Reads `docs/` for publication on the site or in the npm package, and rewrites its links.
+//!
+//! A page is published without its section's folder, so `reference/api.md` becomes `api.md`. A link to a source file
+//! would be dead there, so it becomes text.
 
 use super::markdown::{is_external, parse};
 use crate::files::Site;
@@ -68,7 +71,7 @@ pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Sit
             if file.is_some() || is_shipped(&target) {
                 text += &format!("{label}]({})", relink(page, &target, &link));
             } else {
-                text += label.split_once('[').unwrap_or_default().1;
+                text += label.split_once('[').map_or("", |(_, link_text)| link_text);
                 if !is_page {
                     text += &format!(" (`{target}` in the source code)");
                 }

@@ -1,4 +1,5 @@
-//! Chooses the addresses to announce. It reads the list of interfaces and contacts no host.
+//! Chooses the IP addresses that the server prints, so that students on the same network can open the page. It reads
+//! the list of interfaces and contacts no host.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 

@@ -1,4 +1,5 @@
-//! The vocabulary and message names of the paper's Raft.
+//! The localised vocabulary of the paper's Raft, and the names of its network messages in lists and in the cluster
+//! view.
 
 pub mod notes;
 pub mod rules;
@@ -9,6 +10,7 @@ use crate::raft::classic::MessageKind;
 use crate::raft::{MessageSummary, Verdict};
 use crate::text::Terminology;
 
+/// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
 pub fn words(locale: Locale) -> Terminology {
     Terminology {
         protocol: "Raft",

@@ -1,4 +1,7 @@
-//! Describes the decisions of a Raft node. `Raft §` cites the extended paper, `D §` the dissertation.
+//! Turns each [`Note`] of the paper's Raft, a node's record of something that it did and why, into a localised
+//! sentence.
+//!
+//! [`Sentence::by`] cites its source. `Raft §` is the extended paper, and `D §` the dissertation.
 
 use crate::raft::classic::{Cause, ChangeEnd, Configuration, Note, Refusal};
 use crate::raft::{ClientResponse, LogEnd, ReplicaId, RoleKind};
@@ -19,6 +22,7 @@ fn log_end(locale: Locale, words: &Terminology, LogEnd { epoch: term, end: index
     }
 }
 
+/// Describes a change of role. `leader` is the leader that the node knows, if any.
 fn became(
     locale: Locale,
     node: ReplicaId,
@@ -97,6 +101,8 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
     }
 }
 
+/// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
+/// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let log = |end| log_end(locale, words, end);
     let sentence = match *note {
@@ -174,6 +180,7 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             appended = locale.entries(words, appended)
         ),
         Note::InStep { last } => say!(locale, "raft-up-to-date", node, last).by("Raft §5.2"),
+        // `has` is the term of the follower's entry at prevLogIndex, or 0 if it has none.
         Note::Mismatch { prev: (_, index), has: 0 } => {
             say!(locale, "raft-entry-missing", node, index = log_index(locale, words, index))
         }

@@ -1,4 +1,5 @@
-//! Explains the Raft rule behind each decision.
+//! For each [`Note`], a node's record of something that it did, selects the localised paragraph that explains the
+//! general rule of the paper's Raft behind it.
 
 use crate::raft::ClientResponse;
 use crate::raft::classic::{Cause, Note, Refusal};
@@ -53,6 +54,7 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
     }
 }
 
+/// The rule behind a change of role.
 fn transition(locale: Locale, cause: Cause) -> &'static str {
     match cause {
         Cause::ElectionTimeout => locale.label("raft-why-election-timeout"),

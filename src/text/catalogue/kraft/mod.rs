@@ -1,4 +1,4 @@
-//! The vocabulary and message names of KRaft.
+//! The localised vocabulary of KRaft, and the names of its network messages in lists and in the cluster view.
 
 pub mod notes;
 pub mod rules;
@@ -9,6 +9,7 @@ use crate::raft::kraft::{ChangeKind, MessageKind};
 use crate::raft::{MessageSummary, Verdict};
 use crate::text::Terminology;
 
+/// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
 pub fn words(locale: Locale) -> Terminology {
     Terminology {
         protocol: "KRaft",

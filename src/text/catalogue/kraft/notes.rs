@@ -1,4 +1,6 @@
-//! Describes the decisions of a KRaft node.
+//! Turns each [`Note`] of KRaft, a node's record of something that it did and why, into a localised sentence.
+//!
+//! [`Sentence::by`] cites its source. That is a KIP, a Kafka issue or a section of the Raft paper.
 
 use crate::raft::kraft::{Cause, Note, Refusal};
 use crate::raft::{LogEnd, ReplicaId, RoleKind, ShutdownOutcome};
@@ -6,6 +8,7 @@ use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
+/// Describes a change of role. `leader` is the leader that the node knows, if any.
 fn became(
     locale: Locale,
     node: ReplicaId,
@@ -59,6 +62,8 @@ fn became(
     }
 }
 
+/// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
+/// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(words, epoch), end);
     let sentence = match *note {

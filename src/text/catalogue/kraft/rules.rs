@@ -1,4 +1,5 @@
-//! Explains the KRaft rule behind each decision.
+//! For each [`Note`], a node's record of something that it did, selects the localised paragraph that explains the
+//! general rule of KRaft behind it.
 
 use crate::raft::kraft::{Cause, Note, Refusal};
 use crate::text::catalogue::locale::{Locale, Localized};
@@ -49,6 +50,7 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
     }
 }
 
+/// The rule behind a change of role.
 fn transition(locale: Locale, cause: Cause) -> &'static str {
     match cause {
         Cause::ElectionTimeout | Cause::FetchTimeout | Cause::NoPreVote => locale.label("kraft-why-timeout"),

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Can a controller safely restart with an empty disk?”
+//!
+//! A committed record survives only on controller 1, because controller 2 has lost its disk. The student must restart
+//! controllers 1 and 3 without losing it, which works only if controller 1 returns first.
 
 use crate::challenges::prelude::*;
 

@@ -1,4 +1,9 @@
-//! From Kafka's polling thread to an event executor: the same run in both executor modes.
+//! The [script](crate::lessons) of the lesson “How can an event executor replace Kafka’s poll loop?”
+//!
+//! The same write and failover are played twice: with one poll task per node, like Kafka's polling thread, and with a
+//! separate task for each event. Both runs act identically.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -51,11 +56,13 @@ fn fail_over(run: &mut Script) -> Result<[Beat; 3], String> {
     Ok([crashed, run.moment().marking(&[2]), run.await_win(2)?])
 }
 
+/// The number of tasks that the executors of the running nodes have run.
 fn task_count(run: &Script) -> u64 {
-    run.nodes().filter_map(|node| run.session.sim().raft_client(id(node))).map(|it| it.executor().counters().1).sum()
+    let clients = run.nodes().filter_map(|node| run.session.sim().raft_client(id(node)));
+    clients.map(|client| client.executor().counters()).map(|(_, completed)| completed).sum()
 }
 
-// `Script::linger` would move the playhead, and both runs must receive their commands at the same times.
+// `Script::idle_briefly` would move the playhead, and both runs must receive their commands at the same times.
 fn play(seed: u64) -> Result<Played, String> {
     let mut poll = controllers(seed, ExecutorMode::OnePoll)?;
     let idle = poll.moment();

@@ -1,12 +1,16 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How random must election timeouts be?”
+//!
+//! Five nodes with a latency of 7 to 8 ms start at the same instant. The student chooses one of four ranges for the
+//! election timeout, to elect a leader within two seconds. Only the short, random one does.
 
 use crate::challenges::prelude::*;
 
 pub fn design() -> Design {
     Design {
         limit_ms: 2_000,
-        goal: vec![leader(0)],
+        goal: vec![leader(ANY_NODE)],
         refers_to: "sequence",
-        ..among([(150, 150), (600, 600), (3_000, 6_000), (150, 300)].map(|it| with_timing(5, it, (7, 8))).into(), 3)
+        setting: 3,
+        ..among([(150, 150), (600, 600), (3_000, 6_000), (150, 300)].map(|it| with_timing(5, it, (7, 8))).into())
     }
 }

@@ -1,4 +1,9 @@
-//! How much randomness the election timeouts need (§9.3, Figure 16).
+//! The [script](crate::lessons) of the lesson “How random must election timeouts be?”
+//!
+//! After the leader crashes, a fixed timeout of 150 ms splits every vote. With 150 to 200 ms, a leader is soon elected
+//! (§9.3, Figure 16).
+//!
+//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
 
 pub mod challenge;
 
@@ -25,20 +30,20 @@ fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut fixed = after_crash(seed, 150)?;
-    let first_crash = fixed.linger();
+    let first_crash = fixed.bookmark_position();
     fixed.wait(2_000);
     claim(fixed.leaders().is_empty() && fixed.term(2) > 10, "more than ten elections fail")?;
-    let stuck = fixed.linger();
+    let stuck = fixed.bookmark_position();
 
     let mut random = after_crash(seed, 200)?;
-    let second_crash = random.linger();
+    let second_crash = random.bookmark_position();
     random.until("an election", |run| !run.leaders().is_empty())?;
-    claim(!random.session.holds(Condition::Gap { from_ms: 500 }, 0), "the outage is shorter than 500 ms")?;
-    let elected = random.linger();
+    claim(!random.session.holds(leaderless_for_ms(500), RUN_START), "the outage is shorter than 500 ms")?;
+    let elected = random.bookmark_position();
 
     let chapters = vec![
         Chapter::choices(&[Condition::Leaders(0)]).refers_to("sequence").at(first_crash).answered_at(stuck),
-        Chapter::choices(&[Condition::Gap { from_ms: 500 }])
+        Chapter::choices(&[leaderless_for_ms(500)])
             .in_run(1)
             .refers_to("sequence")
             .at(second_crash)

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How do you test a graceful shutdown?”
+//!
+//! The student must make the graceful shutdown of the KRaft leader, node 1, time out. It does so if the node is
+//! isolated first, because it then never learns of a successor.
 
 use crate::challenges::prelude::*;
 

@@ -1,4 +1,9 @@
-//! Graceful shutdown on an executor, and testing its timeout with mock time.
+//! The [script](crate::lessons) of the lesson “How do you test a graceful shutdown?”
+//!
+//! A KRaft leader shuts down, and stops once it has a successor. In a second run its followers are down, so mock time
+//! advances to its shutdown timeout.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -26,7 +31,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let resigned = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
     run.until("the end of the shutdown", |run| run.role(1).is_none())?;
     let stopped = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
-    let elected = run.decided(resigned.position, ANY, Win, RuleName::MajorityVotes)?;
+    let elected = run.decided(resigned.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
     let sim = run.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us,
@@ -57,7 +62,7 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
 
     let chapters = vec![
-        Chapter::choices(&[leads(0)])
+        Chapter::choices(&[leads(ANY_NODE)])
             .refers_to("executor")
             .opening(&[leading, resigned])
             .answer(&[elected.marking(&elected.nodes), stopped])

@@ -1,4 +1,9 @@
-//! The consistency check also applies to an empty request (§5.3).
+//! The [script](crate::lessons) of the lesson “Is a heartbeat just a ping?”
+//!
+//! The consistency check also applies to an empty request, so a heartbeat reveals a missing entry (§5.3). A second run
+//! disables the check, and loses a committed entry.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 

@@ -1,4 +1,9 @@
-//! A majority counts all voters, also those that are down (§2).
+//! The [script](crate::lessons) of the lesson “How many nodes can fail?”
+//!
+//! Five nodes still commit after two crashes, but not after three: a majority counts all voters, including those that
+//! are down (§2).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -26,7 +31,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let two_down = run.moment();
     run.linger();
     let written = write_and_wait(&mut run, 2)?;
-    let first = Chapter::choices(&[committed(0, 1)])
+    let first = Chapter::choices(&[committed(ANY_NODE, 1)])
         .refers_to("log")
         .opening(&[one_down.framing(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
         .answer(&[written.framing(&[1], 2), run.decided(written.position, 1, Commit, RuleName::OwnTerm)?]);
@@ -36,9 +41,9 @@ fn play(seed: u64) -> Result<Played, String> {
     let three_down = run.moment();
     run.linger();
     let written = write_and_wait(&mut run, 3)?;
-    let pending = run.linger();
+    let pending = run.bookmark_position();
     claim(run.commit_index(1) == 2, "the third write is not committed")?;
-    let second = Chapter::choices(&[committed(0, 2)])
+    let second = Chapter::choices(&[committed(ANY_NODE, 2)])
         .refers_to("log")
         .opening(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
         .answer(&[run.decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
@@ -48,7 +53,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.await_heartbeat_round();
     let restored = run.moment();
     claim(run.commit_index(1) == 3, "three nodes commit it")?;
-    let third = Chapter::task(&[committed(0, 2)]).refers_to("log").at(pending).answered_at(restored.position);
+    let third = Chapter::task(&[committed(ANY_NODE, 2)]).refers_to("log").at(pending).answered_at(restored.position);
     let fourth = Chapter::text().refers_to("log").opening(&[restored.marking(&[1, 2, 3]), restored]);
     Played::safe(&[&run], vec![first, second, third, fourth])
 }

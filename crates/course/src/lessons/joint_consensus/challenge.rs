@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How does joint consensus replace every node?”
+//!
+//! C_old,new at index 3 (offset 2) changes the voters from {1, 2, 3} to {4, 5, 6}, but four nodes are down. The student
+//! must get it committed with two restarts, which takes one node of each set.
 
 use crate::challenges::prelude::*;
 

@@ -1,4 +1,9 @@
-//! From voters {1, 2, 3} to {4, 5, 6}: learners, joint consensus and the removed leader (§6).
+//! The [script](crate::lessons) of the lesson “How does joint consensus replace every node?”
+//!
+//! The voters change from {1, 2, 3} to {4, 5, 6} (§6). Three runs show that learners do not count, that C_old,new needs
+//! a majority of each set, and that the removed leader steps down.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -16,6 +21,7 @@ fn configuration(run: &Script) -> (u64, Configuration) {
     run.raft(1).expect("node 1 is running").members().latest()
 }
 
+/// The nodes whose logs reach an index.
 fn holders(run: &Script, index: usize) -> Vec<u8> {
     run.nodes().filter(|&node| run.log(node).len() >= index).collect()
 }
@@ -32,8 +38,8 @@ fn with_learners(seed: u64) -> Result<Script, String> {
     Ok(run)
 }
 
-/// Commits a write, partitions the network, and appends C_old,new, which reaches only node 1's side. Returns the moments
-/// of the partition and of the change, and the leader's last count.
+/// Commits a write, partitions the network, and appends C_old,new, which reaches only node 1's side. Returns the beats
+/// of the partition, of the change, and of the leader's last decision to wait for more replicas.
 fn stall(run: &mut Script, sides: &'static [&'static [u8]]) -> Result<[Beat; 3], String> {
     run.write(1, 1);
     run.await_all_messages();

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How does a KRaft election work?”
+//!
+//! The leader has crashed, and the student must elect node 2 by forcing timeouts. Node 3 has to time out first, because
+//! it rejects pre-votes until then.
 
 use crate::challenges::prelude::*;
 

@@ -1,4 +1,9 @@
-//! A KRaft election, from the fetch timeout to the new leader's first record (KIP-595, KIP-996).
+//! The [script](crate::lessons) of the lesson “How does a KRaft election work?”
+//!
+//! The leader crashes. The first follower to time out is refused a pre-vote; the second wins, announces itself and
+//! commits its first record (KIP-595, KIP-996).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Where does KRaft truncate a diverged log?”
+//!
+//! The KRaft leader is isolated with an uncommitted record. The student must make it truncate that record, by electing
+//! another leader and healing the partition.
 
 use crate::challenges::prelude::*;
 
@@ -11,7 +14,7 @@ pub fn design() -> Design {
         goal: vec![not(Is(EntryTerm { node: 1, offset: 1, term: 1 }))],
         failures: vec![Is(committed(1, 1))],
         solution: &[ForceTimeout(3), ForceTimeout(2), Heal],
-        refers_to: "log <partition",
+        refers_to: "log <partition", // `<`: only at the start.
         ..on(with_long_timeouts())
     }
 }

@@ -1,4 +1,9 @@
-//! Log repair by diverging epoch, first on the logs of the lesson on Raft's repair (KIP-595).
+//! The [script](crate::lessons) of the lesson “Where does KRaft truncate a diverged log?”
+//!
+//! The leader answers a Fetch with the epoch at which the logs diverge (KIP-595). The logs of the lesson on Raft's
+//! repair need one round trip, and those of a second run need two.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -31,7 +36,8 @@ fn elected(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
     Ok(run)
 }
 
-/// One Fetch that diverges. Returns the leader's decision, and node 2's truncation to `length`.
+/// Runs through one Fetch that reveals a diverging log. Returns the leader's rejection, and node 2's truncation to
+/// `length` entries.
 fn round_trip(run: &mut Script, length: usize) -> Result<[Beat; 2], String> {
     let (start, before) = (run.session.position(), run.log(2).len());
     run.until("the truncation", |run| run.log(2).len() != before)?;

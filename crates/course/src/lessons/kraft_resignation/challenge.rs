@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “When does a KRaft leader resign?”
+//!
+//! Node 1 leads three controllers and two brokers. The student must make it resign with two crashes. They must hit the
+//! other controllers, because only voters count in the quorum check.
 
 use crate::challenges::prelude::*;
 

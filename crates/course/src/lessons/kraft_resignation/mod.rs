@@ -1,4 +1,9 @@
-//! How a KRaft leader leaves: by the quorum check, and by a graceful shutdown (KIP-595).
+//! The [script](crate::lessons) of the lesson “When does a KRaft leader resign?”
+//!
+//! In the first run, the leader is cut off from the other voters, and fails its quorum check. In the second, it shuts
+//! down gracefully, and a successor follows without a fetch timeout (KIP-595).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -47,10 +52,10 @@ fn play(seed: u64) -> Result<Played, String> {
     let answer = [
         graceful.decided(calm.position, 1, StepDown, RuleName::Resign)?.stopping(),
         asking,
-        graceful.decided(calm.position, ANY, Win, RuleName::MajorityVotes)?,
+        graceful.decided(calm.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
-        Chapter::choices(&[Condition::Gap { from_ms: 2_000 }])
+        Chapter::choices(&[leaderless_for_ms(2_000)])
             .in_run(1)
             .refers_to("states")
             .opening(&[calm.clone(), calm.marking(&[1])])

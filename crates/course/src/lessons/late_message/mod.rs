@@ -1,4 +1,9 @@
-//! Reordered requests, and why a follower truncates only at a conflict (§5.3).
+//! The [script](crate::lessons) of the lesson “What harm can a late message do?”
+//!
+//! An AppendEntries request arrives after a later one. A correct follower keeps its entries, because none conflicts
+//! (§5.3). In a second run, it truncates regardless, and deletes a committed entry.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “What is lost when the leader crashes?”
+//!
+//! Node 1 has crashed with the uncommitted entry x = 3 at index 3 (offset 2). The student must remove it from node 1's
+//! log, which takes a new leader with another entry at that index.
 
 use crate::challenges::prelude::*;
 
@@ -21,7 +24,7 @@ pub fn design() -> Design {
         ],
         tools: &[Tool::Restart, Tool::Timeout, Tool::Write],
         actions: 4,
-        goal: vec![not(Is(EntryTerm { node: 0, offset: 2, term: 1 }))],
+        goal: vec![not(Is(EntryTerm { node: ANY_NODE, offset: 2, term: 1 }))],
         failures: vec![Is(EntryTerm { node: 2, offset: 2, term: 1 })],
         solution: &[ForceTimeout(2), Write(2, 4), Restart(1)],
         refers_to: "entry-3",

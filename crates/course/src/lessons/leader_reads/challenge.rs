@@ -1,4 +1,7 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “Can the leader serve a read on its own?”
+//!
+//! Node 1 is isolated with the client, and answers reads without confirming that it still leads. The student must cause
+//! a stale read, by committing a newer value on the other side.
 
 use crate::challenges::prelude::*;
 
@@ -14,7 +17,7 @@ pub fn design() -> Design {
         ],
         tools: &[Tool::Timeout, Tool::Write, Tool::Read],
         actions: 4,
-        goal: vec![Is(Broken)],
+        goal: vec![Is(SAFETY_VIOLATED)],
         is_unsafe: true,
         solution: &[ForceTimeout(2), Write(2, 2), ClientRead],
         refers_to: "machine receipts partition",
@@ -22,6 +25,8 @@ pub fn design() -> Design {
     }
 }
 
+/// An exercise with ReadIndex: get the client's read answered. The deposed leader cannot answer it, so the partition
+/// must heal.
 pub fn blocked_read() -> Design {
     Design {
         setup: &[

@@ -1,4 +1,9 @@
-//! A read at a leader that has been replaced, without and with ReadIndex (dissertation §6.4).
+//! The [script](crate::lessons) of the lesson “Can the leader serve a read on its own?”
+//!
+//! A client reads at a leader that has been replaced, and gets a stale value. In a second run, ReadIndex keeps that
+//! leader from responding (dissertation §6.4).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -6,7 +11,8 @@ use crate::prelude::*;
 
 pub const PLAN: Plan = Plan::new(Topic::Clients, play, challenge::design).minutes(5);
 
-/// Node 2 replaces node 1 and commits x = 2, and then a client asks node 1. Returns the start, the commit and the request.
+/// Node 2 replaces node 1 and commits x = 2, and then a client reads at node 1. Returns the beats before the partition,
+/// at the commit and at the read.
 fn read_at_old_leader(run: &mut Script) -> Result<[Beat; 3], String> {
     run.force_timeout(1);
     run.await_all_messages();
@@ -40,7 +46,7 @@ fn play(seed: u64) -> Result<Played, String> {
             .opening(&[commit, asking.at_client(1)])
             .answer(&[answered.at_client(1)])
             .thumbnail(),
-        Chapter::node(Condition::Value { node: 0, x: 2 })
+        Chapter::node(Condition::Value { node: ANY_NODE, x: 2 })
             .refers_to("receipts machine log")
             .opening(&[answered.framing(&[3], 2)])
             .answer(&[answered.marking(&[2])]),

@@ -1,4 +1,9 @@
-//! Log repair with nextIndex, with and without fast backtracking (§5.3).
+//! The [script](crate::lessons) of the lesson “How does a leader repair a follower’s log?”
+//!
+//! The leader lowers nextIndex until a follower's log matches (§5.3). The three runs backtrack one entry at a time, a
+//! term at a time, and further than necessary.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -7,6 +12,7 @@ use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note};
 
 pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(7);
 
+/// The logs of the leader and the follower, as the term of each entry.
 pub const LEADER: &[u32] = &[4, 6, 6, 6];
 pub const FOLLOWER: &[u32] = &[4, 5, 5];
 
@@ -24,7 +30,7 @@ fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracki
 
 /// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next`. Returns both decisions.
 fn rejection(run: &mut Script, next: u64) -> Result<[Beat; 2], String> {
-    let start = run.linger();
+    let start = run.bookmark_position();
     run.await_delivery(1, 2)?;
     run.await_delivery(2, 1)?;
     claim(run.indexes(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")?;
@@ -36,7 +42,7 @@ fn rejection(run: &mut Script, next: u64) -> Result<[Beat; 2], String> {
 
 /// Node 2 accepts the request in flight, and replaces its conflicting entries.
 fn repair(run: &mut Script) -> Result<Beat, String> {
-    let start = run.linger();
+    let start = run.bookmark_position();
     run.await_delivery(1, 2)?;
     claim(run.log(2) == run.log(1), "the request repairs the log")?;
     run.decided(start, 2, Truncate, RuleName::Conflict)
@@ -46,12 +52,12 @@ fn repair(run: &mut Script) -> Result<Beat, String> {
 fn acknowledgement(run: &mut Script) -> Result<Beat, String> {
     run.await_delivery(2, 1)?;
     claim(run.indexes(1, 2) == Some((5, 4)), "matchIndex is 4 and nextIndex is 5")?;
-    Ok(Beat { position: run.linger(), ..Beat::default() }.framing(&[1, 2], 4))
+    Ok(Beat { position: run.bookmark_position(), ..Beat::default() }.framing(&[1, 2], 4))
 }
 
 fn play(seed: u64) -> Result<Played, String> {
     let mut slow = elected(seed, LEADER, FOLLOWER, Backtracking::OneByOne)?;
-    let won = slow.decided(0, 1, Win, RuleName::MajorityVotes)?;
+    let won = slow.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?;
     let [missing, first_retry] = rejection(&mut slow, 4)?;
     let [conflict, second_retry] = rejection(&mut slow, 3)?;
     let [next_conflict, third_retry] = rejection(&mut slow, 2)?;
@@ -73,7 +79,7 @@ fn play(seed: u64) -> Result<Played, String> {
     ];
 
     let mut fast = elected(seed, LEADER, FOLLOWER, Backtracking::TermHint)?;
-    let won = fast.decided(0, 1, Win, RuleName::MajorityVotes)?;
+    let won = fast.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?;
     let [missing, _] = rejection(&mut fast, 4)?;
     let [conflict, skip] = rejection(&mut fast, 2)?;
     let answer = [missing, conflict, skip.stopping(), repair(&mut fast)?];
@@ -88,7 +94,8 @@ fn play(seed: u64) -> Result<Played, String> {
     // Skipping all of term 5 overshoots here, because the logs share two entries of that term.
     let mut low = elected(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
     let [conflict, skip] = rejection(&mut low, 2)?;
-    let resends = matches!(low.message(1, 2), Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
+    let resends = matches!(low.message(1, 2),
+        Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
     claim(resends, "the leader sends three entries")?;
     let repaired = repair(&mut low)?;
     claim(low.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;

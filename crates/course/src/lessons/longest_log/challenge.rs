@@ -1,8 +1,12 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Does the longest log win?”
+//!
+//! The student may force one timeout, and must elect the node with the most up-to-date log. The election of any other
+//! node is a failure.
 
 use crate::challenges::prelude::*;
 
-/// The third log is the most up-to-date one: by its term, by its length, or by both.
+/// The five logs of each [case](crate::challenges::cases) of the challenge, as the term of each entry. The third log is
+/// always the most up-to-date: by its last term, by its length, or by both.
 const ELECTION_LOGS: [[&[u32]; 5]; CASES] = [
     [&[1, 1, 1, 1], &[1, 1, 1], &[1, 2], &[1], &[1]],
     [&[1, 1, 1, 1], &[1, 2], &[1, 2, 2], &[1], &[1]],
@@ -17,18 +21,13 @@ pub fn design() -> Design {
         tools: &[Tool::Timeout],
         actions: 1,
         goal: vec![leader(3)],
-        failures: vec![leader(0)],
+        failures: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(3)],
         refers_to: "log",
         vary: Some(|design, case| {
             design.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into();
         }),
         has_prefixes: false,
-        ..on({
-            let mut run = manual(5, |_| ());
-            run.starts =
-                [&[1, 1, 1, 1][..], &[1, 1, 1], &[1, 2], &[1], &[1]].map(|log| initial_state(log, 2, 1)).into();
-            run
-        })
+        ..on(with_logs(&ELECTION_LOGS[0], 2))
     }
 }

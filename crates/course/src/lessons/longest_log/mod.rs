@@ -1,4 +1,9 @@
-//! Voters compare the last terms of the logs, and only then their lengths (§5.4.1).
+//! The [script](crate::lessons) of the lesson “Does the longest log win?”
+//!
+//! Voters compare the last terms of the logs, and only then their lengths (§5.4.1). So node 1 loses with the longest
+//! log. It wins a second run, in which only a minority has an entry of a later term.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -34,7 +39,7 @@ fn play(seed: u64) -> Result<Played, String> {
             .refers_to("entry-3 entry-5 <votes")
             .opening(&[calm.clone(), calm, asking.marking(&[1])])
             .answer(&[rejection.stopping(), lost.clone()]),
-        Chapter::node(Condition::CanWin { node: 0 })
+        Chapter::node(Condition::CanWin { node: ANY_NODE })
             .refers_to("entry-3")
             .opening(&[lost.marking(&[])])
             .answer(&[lost.framing(&[2, 3, 4], 3)]),
@@ -54,7 +59,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let asking = again.moment();
     again.await_all_messages();
     let answer =
-        [again.decided(0, 4, GrantVote, RuleName::UpToDate)?, again.decided(0, 1, Win, RuleName::MajorityVotes)?];
+        [again.decided(RUN_START, 4, GrantVote, RuleName::UpToDate)?, again.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?];
     chapters.push(
         Chapter::choices(&[leads(1)])
             .in_run(1)

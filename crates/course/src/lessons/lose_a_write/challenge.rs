@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Can you lose a committed write?”
+//!
+//! Nodes 1 and 2 have committed x = 1. The student must elect a leader that lacks it, which is possible here because
+//! disks may be erased.
 
 use crate::challenges::prelude::*;
 
@@ -6,7 +9,7 @@ pub fn design() -> Design {
     Design {
         setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Wait(2_500)],
         tools: &[Tool::Crash, Tool::Restart, Tool::Wipe, Tool::Timeout],
-        goal: vec![Is(Broken)],
+        goal: vec![Is(SAFETY_VIOLATED)],
         is_unsafe: true,
         solution: &[Crash(1), Crash(2), RestartWiped(2), Restart(3), ForceTimeout(3)],
         refers_to: "log",

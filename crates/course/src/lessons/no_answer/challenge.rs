@@ -1,8 +1,12 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “My request timed out. Was it committed?”
+//!
+//! A client without a session has asked to add 1 to x. The student must get that request applied twice, by duplicating
+//! it or dropping its response.
 
 use crate::challenges::prelude::*;
 
-/// After some earlier additions, either the request, the response or the entry is in flight.
+/// Varies the start for each [case](crate::challenges::cases) of the challenge: up to three additions have completed,
+/// and the next one is still in flight as a request, a response or a log entry.
 fn vary_request(design: &mut Design, case: usize) {
     let (age_ms, solution): (u64, &[Step]) = match case % 3 {
         0 => (30, &[Duplicate(CLIENT, 1)]),
@@ -36,6 +40,7 @@ pub fn design() -> Design {
     }
 }
 
+/// An exercise: the same attempt against a client with a session. The duplicate is committed, but does not change x.
 pub fn repeated_request() -> Design {
     Design {
         setup: &[

@@ -1,4 +1,9 @@
-//! A client that receives no response, without and with a session (§8).
+//! The [script](crate::lessons) of the lesson “My request timed out. Was it committed?”
+//!
+//! A response is lost, so the client retries a write that was already committed. Without a session, it is applied
+//! twice; in a second run, the session prevents that (§8).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `>` means after the answer.
 
 mod challenge;
 
@@ -73,7 +78,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let retry = [run.decided(silent.position, 1, Commit, RuleName::OwnTerm)?, run.moment().at_client(1)];
     let (deduplicated, third) = with_sessions(seed)?;
     let chapters = vec![
-        Chapter::choices(&[committed(0, 0)])
+        Chapter::choices(&[committed(ANY_NODE, 0)])
             .refers_to("receipts log machine")
             .opening(&[silent.clone(), silent.at_client(1)])
             .answer(&[silent.framing(&[1, 2, 3], 1)]),

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “All controllers are up. Why is there no leader?”
+//!
+//! All three controllers are cut off from each other, and controller 2 lacks a record. The student must elect
+//! controller 3 with one change of the partition: paired with controller 2, only it can win.
 
 use crate::challenges::prelude::*;
 
@@ -12,13 +15,13 @@ pub fn design() -> Design {
             Partition(&[&[1], &[2], &[3]]),
             Wait(6_000),
         ],
-        given: vec![not(leader(0)), Is(Copies { offset: 1, count: 2 })],
+        given: vec![not(leader(ANY_NODE)), Is(Copies { offset: 1, count: 2 })],
         tools: &[Tool::Partition],
         actions: 1,
         limit_ms: 20_000,
         turn_ms: 5_000,
         goal: vec![leader(3)],
-        failures: vec![leader(0)],
+        failures: vec![leader(ANY_NODE)],
         solution: &[Partition(&[&[2, 3], &[1]])],
         refers_to: "log partition",
         ..on(kafka(0, |_| ()))

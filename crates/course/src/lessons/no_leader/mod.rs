@@ -1,4 +1,9 @@
-//! All controllers are up. Why is there no leader?
+//! The [script](crate::lessons) of the lesson “All controllers are up. Why is there no leader?”
+//!
+//! Three KRaft controllers are cut off from each other for 20 seconds. With pre-votes, their epochs hardly change. In a
+//! second run without them, each failed election raises the epoch.
+//!
+//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
 
 mod challenge;
 
@@ -14,13 +19,13 @@ fn play(seed: u64) -> Result<Played, String> {
         let mut run = Script::kraft(seed, 0, settings);
         claim(run.leaders() == [1], "node 1 leads")?;
         run.partition(&[&[1], &[2], &[3]]);
-        let cut = run.linger();
+        let cut = run.bookmark_position();
         run.wait(20_000);
-        let later = run.linger();
+        let later = run.bookmark_position();
         claim(run.leaders().is_empty(), "nobody leads")?;
         run.heal();
         run.until("a leader", |run| !run.leaders().is_empty())?;
-        let mended = run.linger();
+        let mended = run.bookmark_position();
         run.wait(300);
         Ok::<_, String>((run, cut, later, mended))
     };

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “All nodes are up. Why do elections fail?”
+//!
+//! The leader has crashed, and some links are blocked. The student must elect a leader with one timeout. Only node 4
+//! has both the committed entry and links to two other nodes.
 
 use crate::challenges::prelude::*;
 
@@ -17,7 +20,7 @@ pub fn design() -> Design {
         ],
         tools: &[Tool::Timeout],
         actions: 1,
-        goal: vec![leader(0)],
+        goal: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(4)],
         refers_to: "log",
         ..on(manual(5, |_| ()))

@@ -1,4 +1,9 @@
-//! All nodes are up. Why do elections fail?
+//! The [script](crate::lessons) of the lesson “All nodes are up. Why do elections fail?”
+//!
+//! The only node that reaches a majority lacks a committed entry, so nobody can win. Two runs each restore a different
+//! link, and only the first of them gets a new leader.
+//!
+//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
 
 mod challenge;
 
@@ -12,8 +17,8 @@ fn set_cut(run: &mut Script, (one, two): (u8, u8), is_blocked: bool) {
     }
 }
 
-/// Node 3 led and finished a write on all but node 1; then only node 1's cables to 2, 4 and 5 are left.
 fn play(seed: u64) -> Result<Played, String> {
+    // Node 3 commits a write without node 1. Then only node 1's links to 2, 4 and 5 remain, until one more is restored.
     let parted = |mended: (u8, u8)| {
         let mut run = Script::new(5, seed, Timeouts::Natural);
         run.force_timeout(3);
@@ -26,21 +31,21 @@ fn play(seed: u64) -> Result<Played, String> {
         for cable in [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)] {
             set_cut(&mut run, cable, true);
         }
-        let cut = run.linger();
+        let cut = run.bookmark_position();
         run.wait(20_000);
         claim(run.leaders() == [3] && run.term(1) > 3, "nobody new leads")?;
-        let later = run.linger();
+        let later = run.bookmark_position();
         set_cut(&mut run, mended, false);
-        let at = run.linger();
+        let at = run.bookmark_position();
         run.wait(20_000);
         Ok::<_, String>((run, cut, later, at))
     };
     let (mut run, cut, later, at) = parted((2, 4))?;
     claim(run.leaders().len() == 2, "somebody new leads")?;
-    let led = run.linger();
+    let led = run.bookmark_position();
     let (mut again, _, _, joined) = parted((1, 3))?;
     claim(again.leaders().is_empty(), "nobody leads")?;
-    let end = again.linger();
+    let end = again.bookmark_position();
     let chapters = vec![
         Chapter::choices(&[leads(1), leads(2)]).highlighting(&[1, 2]).refers_to("log").at(cut).answered_at(later),
         Chapter::choices(&[Condition::Leaders(2)]).highlighting(&[2, 4]).refers_to("log").at(at).answered_at(led),

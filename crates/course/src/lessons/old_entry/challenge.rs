@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Is an entry stored on a majority always committed?”
+//!
+//! As in Figure 8, four nodes store an uncommitted entry of term 2. The student must overwrite it by electing node 5,
+//! whose log ends in term 3. Node 5 has missed a term, so it needs two timeouts.
 
 use crate::challenges::prelude::*;
 

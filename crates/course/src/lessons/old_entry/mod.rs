@@ -1,4 +1,9 @@
-//! Figure 8: an entry from an earlier term is not committed by counting its replicas (§5.4.2).
+//! The [script](crate::lessons) of the lesson “Is an entry stored on a majority always committed?”
+//!
+//! It plays Figure 8 of the paper (§5.4.2) three times: an entry of an earlier term is overwritten although a majority
+//! stores it; a newer entry protects it; and a leader wrongly commits it by counting replicas.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -7,7 +12,8 @@ use raftwerk::explain::Change;
 
 pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(6);
 
-/// Starts a node's election in a term. A node that was down first loses one in a term that others have already used.
+/// Times out a node repeatedly, until it is a candidate in `term`. A node that was down has missed a term, so it needs
+/// two timeouts: it loses its first election, because the others have already voted in that term.
 fn campaign(run: &mut Script, node: u8, term: u32) -> Claim {
     while run.term(node) < term {
         run.await_all_messages();
@@ -42,7 +48,7 @@ fn two_entries(run: &mut Script) -> Result<Chapter, String> {
 
 /// Part (c): node 1 leads again, and its old entry reaches a majority. Returns its election, and that moment.
 fn replicate_old_entry(run: &mut Script) -> Result<[Beat; 2], String> {
-    let start = run.linger();
+    let start = run.bookmark_position();
     run.restart(1);
     run.partition(&[&[1, 2, 3], &[4, 5]]);
     campaign(run, 1, 4)?;
@@ -86,7 +92,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let [elected, replicated] = replicate_old_entry(&mut run)?;
     let refusal = run.decided(replicated.position, 1, RefuseCommit, RuleName::OwnTerm)?;
     chapters.push(
-        Chapter::choices(&[committed(0, 1)])
+        Chapter::choices(&[committed(ANY_NODE, 1)])
             .refers_to("entry-2")
             .opening(&[elected, replicated.framing(&[1, 2, 3], 2)])
             .answer(&[refusal])

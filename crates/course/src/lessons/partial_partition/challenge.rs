@@ -1,4 +1,7 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “How can one broken link disrupt a cluster?”
+//!
+//! One link to the leader, node 3, is broken. The student chooses a setting with which it leads for 15 seconds: no
+//! change, faster heartbeats, PreVote or a longer election timeout. Only PreVote works.
 
 use crate::challenges::prelude::*;
 
@@ -12,14 +15,12 @@ pub fn design() -> Design {
         goal: vec![Steady(15)],
         failures: vec![not(leader(3))],
         refers_to: "log",
-        ..among(
-            vec![
-                production_with_timeouts(1_500, 750),
-                production_with_timeouts(1_500, 250),
-                production(|raft| raft.rules.pre_vote = true),
-                production_with_timeouts(5_000, 750),
-            ],
-            2,
-        )
+        setting: 2,
+        ..among(vec![
+            production_with_timeouts(1_500, 750),
+            production_with_timeouts(1_500, 250),
+            production(|raft| raft.rules.pre_vote = true),
+            production_with_timeouts(5_000, 750),
+        ])
     }
 }

@@ -1,4 +1,9 @@
-//! A node that cannot reach the leader deposes it through a third node.
+//! The [script](crate::lessons) of the lesson “How can one broken link disrupt a cluster?”
+//!
+//! Node 1 cannot reach the leader, and starts an election. It loses, but its higher term reaches the leader through
+//! node 2, and deposes it.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -17,8 +22,9 @@ fn play(seed: u64) -> Result<Played, String> {
     let no_vote = run.decided(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
     let rejection = run.decided(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
     let deposed = run.decided(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
+    // The student chooses among these causes. Only the condition of the true one holds.
     let (crash, higher_term, no_majority) =
-        (Condition::Spare(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
+        (tolerates_failures(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
     let chapters = vec![
         Chapter::text().refers_to("log").opening(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
         Chapter::choices(&[leads(3)])

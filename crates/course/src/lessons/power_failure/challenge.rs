@@ -1,7 +1,11 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “How can a power failure lose acknowledged writes?”
+//!
+//! Node 1 will write x = 7, and then all nodes will lose power. The student must make the write survive the next
+//! election. With a sync interval of 0, a node syncs before it acknowledges.
 
 use crate::challenges::prelude::*;
 
+/// Node 1 leads, and each node syncs its disk only every two minutes.
 pub const RARE_SYNCS: &[Step] = &[
     ForceTimeout(1),
     Wait(1_500),
@@ -28,7 +32,7 @@ pub fn design() -> Design {
         tools: &[Tool::SyncInterval],
         limit_ms: 15_000,
         turn_ms: 500,
-        goal: vec![Is(Elected(1)), Is(Value { node: 0, x: 7 })],
+        goal: vec![Is(Elected(1)), Is(Value { node: ANY_NODE, x: 7 })],
         solution: &[SetSyncInterval(1, 0), SetSyncInterval(2, 0), SetSyncInterval(3, 0)],
         refers_to: "log",
         ..on(production(|_| ()))

@@ -1,4 +1,9 @@
-//! Entries that are acknowledged before their sync are lost when all nodes fail together.
+//! The [script](crate::lessons) of the lesson “How can a power failure lose acknowledged writes?”
+//!
+//! The nodes acknowledge an entry before they sync it to disk. All of them then lose power together, and restart
+//! without it.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -23,10 +28,11 @@ fn play(seed: u64) -> Result<Played, String> {
     run.nodes().for_each(|node| run.restart(node));
     let restarted = run.moment();
     claim(run.nodes().all(|node| run.log(node).len() == 1), "every node has lost it")?;
+    // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
     let (one_replica, two_leaders) = (Condition::Copies { offset: 1, count: 1 }, Condition::Leaders(2));
     let chapters = vec![
         Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(ALL)]),
-        Chapter::choices(&[Condition::Value { node: 0, x: 7 }])
+        Chapter::choices(&[Condition::Value { node: ANY_NODE, x: 7 }])
             .refers_to("log machine")
             .opening(&[applied.framing(ALL, 2), applied.clone()])
             .answer(&[crashed, restarted.framing(ALL, 2)]),

@@ -1,4 +1,9 @@
-//! A node that returns from isolation, without and with PreVote (dissertation §9.6).
+//! The [script](crate::lessons) of the lesson “Why does a rejoining node disrupt a healthy leader?”
+//!
+//! An isolated node raises its term, and deposes the leader when it returns. In a second run, PreVote prevents that
+//! (dissertation §9.6).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 

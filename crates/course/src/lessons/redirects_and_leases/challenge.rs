@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How do redirects and lease reads work?”
+//!
+//! The leader holds a lease, and is isolated with the client. The student must cause a stale read. Slowing its clock to
+//! 25% makes the lease outlast the next election.
 
 use crate::challenges::prelude::*;
 
@@ -15,7 +18,7 @@ pub fn design() -> Design {
         given: vec![leader(1)],
         tools: &[Tool::Clock, Tool::Write, Tool::Read],
         limit_ms: 60_000,
-        goal: vec![Is(Broken)],
+        goal: vec![Is(SAFETY_VIOLATED)],
         failures: vec![not(leader(1))],
         is_unsafe: true,
         solution: &[SetClockRate(1, 25), Wait(24_000), Write(2, 2), ClientRead],

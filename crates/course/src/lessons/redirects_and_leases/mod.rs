@@ -1,4 +1,9 @@
-//! How a client finds the leader, and how a lease lets the leader serve reads (§8; dissertation §6.2, §6.4.1).
+//! The [script](crate::lessons) of the lesson “How do redirects and lease reads work?”
+//!
+//! A client is redirected to the leader, which then serves reads alone until its lease expires. In a second run, a slow
+//! clock makes such a read stale (§8; dissertation §6.2, §6.4.1).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 

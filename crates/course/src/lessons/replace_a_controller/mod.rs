@@ -1,4 +1,9 @@
-//! Replacing a voter of a dynamic quorum, one change at a time (KIP-853).
+//! The [script](crate::lessons) of the lesson “How do I replace a failed controller?”
+//!
+//! A dynamic KRaft quorum adds a new voter, and then removes the failed one (KIP-853). In a second run, the leader
+//! rejects the removal because the addition is not yet committed.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -26,7 +31,7 @@ fn append_change(run: &mut Script, how: MemberChange, node: u8) -> Result<u64, S
 }
 
 fn play(seed: u64) -> Result<Played, String> {
-    let spare_voters = [Condition::Spare(0), Condition::Spare(1)];
+    let spare_voters = [tolerates_failures(0), tolerates_failures(1)];
     let mut run = with_failed_controller(seed)?;
     let failed = run.moment();
     let first = Chapter::choices(&spare_voters)
@@ -45,14 +50,14 @@ fn play(seed: u64) -> Result<Played, String> {
         .thumbnail();
 
     run.wait(320);
-    let start = run.linger();
+    let start = run.bookmark_position();
     let record = append_change(&mut run, MemberChange::Remove, 3)?;
     run.until("the commit of the change", |run| run.commit_index(1) >= record)?;
     claim(run.leaders() == [1], "node 1 has led throughout")?;
-    let third = Chapter::task(&[Condition::Spare(1), Condition::Leaders(1)])
+    let third = Chapter::task(&[tolerates_failures(1), Condition::Leaders(1)])
         .refers_to("voters log")
         .at(start)
-        .answered_at(run.linger());
+        .answered_at(run.bookmark_position());
 
     let mut hasty = with_failed_controller(seed)?;
     let record = append_change(&mut hasty, MemberChange::Add, 4)?;

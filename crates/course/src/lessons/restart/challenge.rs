@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Does a restart have to cause an outage?”
+//!
+//! The student must stop the KRaft leader so that one election replaces it within 1.2 seconds. A graceful shutdown
+//! does; after a crash, the followers wait for their fetch timeouts.
 
 use crate::challenges::prelude::*;
 
@@ -10,8 +13,8 @@ pub fn design() -> Design {
         actions: 1,
         limit_ms: 15_000,
         turn_ms: 5_000,
-        goal: vec![Is(Elected(1)), not(Is(Gap { from_ms: 1_201 }))],
-        failures: vec![Is(Gap { from_ms: 1_201 })],
+        goal: vec![Is(Elected(1)), not(Is(leaderless_for_ms(1_201)))],
+        failures: vec![Is(leaderless_for_ms(1_201))],
         solution: &[ShutDown(1)],
         ..on(kafka(0, |_| ()))
     }

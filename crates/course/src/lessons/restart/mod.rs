@@ -1,4 +1,9 @@
-//! A crash, a graceful shutdown and a rolling restart in KRaft, and leadership transfer in Raft.
+//! The [script](crate::lessons) of the lesson “Does a restart have to cause an outage?”
+//!
+//! Four runs compare ways to replace a leader: a crash, a graceful shutdown and a rolling restart in KRaft, and a
+//! leadership transfer in Raft.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -7,7 +12,7 @@ use crate::prelude::*;
 pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(4);
 
 /// Holds if the cluster was without a leader for clearly more than a second.
-const LONG_OUTAGE: Condition = Condition::Gap { from_ms: 1_201 };
+const LONG_OUTAGE: Condition = leaderless_for_ms(1_201);
 
 fn controllers(seed: u64) -> Result<Script, String> {
     let run = Script::controllers(seed, 0);
@@ -18,7 +23,7 @@ fn controllers(seed: u64) -> Result<Script, String> {
 fn await_successor(run: &mut Script) -> Result<Beat, String> {
     let start = run.session.position();
     run.until("a successor", |run| run.leaders().iter().any(|&node| node != 1))?;
-    run.decided(start, ANY, Win, RuleName::MajorityVotes)
+    run.decided(start, ANY_NODE, Win, RuleName::MajorityVotes)
 }
 
 fn play(seed: u64) -> Result<Played, String> {
@@ -41,7 +46,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let second = Chapter::choices(&[LONG_OUTAGE]).in_run(1).opening(&[before]).answer(&answer);
 
     let mut rolling = controllers(seed)?;
-    let start = rolling.linger();
+    let start = rolling.bookmark_position();
     for node in [2, 3, 1] {
         rolling.shut_down(node);
         rolling.until("the end of the shutdown", |run| run.role(node).is_none())?;
@@ -51,7 +56,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let third = Chapter::task(&[Condition::Restarted, Condition::Leaders(1), Condition::Elected(1)])
         .in_run(2)
         .at(start)
-        .answered_at(rolling.linger());
+        .answered_at(rolling.bookmark_position());
 
     let mut raft = Script::new(3, seed, Timeouts::Forced);
     raft.force_timeout(1);

@@ -1,7 +1,11 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “Is it safe to restore one node from a backup?”
+//!
+//! Only nodes 1 and 2 store x = 7, and node 2 will be restored from an older backup in six seconds. The student must
+//! make the entry survive the next election, for example by letting node 3 catch up first.
 
 use crate::challenges::prelude::*;
 
+/// The leader is isolated, and node 2 restarts from its backup.
 pub const RESTORE: [Step; 3] = [Partition(&[&[2, 3], &[1]]), Crash(2), RestoreBackup(2)];
 
 /// Node 2 has a backup from before x = 7, which only nodes 1 and 2 store.

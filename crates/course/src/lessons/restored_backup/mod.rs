@@ -1,4 +1,9 @@
-//! A node that restarts from a backup forgets an entry that it has acknowledged.
+//! The [script](crate::lessons) of the lesson “Is it safe to restore one node from a backup?”
+//!
+//! Node 2 restarts from a backup, and so forgets an entry that it has acknowledged. A leader without that committed
+//! entry is then elected.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -18,20 +23,20 @@ fn play(seed: u64) -> Result<Played, String> {
     run.take(restore)?;
     let restored = run.moment();
     run.until("an election", |run| run.leaders().len() == 2)?;
-    let vote = run.last_decided(restored.position, ANY, GrantVote, RuleName::UpToDate)?;
+    let vote = run.last_decided(restored.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
     let won = run.moment();
-    let (two_leaders, no_quorum, crash) = (Condition::Leaders(2), Condition::NoMajority, Condition::Spare(0));
+    let (two_leaders, no_quorum, crash) = (Condition::Leaders(2), Condition::NoMajority, tolerates_failures(0));
     let chapters = vec![
         Chapter::text().refers_to("entry-2 partition").opening(&[
             stored.clone(),
             stored.clone(),
             stored.framing(&[1, 2], 2),
         ]),
-        Chapter::choices(&[Condition::Broken])
+        Chapter::choices(&[SAFETY_VIOLATED])
             .refers_to("log")
             .opening(&[isolated.marking(&[1]), restored.marking(&[2])])
             .answer(&[vote.stopping(), won.framing(&run.leaders(), 2)]),
-        // No condition says that a node has forgotten something, but only that leads to the second leader.
+        // The right choice is that node 2 forgot the entry. No condition says so; the second leader stands for it.
         Chapter::choices(&[two_leaders, no_quorum, crash])
             .refers_to("log")
             .opening(&[stored.marking(&[1, 2]), stored.marking(&[2])])

@@ -1,14 +1,17 @@
-//! The attacks, each of which is an exercise whose goal is the decision that stops it.
+//! The final [challenge](ChallengeSpec) and the exercises of the lesson “Why can no attack work?”
 //!
-//! Node 1 leads term 2, and replicates x = 7 to nodes 2 and 3. Node 5
-//! lacks that entry, and needs the vote of node 3.
+//! Node 1 leads term 2, and replicates x = 7 to nodes 2 and 3. Node 5 lacks that entry, and needs the vote of node 3.
+//! In each exercise, the student tries one way to get around that, until a rule of Raft stops the attempt.
 
 use crate::challenges::prelude::*;
 use crate::script::Script;
 use raftwerk::lesson::majorities::VALUE;
 
+/// The starting state of one attempt to elect a leader that lacks x = 7.
 pub struct Attack {
+    /// The term of each entry in node 5's initial log.
     log_of_5: &'static [u32],
+    /// The steps of the setup, in groups that the attacks share.
     phases: &'static [&'static [Step]],
 }
 
@@ -67,44 +70,50 @@ impl Attack {
     }
 }
 
+/// Holds when a node has just rejected a request because of this rule.
 fn refusal(rule: RuleName) -> Check {
     Refusal(rule.as_str().to_owned())
 }
 
 const CANDIDATE: Check = Is(Role { node: 5, role: RoleKind::Candidate });
 
+/// Node 3 has voted before x = 7 reaches it. It then rejects the old leader's request.
 pub fn early_vote() -> Design {
     Design { actions: 1, ..EARLY_VOTE.design(&[Tool::Messages], vec![refusal(RuleName::LeaderTerm)], &[Release(1, 3)]) }
 }
 
+/// Every node with x = 7 has crashed. Node 3 restarts with the entry, and refuses its vote.
 pub fn crash() -> Design {
     let goal = vec![not(Down(3)), CANDIDATE, refusal(RuleName::UpToDate)];
     Design {
-        failures: vec![leader(0)],
+        failures: vec![leader(ANY_NODE)],
         ..CRASH.design(&[Tool::Restart, Tool::Timeout], goal, &[Restart(3), ForceTimeout(5)])
     }
 }
 
+/// Node 5 has a longer log, but it ends in an earlier term.
 pub fn longer_log() -> Design {
     let goal = vec![CANDIDATE, refusal(RuleName::UpToDate)];
-    Design { failures: vec![leader(0)], ..LONGER_LOG.design(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
+    Design { failures: vec![leader(ANY_NODE)], ..LONGER_LOG.design(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
 }
 
+/// Node 5 is sent the entry after x = 7, but the consistency check does not let it skip one.
 pub fn same_term() -> Design {
     SAME_TERM.design(&[Tool::Write], vec![refusal(RuleName::Consistency)], &[Write(1, 8)])
 }
 
+/// Node 5 receives an entry from a later leader, but only together with x = 7.
 pub fn later_term() -> Design {
     LATER_TERM.design(
         &[Tool::Timeout, Tool::Write],
-        vec![leader(0), Is(Entries { node: 5, count: 3 }), Is(EntryTerm { node: 5, offset: 1, term: 2 })],
+        vec![leader(ANY_NODE), Is(Entries { node: 5, count: 3 }), Is(EntryTerm { node: 5, offset: 1, term: 2 })],
         &[ForceTimeout(3), Write(3, 8)],
     )
 }
 
 /// The lesson's challenge, in which a restart does erase the entry.
 pub fn design() -> Design {
-    let goal = vec![Is(Broken)];
+    let goal = vec![Is(SAFETY_VIOLATED)];
     let tools = &[Tool::Crash, Tool::Restart, Tool::Timeout];
     let design = SAME_TERM.design(tools, goal, &[Crash(3), Restart(3), ForceTimeout(5)]);
     Design {

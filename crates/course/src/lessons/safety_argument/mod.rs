@@ -1,5 +1,9 @@
-//! The argument for Leader Completeness as a series of attacks (§5.4.3). Each chapter prepares the attack that its
-//! exercise makes.
+//! The [script](crate::lessons) of the lesson “Why can no attack work?”
+//!
+//! It presents the argument for Leader Completeness (§5.4.3) as a series of attacks: attempts to elect a leader that
+//! lacks a committed entry. A chapter prepares an attack, and the student tries it in an exercise.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -40,7 +44,7 @@ fn play(seed: u64) -> Result<Played, String> {
     ];
 
     let early = prepared(&challenge::EARLY_VOTE, seed)?;
-    let written = early.decided(0, 2, Append, RuleName::Consistency)?;
+    let written = early.decided(RUN_START, 2, Append, RuleName::Consistency)?;
     let vote = early.decided(written.position, 3, GrantVote, RuleName::UpToDate)?;
     let ready = early.moment();
     claim(early.leaders() == [1, 5] && early.log(3) == [1], "node 5 has won without the entry")?;
@@ -53,7 +57,7 @@ fn play(seed: u64) -> Result<Played, String> {
     );
 
     let crashed = prepared(&challenge::CRASH, seed)?;
-    let commit = crashed.decided(0, 1, Commit, RuleName::OwnTerm)?;
+    let commit = crashed.decided(RUN_START, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::text()
             .in_run(2)

@@ -1,4 +1,9 @@
-//! The five safety properties of Figure 3, one per chapter.
+//! The [script](crate::lessons) of the lesson “What does Raft guarantee?”
+//!
+//! One run shows the properties of Figure 3, one per chapter: Election Safety, Leader Append-Only, Log Matching, Leader
+//! Completeness and State Machine Safety.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -14,9 +19,9 @@ fn play(seed: u64) -> Result<Played, String> {
     let rivals = run.moment();
     run.await_all_messages();
     claim(run.leaders() == [1] && run.term(1) == 1, "node 3's vote elects node 1")?;
-    let rejection = run.decided(0, 3, RejectVote, RuleName::OneVote)?;
-    run.decided(0, 1, Win, RuleName::MajorityVotes)?;
-    let answer = [run.decided(0, 3, GrantVote, RuleName::UpToDate)?, rejection.stopping(), run.moment().marking(&[1])];
+    let rejection = run.decided(RUN_START, 3, RejectVote, RuleName::OneVote)?;
+    run.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?;
+    let answer = [run.decided(RUN_START, 3, GrantVote, RuleName::UpToDate)?, rejection.stopping(), run.moment().marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[1, 2].map(Condition::Leaders))
             .refers_to("votes")

@@ -1,7 +1,11 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “Why does a slow disk depose a healthy leader?”
+//!
+//! Despite slow disks, the student must get two writes committed and keep node 1 leading for 18 seconds. They can speed
+//! up the disks, or choose a setting: no change, faster heartbeats, or a longer election timeout, which works.
 
 use crate::challenges::prelude::*;
 
+/// Node 1 leads, each sync blocks its node for 3 s, and the client waits up to 10 s for a response.
 pub const SLOW_DISKS: &[Step] = &[
     ForceTimeout(1),
     Wait(1_500),
@@ -21,13 +25,11 @@ pub fn design() -> Design {
         goal: vec![Steady(18), Is(committed(1, 2))],
         failures: vec![not(leader(1))],
         refers_to: "log",
-        ..among(
-            vec![
-                production_with_timeouts(1_500, 750),
-                production_with_timeouts(1_500, 250),
-                production_with_timeouts(10_000, 750),
-            ],
-            2,
-        )
+        setting: 2,
+        ..among(vec![
+            production_with_timeouts(1_500, 750),
+            production_with_timeouts(1_500, 250),
+            production_with_timeouts(10_000, 750),
+        ])
     }
 }

@@ -1,4 +1,9 @@
-//! A sync that blocks the leader for longer than an election timeout.
+//! The [script](crate::lessons) of the lesson “Why does a slow disk depose a healthy leader?”
+//!
+//! A disk sync blocks the leader for longer than an election timeout. Its heartbeat waits behind the sync, so a
+//! follower starts an election.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -25,7 +30,8 @@ fn play(seed: u64) -> Result<Played, String> {
     run.until("the end of node 1's leadership", |run| run.role(1) != Some(RoleKind::Leader))?;
     claim(run.commit_index(1) < 2, "the write is not committed")?;
     let deposed = run.decided(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
-    let (partition, busy_leader, crash) = (Condition::NoMajority, Condition::Spare(1), Condition::Spare(0));
+    // The student chooses among these causes. Only the condition of the true one holds.
+    let (partition, busy_leader, crash) = (Condition::NoMajority, tolerates_failures(1), tolerates_failures(0));
     let chapters = vec![
         Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(&[1, 2, 3])]),
         Chapter::choices(&[leads(1)])

@@ -1,7 +1,11 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “Why is a stable cluster so slow?”
+//!
+//! The leader's slow disk delays every commit. The student must reach four commits within five seconds, by making
+//! another node the leader.
 
 use crate::challenges::prelude::*;
 
+/// Node 1 leads, and its syncs take 2 s in the background. The client waits up to 10 s for a response.
 pub const SLOW_LEADER: &[Step] =
     &[ForceTimeout(1), Wait(1_500), SetSyncTime(1, 2_000, Background), AddClient(Writes::Set, 10_000)];
 

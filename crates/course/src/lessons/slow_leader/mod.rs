@@ -1,4 +1,9 @@
-//! A leader whose background syncs delay every write, but no heartbeat.
+//! The [script](crate::lessons) of the lesson “Why is a stable cluster so slow?”
+//!
+//! The leader's slow disk delays every write. It syncs in the background, so its heartbeats stay on time, and no
+//! election replaces it.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -29,11 +34,11 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(run.leaders() == [1] && run.log(1).len() == 3 && run.log(2).len() == 2, "the entry waits at the leader")?;
     let chapters = vec![
         Chapter::text().refers_to("receipts log").opening(&[idle.clone(), idle.clone(), idle.marking(&[1, 2, 3])]),
-        Chapter::choices(&[Condition::Term { node: 0, from: 2 }])
+        Chapter::choices(&[Condition::Term { node: ANY_NODE, from: 2 }])
             .refers_to("receipts log")
             .opening(&[arrived.marking(&[1, 2, 3]), arrived.at_client(1)])
             .answer(&[heartbeat.stopping(), commit]),
-        Chapter::node(Condition::Entries { node: 0, count: 3 })
+        Chapter::node(Condition::Entries { node: ANY_NODE, count: 3 })
             .refers_to("receipts entry-3")
             .opening(&[syncing.at_client(1), syncing.clone()])
             .answer(&[syncing.framing(&[1], 3)])

@@ -1,4 +1,9 @@
-//! A leader that compacts faster than it can send a snapshot (§7).
+//! The [script](crate::lessons) of the lesson “Why does a follower never catch up?”
+//!
+//! The leader compacts its log faster than it can send a snapshot (§7). When node 3 has installed one, the entries
+//! after it are gone, so it needs another.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -19,7 +24,8 @@ fn play(seed: u64) -> Result<Played, String> {
     run.until("another InstallSnapshot", is_sending)?;
     let resent = run.moment();
     claim(run.leaders() == [1] && run.last_applied(3) + 4 < run.commit_index(1), "node 3 is still behind")?;
-    let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: 0, from: 2 });
+    // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
+    let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: ANY_NODE, from: 2 });
     let chapters = vec![
         Chapter::text().refers_to("snapshot log").opening(&[restarted.clone(), restarted.marking(&[3])]),
         Chapter::choices(&[committed(3, 24)])

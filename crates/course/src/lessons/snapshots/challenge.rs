@@ -1,4 +1,7 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “When does a leader send a snapshot?”
+//!
+//! Node 3 is down, and has missed two entries. The student must make it catch up by InstallSnapshot, so the leader has
+//! to take a snapshot before node 3 restarts.
 
 use crate::challenges::prelude::*;
 
@@ -10,11 +13,12 @@ pub fn design() -> Design {
         goal: vec![HasSnapshot(3), Is(Value { node: 3, x: 3 })],
         failures: vec![Is(EntryTerm { node: 3, offset: 1, term: 1 })],
         solution: &[TakeSnapshot(1), Restart(3)],
-        refers_to: "log machine >snapshot",
+        refers_to: "log machine >snapshot", // `>`: only at the end.
         ..on(manual(3, |_| ()))
     }
 }
 
+/// An exercise: take a snapshot on an isolated leader, and see that its two uncommitted entries stay in the log.
 pub fn uncommitted_tail() -> Design {
     Design {
         setup: &[

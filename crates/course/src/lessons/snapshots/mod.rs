@@ -1,4 +1,10 @@
-//! Log compaction, and when a leader sends InstallSnapshot (§7).
+//! The [script](crate::lessons) of the lesson “When does a leader send a snapshot?”
+//!
+//! The leader compacts entries that node 3 lacks, so it must send InstallSnapshot (§7). In a second run, only a
+//! follower compacts, and node 3 receives ordinary entries.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer, and `>`
+//! after it.
 
 mod challenge;
 

@@ -1,4 +1,7 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “Why does Kafka have two active controllers?”
+//!
+//! The student must leave only a new leader, and get the broker, node 4, to follow it. They can crash nodes, or choose
+//! a setting: no change, a shorter fetch timeout, or the quorum check, which works.
 
 use crate::challenges::prelude::*;
 
@@ -19,6 +22,7 @@ pub fn design() -> Design {
         turn_ms: 8_000,
         goal: vec![Is(Leaders(1)), not(leader(1)), Is(committed(4, 1))],
         refers_to: "membership log",
-        ..among(vec![controllers(false, 2_000), controllers(false, 1_000), controllers(true, 2_000)], 2)
+        setting: 2,
+        ..among(vec![controllers(false, 2_000), controllers(false, 1_000), controllers(true, 2_000)])
     }
 }

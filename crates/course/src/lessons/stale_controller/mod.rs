@@ -1,4 +1,9 @@
-//! Without the quorum check, a broker keeps following a deposed leader (KAFKA-15489).
+//! The [script](crate::lessons) of the lesson “Why does Kafka have two active controllers?”
+//!
+//! The quorum check is off, so a leader that is cut off from the other controllers never resigns. The broker, node 4,
+//! keeps following it after another is elected (KAFKA-15489).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -11,7 +16,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let blocked = run.moment();
     claim(run.leaders() == [1], "node 1 leads")?;
     run.wait(8_000);
-    let won = run.decided(blocked.position, ANY, Win, RuleName::MajorityVotes)?;
+    let won = run.decided(blocked.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
     let stale = run.moment();
     let follows = run.session.sim().status(id(4)).and_then(|status| status.leader);
     claim(run.leaders().len() == 2 && follows == Some(id(1)), "the broker follows the deposed leader")?;
@@ -19,7 +24,8 @@ fn play(seed: u64) -> Result<Played, String> {
     let fetch = run.moment().marking(&[4]);
     run.until("its response", |run| !run.flights(1, 4).is_empty())?;
     let response = run.moment().marking(&[1]);
-    let (crash, old_leader, nothing_new) = (Condition::Spare(0), leads(1), committed(4, 1));
+    // The student chooses among these causes. Only the condition of the true one holds.
+    let (crash, old_leader, nothing_new) = (tolerates_failures(0), leads(1), committed(4, 1));
     let chapters = vec![
         Chapter::text().refers_to("membership log").opening(&[
             blocked.clone(),

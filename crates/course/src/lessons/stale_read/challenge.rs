@@ -1,4 +1,7 @@
-//! The cluster and its fault, and the challenge: the student applies a fix, and the same fault follows.
+//! The final [challenge](ChallengeSpec) of the lesson “Why did a “consistent” read return stale data?”
+//!
+//! The client is about to read at a deposed leader. The student chooses a setting with which the read returns the
+//! latest value, 2: no change, ReadIndex or faster heartbeats. Only ReadIndex works.
 
 use crate::challenges::prelude::*;
 
@@ -16,6 +19,7 @@ pub const DEPOSED: &[Step] = &[
     Wait(1_000),
 ];
 
+/// Three nodes. Unless `confirms_leadership` is set, a leader answers reads without contacting a majority.
 pub fn reading(reads: Reads, confirms: bool, heartbeat_ms: u32) -> Run {
     let run = manual(3, |raft| (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (reads, true, heartbeat_ms));
     if confirms { run } else { without(run, "round_for_reads") }
@@ -27,16 +31,14 @@ pub fn design() -> Design {
         events: &[Wait(200), ClientRead, Wait(2_000), Heal],
         limit_ms: 15_000,
         goal: vec![Returned(2)],
-        failures: vec![Is(Broken)],
+        failures: vec![Is(SAFETY_VIOLATED)],
         is_unsafe: true,
         refers_to: "machine",
-        ..among(
-            vec![
-                reading(Reads::Index, false, 2_000),
-                reading(Reads::Index, true, 2_000),
-                reading(Reads::Index, false, 500),
-            ],
-            1,
-        )
+        setting: 1,
+        ..among(vec![
+            reading(Reads::Index, false, 2_000),
+            reading(Reads::Index, true, 2_000),
+            reading(Reads::Index, false, 500),
+        ])
     }
 }

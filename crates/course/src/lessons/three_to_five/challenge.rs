@@ -1,4 +1,8 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “Why not go from three nodes to five in one
+//! step?”
+//!
+//! One of three voters has failed for good. The student must change the voters so that another may fail, for example by
+//! adding nodes 4 and 5, one at a time.
 
 use crate::challenges::prelude::*;
 
@@ -7,13 +11,14 @@ pub fn design() -> Design {
         setup: &[ForceTimeout(1), Wait(1_000), Crash(3)],
         tools: &[Tool::Voters],
         actions: 2,
-        goal: vec![Is(Spare(1)), Is(committed(0, 2))],
+        goal: vec![Is(tolerates_failures(1)), Is(committed(ANY_NODE, 2))],
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Add, &[5])],
-        refers_to: "voters <membership",
+        refers_to: "voters <membership", // `<`: only at the start.
         ..on(growing(5, &[4, 5]))
     }
 }
 
+/// An exercise: make node 5 a voter too. The addition of node 4 must commit first, so the partition must heal.
 pub fn second_change() -> Design {
     Design {
         setup: &[
@@ -27,6 +32,6 @@ pub fn second_change() -> Design {
         goal: vec![Is(committed(3, 1)), Voter(5)],
         solution: &[Heal, ChangeMembers(3, Add, &[5])],
         refers_to: "log voters without-one_change",
-        ..on(manual(5, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(&[4, 5]).collect())))
+        ..on(growing(5, &[4, 5]))
     }
 }

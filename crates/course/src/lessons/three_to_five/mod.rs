@@ -1,10 +1,14 @@
-//! Adding two voters at once, and one at a time (§6; dissertation §4.1).
+//! The [script](crate::lessons) of the lesson “Why not go from three nodes to five in one step?”
+//!
+//! Adding two voters at once lets both sides of a partition commit. A second run adds only one, and stays safe (§6;
+//! dissertation §4.1).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
 use crate::nodes::ids;
 use crate::prelude::*;
-use raftwerk::raft::ReplicaId;
 
 pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(6);
 
@@ -21,7 +25,7 @@ fn change_voters(run: &mut Script, how: MemberChange, who: &'static [u8]) -> Res
     let before = run.moment();
     run.change_members(3, how, who);
     let has_grown =
-        |run: &Script| run.session.sim().votes(ReplicaId(2)).is_some_and(|votes| votes.voters.all().len() > 3);
+        |run: &Script| run.session.sim().votes(id(3)).is_some_and(|votes| votes.voters.all().len() > 3);
     run.until("the new configuration", has_grown)?;
     run.await_all_messages();
     Ok([before, run.moment()])
@@ -48,7 +52,7 @@ fn play(seed: u64) -> Result<Played, String> {
         jump.decided(won.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     let opening = [before.marking(&[4, 5]), changed.framing(&[3, 4, 5], 2), changed.marking(&[1, 2])];
-    let first = Chapter::choices(&[Condition::Broken]).refers_to("voters partition").opening(&opening).answer(&answer);
+    let first = Chapter::choices(&[SAFETY_VIOLATED]).refers_to("voters partition").opening(&opening).answer(&answer);
 
     let mut single = cluster(seed);
     let [before, changed] = change_voters(&mut single, MemberChange::Add, &[4])?;
@@ -58,7 +62,7 @@ fn play(seed: u64) -> Result<Played, String> {
         single.decided(changed.position, 3, AwaitReplicas, RuleName::MajorityMatch)?.stopping(),
         single.decided(changed.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let second = Chapter::choices(&[Condition::Broken])
+    let second = Chapter::choices(&[SAFETY_VIOLATED])
         .in_run(1)
         .refers_to("voters partition without-change_after_own_entry")
         .opening(&[before, changed.marking(&[4])])

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How long should the election timeout be?”
+//!
+//! Three nodes have a latency of 200 to 250 ms. The student chooses one of four ranges for the election timeout, to get
+//! a leader that lasts three seconds. Two are shorter than a round trip, and one exceeds the time limit.
 
 use crate::challenges::prelude::*;
 
@@ -7,9 +10,7 @@ pub fn design() -> Design {
         limit_ms: 10_000,
         goal: vec![Steady(3)],
         refers_to: "sequence",
-        ..among(
-            [(150, 300), (200, 350), (2_000, 4_000), (15_000, 30_000)].map(|it| with_timing(3, it, (200, 250))).into(),
-            2,
-        )
+        setting: 2,
+        ..among([(150, 300), (200, 350), (2_000, 4_000), (15_000, 30_000)].map(|it| with_timing(3, it, (200, 250))).into())
     }
 }

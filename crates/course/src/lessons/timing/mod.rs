@@ -1,4 +1,9 @@
-//! The election timeout compared with the round-trip time (§5.6).
+//! The [script](crate::lessons) of the lesson “How long should the election timeout be?”
+//!
+//! Three runs compare the timeout with the round-trip time (§5.6). A timeout of 150 ms suits a local network, but
+//! elects nobody on a worldwide one. There, 5 s works, but prolongs the outage after a crash.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -56,8 +61,8 @@ fn livelock(run: &mut Script) -> Result<Chapter, String> {
     run.until("a vote", |run| run.session.last_step().iter().any(is_response))?;
     let late = run.moment().marking(&[candidate]);
     run.wait(10_000);
-    claim(run.session.holds(Condition::Elected(0), 0), "no leader is ever elected")?;
-    Ok(Chapter::choices(&[leads(0)])
+    claim(run.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;
+    Ok(Chapter::choices(&[leads(ANY_NODE)])
         .in_run(1)
         .refers_to("sequence")
         .opening(&[start.marking(&[1, 2, 3]), start])
@@ -76,7 +81,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let mut tuned = cluster(seed, WORLDWIDE, 5_000);
     let start = tuned.moment();
     chapters.push(
-        Chapter::choices(&[leads(0)]).in_run(2).refers_to("sequence").opening(&[start]).answer(&elect(&mut tuned, 1)?),
+        Chapter::choices(&[leads(ANY_NODE)]).in_run(2).refers_to("sequence").opening(&[start]).answer(&elect(&mut tuned, 1)?),
     );
 
     tuned.await_all_messages();
@@ -85,9 +90,9 @@ fn play(seed: u64) -> Result<Played, String> {
     let crashed = tuned.moment();
     let others: Vec<u8> = tuned.nodes().filter(|&node| node != leader).collect();
     let answer = elect(&mut tuned, 2)?;
-    claim(tuned.session.holds(Condition::Gap { from_ms: 4_001 }, 0), "the outage lasts more than 4 s")?;
+    claim(tuned.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
     chapters.push(
-        Chapter::choices(&[Condition::Gap { from_ms: 4_000 }])
+        Chapter::choices(&[leaderless_for_ms(4_000)])
             .in_run(2)
             .refers_to("sequence")
             .opening(&[crashed.marking(&[leader]), crashed.marking(&others)])

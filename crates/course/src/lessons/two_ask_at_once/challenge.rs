@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “What if two nodes start elections at once?”
+//!
+//! Nodes 1 and 2 are candidates, and each is closer to one of the other two voters. The student must prevent the split
+//! vote by acting on the messages in flight.
 
 use crate::challenges::prelude::*;
 
@@ -16,9 +19,9 @@ pub fn design() -> Design {
         tools: &[Tool::Messages],
         actions: 2,
         limit_ms: 10_000,
-        goal: vec![leader(0)],
+        goal: vec![leader(ANY_NODE)],
         solution: &[DropMessage(2, 4)],
-        refers_to: "<RequestVote",
+        refers_to: "<RequestVote", // `<`: only at the start.
         ..on(manual(4, |_| ()))
     }
 }

@@ -1,4 +1,9 @@
-//! A split vote, and the random timeouts that resolve it (§5.2).
+//! The [script](crate::lessons) of the lesson “What if two nodes start elections at once?”
+//!
+//! Two candidates get two of four votes each. The random timeouts then let one node start first, and win the next term
+//! (§5.2).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -26,7 +31,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let (candidate, timeout) = run.await_candidate()?;
     let won = run.await_win(candidate)?;
     claim(run.term(candidate) == 2, "the second election succeeds")?;
-    let second = Chapter::node(leads(0))
+    let second = Chapter::node(leads(ANY_NODE))
         .refers_to("<timers")
         .opening(&[split.marking(&[1, 2, 3, 4]), split])
         .answer(&[timeout, won.clone()]);

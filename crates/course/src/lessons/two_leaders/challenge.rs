@@ -1,4 +1,6 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Can there be two leaders?”
+//!
+//! The student must make three of five nodes act as leader at once, by isolating each leader before electing the next.
 
 use crate::challenges::prelude::*;
 

@@ -1,4 +1,9 @@
-//! Leaders of two terms on both sides of a partition (§5.1, §5.2).
+//! The [script](crate::lessons) of the lesson “Can there be two leaders?”
+//!
+//! A partition leaves a leader on each side, in different terms. Only the one with a majority commits, and the other
+//! steps down when the partition heals (§5.1, §5.2).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -61,6 +66,6 @@ fn play(seed: u64) -> Result<Played, String> {
 
     run.partition(&[&[1, 2], &[3, 4], &[5]]);
     chapters
-        .push(Chapter::task(&[Condition::NoMajority]).refers_to("log").at(repaired.position).answered_at(run.linger()));
+        .push(Chapter::task(&[Condition::NoMajority]).refers_to("log").at(repaired.position).answered_at(run.bookmark_position()));
     Played::safe(&[&run], chapters)
 }

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “What if two of three controllers fail?”
+//!
+//! The student must crash three of five nodes, and then commit a record (`Progress`). Only the three controllers vote,
+//! so both brokers, nodes 4 and 5, can go, and one controller.
 
 use crate::challenges::prelude::*;
 
@@ -8,7 +11,7 @@ pub fn design() -> Design {
         given: vec![leader(1)],
         tools: &[Tool::Crash, Tool::Write],
         turn_ms: 1_000,
-        goal: vec![Down(4), Down(5), Is(Spare(0)), Progress, not(Is(NoMajority))],
+        goal: vec![Down(4), Down(5), Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority)],
         solution: &[Crash(3), Crash(4), Crash(5), Write(1, 1)],
         refers_to: "membership log",

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Can a deposed leader still commit an entry?”
+//!
+//! Node 1 still leads term 1, although node 2 leads term 2. The student must get node 1 to commit its entry, by
+//! connecting it to node 3, which has not seen term 2.
 
 use crate::challenges::prelude::*;
 

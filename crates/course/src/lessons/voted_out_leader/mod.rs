@@ -1,4 +1,9 @@
-//! A replaced leader can still commit, unless a voter of its successor rejects it (§5.1).
+//! The [script](crate::lessons) of the lesson “Can a deposed leader still commit an entry?”
+//!
+//! A delayed request completes the old leader's majority after its successor is elected, which is safe. In a second
+//! run, the receiver has voted for the successor, and rejects the request (§5.1).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -45,7 +50,7 @@ fn play(seed: u64) -> Result<Played, String> {
             .answer(&[run.decided(released.position, 3, Append, RuleName::Consistency)?.stopping(), commit.clone()]),
     );
     chapters.push(
-        Chapter::choices(&[Condition::Broken])
+        Chapter::choices(&[SAFETY_VIOLATED])
             .refers_to("entry-1")
             .opening(&[commit.marking(&[1])])
             .answer(&[commit.framing(&[1, 2], 1)]),

@@ -1,4 +1,7 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “What can one node know?”
+//!
+//! The student must commit a write while node 1 still acts as the leader, with an empty log. Isolated, it never learns
+//! that the others have replaced it.
 
 use crate::challenges::prelude::*;
 
@@ -8,7 +11,7 @@ pub fn design() -> Design {
         given: vec![leader(1)],
         tools: &[Tool::Partition, Tool::Timeout, Tool::Write],
         actions: 4,
-        goal: vec![leader(1), Is(Entries { node: 1, count: 0 }), Is(committed(0, 0))],
+        goal: vec![leader(1), Is(Entries { node: 1, count: 0 }), Is(committed(ANY_NODE, 0))],
         failures: vec![not(leader(1))],
         solution: &[Partition(&[&[2, 3, 4, 5], &[1]]), ForceTimeout(3), Write(3, 1)],
         refers_to: "log",
@@ -16,6 +19,7 @@ pub fn design() -> Design {
     }
 }
 
+/// An exercise: isolate node 3 after it has stored an entry, but before it learns that the entry is committed.
 pub fn unannounced_commit() -> Design {
     Design {
         setup: &[ForceTimeout(1), Wait(1_000)],

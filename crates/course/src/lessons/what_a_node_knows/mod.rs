@@ -1,4 +1,10 @@
-//! Four pairs of runs in which one node observes exactly the same.
+//! The [script](crate::lessons) of the lesson “What can one node know?”
+//!
+//! It has four pairs of runs that one node cannot tell apart: a crashed or isolated leader, a lost or committed entry,
+//! a deposed or current leader, and lost responses or requests. `as-3` shows only what node 3 knows, and `pair` shows
+//! the next run beside the chapter's own.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -19,7 +25,7 @@ fn run(seed: u64, groups: &[&[Step]]) -> Result<Script, String> {
     Ok(run)
 }
 
-/// Runs a pair to the same time, at which the first run must have an event. Returns that moment of the first run.
+/// Advances `second` to the time of `first`, which must have an event then. Returns a beat at that event.
 fn meet(first: &mut Script, second: &mut Script) -> Beat {
     second.wait(first.session.playhead_us().saturating_sub(second.session.playhead_us()) / 1_000);
     first.moment()

@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “How does KRaft replicate its log?”
+//!
+//! All nodes but the KRaft leader are paused, and a record is waiting. The student must get it committed by resuming
+//! one node. It has to be a controller, because the brokers, nodes 4 and 5, do not count.
 
 use crate::challenges::prelude::*;
 
@@ -10,7 +13,7 @@ pub fn design() -> Design {
         actions: 1,
         limit_ms: 20_000,
         turn_ms: 1_000,
-        goal: vec![Is(committed(0, 1))],
+        goal: vec![Is(committed(ANY_NODE, 1))],
         solution: &[Resume(2)],
         refers_to: "membership log",
         ..on(kafka(2, |_| ()))

@@ -1,4 +1,9 @@
-//! Followers pull: Fetch as an acknowledgement, the high watermark, and observers (KIP-595).
+//! The [script](crate::lessons) of the lesson “How does KRaft replicate its log?”
+//!
+//! KRaft's followers pull records with Fetch, which also acknowledges them (KIP-595). The brokers, nodes 4 and 5, fetch
+//! too, but only controllers advance the high watermark.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -37,7 +42,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.wait(600);
     claim(run.commit_index(1) == 1, "it is not committed")?;
     chapters.push(
-        Chapter::choices(&[committed(0, 1)])
+        Chapter::choices(&[committed(ANY_NODE, 1)])
             .refers_to("membership log")
             .opening(&[paused.marking(&[2, 3]), replicated.framing(&[1, 4, 5], 2)])
             .answer(&[run.moment().framing(&[1], 2)]),
@@ -52,7 +57,7 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(run.nodes().filter(|&node| run.commit_index(node) == 2).eq([1]), "node 1 knows first")?;
     let commit = run.decided(stored.position, 1, Commit, RuleName::OwnEpoch)?;
     chapters.push(
-        Chapter::node(committed(0, 1))
+        Chapter::node(committed(ANY_NODE, 1))
             .refers_to("log fetchOffset")
             .opening(&[stored])
             .answer(std::slice::from_ref(&commit)),
@@ -60,7 +65,7 @@ fn play(seed: u64) -> Result<Played, String> {
 
     run.wait(900);
     claim(run.nodes().all(|node| run.commit_index(node) == 2), "then all know")?;
-    let told = run.decided(commit.position, ANY, LearnCommit, RuleName::FollowerWatermark)?;
+    let told = run.decided(commit.position, ANY_NODE, LearnCommit, RuleName::FollowerWatermark)?;
     chapters.push(Chapter::text().refers_to("log highWatermark").opening(&[told, run.moment().marking(&[1])]));
     Played::safe(&[&run], chapters)
 }

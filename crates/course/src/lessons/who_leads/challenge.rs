@@ -1,4 +1,7 @@
-//! The challenge and the exercise.
+//! The final [challenge](ChallengeSpec) and the exercise of the lesson “How is a leader elected?”
+//!
+//! Four of five nodes are down. The student must elect node 4 with three actions: two restarts for a majority, and one
+//! timeout.
 
 use crate::challenges::prelude::*;
 
@@ -10,12 +13,13 @@ pub fn design() -> Design {
         goal: vec![leader(4)],
         solution: &[Restart(4), Restart(2), ForceTimeout(4)],
         refers_to: "currentTerm votedFor",
-        // The picture shows no logs.
+        // This challenge does not display logs, so varying them would be pointless.
         has_prefixes: false,
         ..on(manual(5, |_| ()))
     }
 }
 
+/// An exercise: the vote requests of two candidates are held. The student elects node 2 by releasing its request first.
 pub fn two_candidates() -> Design {
     Design {
         setup: &[ForceTimeout(1), ForceTimeout(2), Wait(1), Hold(1, 2), Hold(1, 3), Hold(2, 1), Hold(2, 3)],

@@ -1,4 +1,10 @@
-//! An election with the variables of the paper, heartbeats, and the need for a majority (§5.2).
+//! The [script](crate::lessons) of the lesson “How is a leader elected?”
+//!
+//! The first node to time out is elected, and sends heartbeats. It crashes and is replaced, and the student then
+//! prevents any further majority (§5.2).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer, and `>`
+//! after it.
 
 mod challenge;
 
@@ -21,7 +27,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.linger();
     claim(run.votes(leader) == [leader], "it begins with its own vote")?;
     let mut chapters = vec![
-        Chapter::node(Condition::Role { node: 0, role: RoleKind::Candidate })
+        Chapter::node(Condition::Role { node: ANY_NODE, role: RoleKind::Candidate })
             .refers_to("timers currentTerm votedFor >votes >RequestVote")
             .opening(&[start.clone(), start.clone(), start])
             .answer(&[asked.marking(&[leader])]),
@@ -31,7 +37,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.linger();
     claim(run.leaders() == [leader] && run.term(leader) == 1, "the first candidate leads term 1")?;
     let (vote, won) =
-        (run.decided(0, ANY, GrantVote, RuleName::UpToDate)?, run.decided(0, leader, Win, RuleName::MajorityVotes)?);
+        (run.decided(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?, run.decided(RUN_START, leader, Win, RuleName::MajorityVotes)?);
     chapters.push(
         Chapter::text()
             .refers_to("votes currentTerm votedFor")
@@ -62,11 +68,11 @@ fn play(seed: u64) -> Result<Played, String> {
     let successor = next_candidate(&mut run)?;
     let asked = run.moment();
     run.until("the next leader", |run| !run.leaders().is_empty())?;
-    let next = run.linger();
+    let next = run.bookmark_position();
     claim(run.leaders() == [successor] && run.term(successor) == 2, "the first candidate leads term 2")?;
     let answer = [asked.marking(&[successor]), run.decided(asked.position, successor, Win, RuleName::MajorityVotes)?];
     chapters.push(
-        Chapter::node(leads(0))
+        Chapter::node(leads(ANY_NODE))
             .refers_to("<timers currentTerm votedFor")
             .opening(&[crashed.marking(&[leader]), alone.marking(&followers)])
             .answer(&answer),
@@ -78,7 +84,7 @@ fn play(seed: u64) -> Result<Played, String> {
     run.crash(third);
     run.wait(3_000);
     chapters.push(
-        Chapter::task(&[Condition::NoMajority]).refers_to("currentTerm votedFor").at(next).answered_at(run.linger()),
+        Chapter::task(&[Condition::NoMajority]).refers_to("currentTerm votedFor").at(next).answered_at(run.bookmark_position()),
     );
     Played::safe(&[&run], chapters)
 }

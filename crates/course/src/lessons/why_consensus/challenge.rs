@@ -1,4 +1,7 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “Why do replicas need consensus?”
+//!
+//! Node 3 has missed two committed entries, and the leader has crashed. The student must get node 3 to apply them, by
+//! restarting it and electing node 2.
 
 use crate::challenges::prelude::*;
 

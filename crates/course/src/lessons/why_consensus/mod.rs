@@ -1,4 +1,9 @@
-//! Replicated state machines, the three states, and when a follower applies an entry (§2, Figure 4).
+//! The [script](crate::lessons) of the lesson “Why do replicas need consensus?”
+//!
+//! It introduces replicated state machines, the three roles, and when a follower applies an entry (§2, Figure 4). In a
+//! second run, a node votes twice, and the state machines diverge.
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -11,9 +16,8 @@ pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(
 /// Node 3 votes twice, and then confirms both leaders' entries.
 fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     let mut run = Script::new(3, seed, Timeouts::Forced).without("one_vote");
-    for (from, to) in [(1, 2), (2, 1)] {
-        run.set_blocked(from, to, true);
-    }
+    run.set_blocked(1, 2, true);
+    run.set_blocked(2, 1, true);
     run.force_timeout(1);
     run.force_timeout(2);
     run.await_all_messages();
@@ -53,7 +57,7 @@ fn play(seed: u64) -> Result<Played, String> {
     let candidate = run.moment().marking(&[1]);
     run.await_all_messages();
     let answer =
-        [run.decided(0, ANY, GrantVote, RuleName::UpToDate)?, run.decided(0, 1, Win, RuleName::MajorityVotes)?];
+        [run.decided(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?, run.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?];
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
             .refers_to("votes machine")
@@ -69,10 +73,10 @@ fn play(seed: u64) -> Result<Played, String> {
     claim(run.commit_index(1) == 2 && run.last_applied(1) == 2, "the leader has applied both entries")?;
     let is_waiting = |node| run.log(node) == [1, 1] && run.commit_index(node) == 0 && run.last_applied(node) == 0;
     claim(is_waiting(2) && is_waiting(3), "the followers store both entries but have applied neither")?;
-    let stored = run.decided(appended.position, ANY, Append, RuleName::Consistency)?;
+    let stored = run.decided(appended.position, ANY_NODE, Append, RuleName::Consistency)?;
     let answer = [stored.marking(&stored.nodes), run.decided(appended.position, 1, Commit, RuleName::OwnTerm)?];
     chapters.push(
-        Chapter::node(Condition::Value { node: 0, x: 2 })
+        Chapter::node(Condition::Value { node: ANY_NODE, x: 2 })
             .refers_to("entry-1 entry-2 lastApplied")
             .opening(&[appended.marking(&[1]), appended.marking(&[2, 3]), appended])
             .answer(&answer)

@@ -1,8 +1,11 @@
-//! The challenge.
+//! The final [challenge](ChallengeSpec) of the lesson “When is a write committed?”
+//!
+//! The student must get a write committed while only three of the five nodes store it.
 
 use crate::challenges::prelude::*;
 
-/// Too many or too few nodes are running for a commit by exactly three.
+/// Varies the start for each [case](crate::challenges::cases) of the challenge: more or fewer than three nodes are
+/// running, so the student must first crash or restart some.
 fn vary_running_nodes(design: &mut Design, case: usize) {
     let (crashes, repair): (&[Step], &[Step]) = match case {
         0 => (&[], &[Crash(4), Crash(5)]),
@@ -19,7 +22,7 @@ pub fn design() -> Design {
         setup: &[ForceTimeout(1), Wait(1_000)],
         tools: &[Tool::Crash, Tool::Partition, Tool::Write],
         actions: 3,
-        goal: vec![Is(committed(0, 0)), Is(Copies { offset: 0, count: 3 })],
+        goal: vec![Is(committed(ANY_NODE, 0)), Is(Copies { offset: 0, count: 3 })],
         failures: vec![Is(Copies { offset: 0, count: 4 }), not(leader(1))],
         solution: &[Crash(4), Crash(5), Write(1, 1)],
         refers_to: "log",

@@ -1,4 +1,9 @@
-//! When a write is committed, and who knows it (§5.3).
+//! The [script](crate::lessons) of the lesson “When is a write committed?”
+//!
+//! The leader commits a write once three of five nodes store it, without waiting for the two distant ones. The
+//! followers learn of the commit from the next heartbeat (§5.3).
+//!
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
 
 mod challenge;
 
@@ -44,7 +49,7 @@ fn play(seed: u64) -> Result<Played, String> {
     );
     let opening = [answered.framing(&[1, 2, 3], 1), answered.clone(), answered.clone()];
     chapters.push(
-        Chapter::node(committed(0, 0))
+        Chapter::node(committed(ANY_NODE, 0))
             .refers_to("entry-1 receipts commitIndex machine")
             .opening(&opening)
             .answer(&[answered.framing(&[1], 1)]),
@@ -52,7 +57,7 @@ fn play(seed: u64) -> Result<Played, String> {
 
     run.await_heartbeat_round();
     claim(run.nodes().all(|node| run.commit_index(node) == 1), "all know")?;
-    let told = run.decided(answered.position, ANY, LearnCommit, RuleName::FollowerCommit)?;
+    let told = run.decided(answered.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::text()
             .refers_to("entry-1 receipts commitIndex machine")

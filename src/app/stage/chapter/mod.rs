@@ -1,4 +1,4 @@
-//! The text, question and buttons of the current chapter.
+//! The card beside the cluster during a lesson: the text, question and buttons of the current chapter.
 
 pub mod model;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]

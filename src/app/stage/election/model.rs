@@ -1,4 +1,6 @@
-//! Which runs are elections by hand, and what the user's input means in one.
+//! The logic of an [election by hand](crate::app::stage::election), in which the clock stands still and the user
+//! triggers every timeout and delivery. It reads and writes the URL, and gives clicks and playback commands their
+//! meaning.
 
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -30,7 +32,7 @@ pub fn is_by_hand(run: &Run) -> bool {
 pub fn open(fragment: &str) -> Option<Session> {
     let run = if fragment.is_empty() { Run::newcomer().into_new_run() } else { single_run(fragment)? };
     let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
-    // The list also has the steps from which the sender had gone back.
+    // Replay to the end and return, so that the list of steps includes those from which the sender had gone back.
     let position = session.position();
     session.seek(session.actions().len() as u64);
     session.seek(position);
@@ -42,7 +44,8 @@ pub fn election_fragment(session: &Session) -> String {
     if session.actions().is_empty() { String::new() } else { session.run().to_link() }
 }
 
-/// Responses come first, so that each vote is counted before the next request arrives.
+/// The vote request or response that *Step* delivers. Responses come first, so that each vote is counted before the
+/// next request arrives.
 pub fn next_message(sim: &Sim) -> Option<FlightName> {
     let votes = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
     let (key, _) = votes.min_by_key(|(key, flight)| (flight.message.summary().verdict == Verdict::REQUEST, key.to))?;
@@ -59,7 +62,8 @@ pub enum Move {
 }
 
 impl Move {
-    /// There is no inspector, so selecting something acts on it. `None` if the effect has its usual meaning.
+    /// Translates an effect. There is no inspector, so selecting something acts on it. `None` if the effect has its
+    /// usual meaning.
     pub fn of(effect: &Effect, session: &Session) -> Option<Self> {
         let (position, has_future) = (session.position(), session.has_future());
         let deliver = |message| Self::Act(ClusterAction::Deliver(message));
@@ -84,7 +88,7 @@ pub fn can_undo(session: &Session) -> bool {
     session.position() > 0 || !session.has_future() && session.to_undo().is_some()
 }
 
-/// A link has no undo history, so its steps are taken back one by one.
+/// Takes back the last edit. A link has no undo history, so its steps are taken back one by one.
 pub fn undo(session: &mut Session) {
     if !session.undo() {
         session.step_back();

@@ -1,4 +1,6 @@
-//! The picture and the text of an election by hand.
+//! The picture and the text of an [election by hand](crate::app::stage::election), in which the user triggers every
+//! timeout and delivery. It is meant for beginners, so it uses the simplified picture of the
+//! [story](crate::app::stage::story).
 
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::messages::Flight;
@@ -14,7 +16,7 @@ use crate::text::Sentence;
 use crate::{label, tr};
 use std::rc::Rc;
 
-/// Terms appear with the first timeout, whose text introduces them.
+/// The concepts that the picture may show. Terms appear with the first timeout, whose text introduces them.
 pub const fn vocabulary(session: &Session) -> Vocabulary {
     if session.position() > 0 { Vocabulary::Terms } else { Vocabulary::Roles }
 }
@@ -45,6 +47,7 @@ fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
     sim.status(node).map_or(0, |status| status.epoch)
 }
 
+/// States the rule of Raft that explains the last step.
 fn last_rule(session: &Session) -> String {
     let delivery = session.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { summary, .. } => Some((event.replica, summary)),
@@ -64,7 +67,8 @@ fn last_rule(session: &Session) -> String {
     }
 }
 
-/// Describes only the latest term, because a leader of an earlier term steps down when it learns of that one.
+/// The text for the current moment. It describes only the latest term, because a leader of an earlier term steps down
+/// when it learns of that one.
 pub fn caption(session: &Session) -> Caption {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);

@@ -1,4 +1,5 @@
-//! Chooses the text for the current moment.
+//! Adapts the [narration](crate::app::stage::narration), a headline and a line about the last change, to what the user
+//! is doing: playing, stepping, using the protocol view, adding a node, or viewing the answer to a question in a link.
 
 use crate::app::common::view::wording::{language, phrases};
 use crate::app::stage::narration::view::answer::Answer;
@@ -13,7 +14,7 @@ use crate::sim::{Command, TraceEventKind, client_number};
 use crate::text::Sentence;
 use crate::tr;
 
-/// The option with which the sandbox offers to replay a stalled run.
+/// The option, PreVote or CheckQuorum, with which the page offers to replay a run that has stalled without it.
 pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safeguard> {
     run.session
         .filter(|_| run.is_sandbox() && !run.time.is_going() && controls.has_narration_buttons)
@@ -25,7 +26,8 @@ fn answer(run: RunContext<'_>) -> Option<Answer> {
     Answer::at(run.session.filter(|_| run.is_at_ending())?, run.look.ending?.fate)
 }
 
-/// Whether the line below the headline would repeat the callout. The protocol view's line has the whole event.
+/// Whether the line below the headline is omitted, because a node's [speech bubble](crate::app::stage::callout) says
+/// the same. The protocol view keeps its line, which describes the whole event.
 pub fn is_line_replaced(run: RunContext<'_>) -> bool {
     run.callout.is_some()
         && !run.look.is_close
@@ -33,7 +35,8 @@ pub fn is_line_replaced(run: RunContext<'_>) -> bool {
         && answer(run).is_none()
 }
 
-/// Whether the last event was a drop or a client's request. The change before it would seem to be its result.
+/// Whether the last event was a dropped message or a client's request. The narration must then describe that event,
+/// because an earlier change would be mistaken for its result.
 fn has_changed_no_node(session: &Session) -> bool {
     session.last_step().iter().any(|event| {
         matches!(
@@ -54,7 +57,7 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
     })
 }
 
-/// Says what a step has covered, if the last event ends a run of identical outcomes.
+/// Summarises a step that has covered several events with the same outcome, such as three rejected votes.
 pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     let session = run.session.filter(|_| run.time.groups_repeats && !run.time.is_going() && !run.is_at_ending())?;
     let nodes = Some(Repeat::nodes(session)).filter(|nodes| nodes.len() > 1)?;
@@ -71,6 +74,7 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     Some(tr!(message, nodes = nodes, count = count).capital())
 }
 
+/// The narration for the current moment; `None` if no run is open.
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.time.is_going());
     let mut narration = if run.look.is_close && is_paused && session.begun() > 0 {

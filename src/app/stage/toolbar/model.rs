@@ -1,15 +1,16 @@
-//! Chooses the toolbar's actions: a fixed set in the sandbox, and exactly the allowed ones in a challenge.
+//! Chooses the toolbar's buttons: exactly the allowed actions during a lesson's
+//! [challenge](crate::lesson::challenge::Challenge), and a fixed set otherwise.
 
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
-use crate::lesson::challenge::Tool as Kind;
+use crate::lesson::challenge::Tool as ChallengeTool;
 use crate::outcome::contest::tie_crash;
 use crate::sim::Sim;
 
-const SANDBOX: [Kind; 5] = [Kind::Timeout, Kind::Write, Kind::Read, Kind::Crash, Kind::Partition];
+const SANDBOX: [ChallengeTool; 5] = [ChallengeTool::Timeout, ChallengeTool::Write, ChallengeTool::Read, ChallengeTool::Crash, ChallengeTool::Partition];
 
 #[derive(Clone, Debug)]
 pub struct ToolButton {
@@ -32,34 +33,36 @@ fn partition_button() -> ToolButton {
     ToolButton { name: "partition", text: label!("toolbar-partition"), effect }
 }
 
-pub fn button(kind: Kind, sim: &Sim) -> ToolButton {
+/// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
+pub fn button(kind: ChallengeTool, sim: &Sim) -> ToolButton {
     let on_node = ToolbarMsg::Use(Tool::OnNode(kind));
     let (name, id, msg) = match kind {
-        Kind::Timeout => ("timeout", "action-force-timeout", on_node),
-        Kind::Write => ("write", "action-write", ToolbarMsg::Use(Tool::Write)),
-        Kind::Read => ("read", "action-read", ToolbarMsg::Read),
-        Kind::Crash => ("crash", "action-crash", ToolbarMsg::Use(Tool::Crash)),
-        Kind::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
-        Kind::Partition => return partition_button(),
-        Kind::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
-        Kind::Restart => ("restart", "action-restart", on_node),
-        Kind::Wipe => ("wipe", "toolbar-wipe", on_node),
-        Kind::Transfer => ("transfer", "action-transfer-leadership", on_node),
-        Kind::Voters => ("voters", "toolbar-voters", on_node),
-        Kind::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
-        Kind::Shutdown => ("shutdown", "details-shut-down", on_node),
-        Kind::Resume => ("resume", "action-resume", on_node),
-        Kind::Clock => ("clock", "details-clock-rate", on_node),
-        Kind::Durations | Kind::SyncInterval | Kind::Backup => {
+        ChallengeTool::Timeout => ("timeout", "action-force-timeout", on_node),
+        ChallengeTool::Write => ("write", "action-write", ToolbarMsg::Use(Tool::Write)),
+        ChallengeTool::Read => ("read", "action-read", ToolbarMsg::Read),
+        ChallengeTool::Crash => ("crash", "action-crash", ToolbarMsg::Use(Tool::Crash)),
+        ChallengeTool::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
+        ChallengeTool::Partition => return partition_button(),
+        ChallengeTool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
+        ChallengeTool::Restart => ("restart", "action-restart", on_node),
+        ChallengeTool::Wipe => ("wipe", "toolbar-wipe", on_node),
+        ChallengeTool::Transfer => ("transfer", "action-transfer-leadership", on_node),
+        ChallengeTool::Voters => ("voters", "toolbar-voters", on_node),
+        ChallengeTool::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
+        ChallengeTool::Shutdown => ("shutdown", "details-shut-down", on_node),
+        ChallengeTool::Resume => ("resume", "action-resume", on_node),
+        ChallengeTool::Clock => ("clock", "details-clock-rate", on_node),
+        ChallengeTool::Durations | ChallengeTool::SyncInterval | ChallengeTool::Backup => {
             return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None) };
         }
     };
     ToolButton { name, text: label!(id), effect: Effect::Toolbar(msg) }
 }
 
-/// A task may need a second partition, so it keeps that button beside *Heal*.
-fn task_buttons(kind: Kind, sim: &Sim) -> Vec<ToolButton> {
-    let is_healing = kind == Kind::Partition && sim.groups().last() > 0;
+/// The buttons for a kind of action during a lesson's task. A task may need a second partition, so it keeps that button
+/// beside *Heal*.
+fn task_buttons(kind: ChallengeTool, sim: &Sim) -> Vec<ToolButton> {
+    let is_healing = kind == ChallengeTool::Partition && sim.groups().last() > 0;
     if is_healing {
         vec![partition_button(), ToolButton { name: "heal", ..button(kind, sim) }]
     } else {
@@ -79,7 +82,7 @@ pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
 
 /// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.
 pub fn contests(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
-    let is_offered = run.toolbar.tool() == Some(Tool::OnNode(Kind::Timeout)) && run.attempt().is_none();
+    let is_offered = run.toolbar.tool() == Some(Tool::OnNode(ChallengeTool::Timeout)) && run.attempt().is_none();
     let Some(session) = run.session.filter(|_| is_offered) else { return Vec::new() };
     let tie = tie_crash(session.sim())
         .map_or_else(|| label!("toolbar-tie"), |id| label!("toolbar-tie-with-crash", node = node_label(session, id)));

@@ -1,4 +1,5 @@
-//! Keeps one node's observations up to date, for the run on screen and for the one beside it.
+//! Caches the [view of one node](crate::app::stage::viewpoint), which shows only what that node knows. There is one for
+//! the run on screen, and one for a run that is compared with it.
 
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::run::model::comparison::ComparedRun;
@@ -6,6 +7,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::session::Session;
 
+/// The events that a node has observed, and the cluster view that is built from them.
 #[derive(Clone, Debug)]
 pub struct NodeView {
     pub seen: Observations,
@@ -20,6 +22,7 @@ pub struct NodeViews {
 }
 
 impl NodeViews {
+    /// Brings both views up to the current moment, and reuses the observations that are still valid.
     #[must_use]
     pub fn following(self, run: RunContext<'_>) -> Self {
         let follow = |view: Option<NodeView>, session: Option<&Session>| {

@@ -1,4 +1,7 @@
-//! The callouts of a node that commits an entry, or cannot.
+//! The text of the [speech bubble](crate::app::stage::callout) of a node that commits an entry, or cannot yet.
+//!
+//! The values come from the checks that the node recorded for its [`Decision`]. Where a lookup lists two names, they
+//! are Raft's and KRaft's.
 
 use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::decision::{Decision, Outcome};
@@ -8,7 +11,7 @@ use crate::raft::checks::RuleName;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::Sim;
 
-/// The end of the entries that the leader has decided on.
+/// The offset after the last entry that the leader has tried to commit.
 fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
     match outcome {
         Outcome::Commit => {
@@ -51,11 +54,13 @@ fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<Replica
     Some(if awaits_sync { counted.without(ReplicaSet::only(*node)) } else { counted })
 }
 
+/// Whether any leader has ever committed the entry that this node has at an offset.
 fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
     let own = entry_on(sim, node, offset).map(|entry| entry.epoch);
     sim.ever_committed(offset).is_some_and(|committed| Some(committed.epoch) == own)
 }
 
+/// A leader has counted the replicas of an entry. Says whether that commits it, and why.
 pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, sim) = (speaker.decision, speaker.session.sim());
     let offset = decided_end(decision)?.checked_sub(1)?;
@@ -98,6 +103,7 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
     Some((result, Reason { counted, entries: counted.iter().map(|id| (id, offset)).collect(), ..text.into() }))
 }
 
+/// A follower has learned from the leader that an entry is committed.
 pub(super) fn learn(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     let offset = speaker.session.sim().status(*node)?.committed?.checked_sub(1)?;

@@ -1,4 +1,6 @@
-//! The callout for the last event of a run.
+//! Builds the [callout](crate::app::stage::callout) for the last event: the speech bubble in which a node states a
+//! result and its reason. The event is replayed on a copy of the cluster, to record the checks behind the node's
+//! [`Decision`].
 
 use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs};
@@ -11,6 +13,7 @@ use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Callout {
+    /// The node that speaks.
     pub node: ReplicaId,
     /// How a sentence names that node.
     pub speaker: String,
@@ -19,13 +22,16 @@ pub struct Callout {
     pub outcome: Outcome,
     /// The change of role that preceded the result in the same event.
     pub first_result: Option<String>,
+    /// What it has decided, such as granting a vote.
     pub result: String,
     pub reason: Reason,
-    /// The decision under the standard rules, unless the result or the reason already says that a rule is changed.
+    /// If the run changes a rule of the protocol: what the standard rules would have decided. `None` if the result or
+    /// the reason already mentions the change.
     pub departure: Option<String>,
 }
 
 impl Callout {
+    /// The callout for the last event. If the node changed its role and then decided something else, it states both.
     /// `None` if the last event decided nothing.
     pub fn last(session: &Session) -> Option<Self> {
         if let Some(leader) = rejected_change(session.sim()) {
@@ -48,6 +54,7 @@ impl Callout {
         Some(callout)
     }
 
+    /// The callout of a leader that rejects a membership change, because the previous one is unfinished.
     fn change_rejection(session: &Session, node: ReplicaId) -> Self {
         Self {
             node,
@@ -87,6 +94,7 @@ impl Callout {
         Some(Self { node, speaker, peer, outcome, first_result: None, result, reason, departure: None })
     }
 
+    /// Puts the change of role, if there is one, before `result`.
     fn after_first_result(&self, result: String) -> String {
         self.first_result.as_ref().map_or_else(|| result.clone(), |first| language().both(first, &result))
     }

@@ -1,4 +1,7 @@
-//! The callouts of a node that votes, counts votes or steps down.
+//! The text of the [speech bubble](crate::app::stage::callout) of a node that votes, counts votes or steps down.
+//!
+//! The values come from the checks that the node recorded for its [`Decision`]. Where a lookup lists two names, they
+//! are usually Raft's and KRaft's. A function returns `None` if a value is missing.
 
 use super::speaker::{Reason, Speaker, Statement, joint_count};
 use crate::app::common::view::table_parts::VOTE_KEYS;
@@ -43,6 +46,7 @@ fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
     Some(Reason { entries: own.into_iter().chain(theirs).collect(), ..text.into() })
 }
 
+/// The reason that the node has already voted in this term.
 fn earlier_vote(speaker: Speaker<'_>) -> Option<Reason> {
     let Decision { node, peer, check, .. } = speaker.decision;
     let (voted, term) = (check.node(&["votedFor", "votedId"])?, speaker.current_term()?);
@@ -56,6 +60,7 @@ fn earlier_vote(speaker: Speaker<'_>) -> Option<Reason> {
     Some(Reason { variables: vec![(*node, &VOTE_KEYS)], ..text.into() })
 }
 
+/// The reason that a leader may still be active, so that no election is needed.
 fn active_leader(speaker: Speaker<'_>) -> Option<String> {
     let Decision { node, check, .. } = speaker.decision;
     let status = speaker.session.sim().status(*node)?;
@@ -74,6 +79,7 @@ fn known_leader(speaker: Speaker<'_>) -> Option<String> {
     Some(label!("callout-known-leader", node = speaker.name(leader), term = speaker.current_term()?))
 }
 
+/// The node grants or denies a vote or a pre-vote. The deciding check selects the reason.
 pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, node) = (speaker.decision, speaker.peer_name()?);
     let reason = match decision.check.name {
@@ -99,6 +105,7 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
     Some((result, reason))
 }
 
+/// A candidate has counted its responses: it has won, has lost, or keeps waiting.
 pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, outcome, check, .. } = speaker.decision;
     let (counted, voters, is_pre_vote) =
@@ -129,6 +136,7 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     Some((result, Reason { counted, ..text.into() }))
 }
 
+/// The reason that a leader has not heard from a majority in time (CheckQuorum).
 fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
     let check = &speaker.decision.check;
     let Some(heard) = check.nodes(&["heardFrom"]) else {
@@ -142,6 +150,7 @@ fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
     Some(Reason { counted: counted.intersection(lacking.all()), ..text.into() })
 }
 
+/// A leader steps down, or a candidate gives up.
 pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { outcome, check, checks, .. } = speaker.decision;
     let reason = match check.name {
@@ -159,7 +168,8 @@ pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
     Some((result, reason))
 }
 
-/// The first of two results, which has to name its own reason.
+/// One sentence for a change of role that precedes another decision in the same event. The bubble's reason belongs to
+/// that other decision, so this sentence has to stand alone.
 pub(super) fn role_change(speaker: Speaker<'_>) -> Option<String> {
     let term = speaker.current_term()?;
     Some(match (speaker.decision.outcome, speaker.decision.check.name) {

@@ -2,7 +2,8 @@
 
 use unicode_width::UnicodeWidthChar;
 
-/// An estimate for the page's font and its fallbacks. An average width would waste the room that a phone lacks.
+/// Estimates the width of a text letter by letter, for the page's font and its fallbacks. One average width for all
+/// letters would waste space, which is scarce on a phone.
 pub(super) fn line_width(text: &str) -> f64 {
     let width = |letter: char| match letter {
         ' ' | 'i' | 'j' | 'l' | 'I' | ',' | '.' | ':' | '’' => 0.25,
@@ -24,6 +25,7 @@ fn can_start_line(text: &str) -> bool {
     }
 }
 
+/// Fills each line up to `width`. A word that is wider gets a line of its own.
 pub(super) fn wrap(text: &str, width: f64) -> Vec<String> {
     let breaks = text.char_indices().map(|(at, _)| at).filter(|&at| can_start_line(&text[at..]));
     let (mut lines, mut start, mut end) = (Vec::new(), 0, 0);

@@ -1,4 +1,7 @@
-//! The callouts of a node that appends, rejects or deletes entries.
+//! The text of the [speech bubble](crate::app::stage::callout) of a node that appends, rejects or deletes entries.
+//!
+//! The values come from the checks that the node recorded for its [`Decision`]. In a comparison, `theirs` is the value
+//! in the message, and `own` is the node's. `Terminology::pulls` is true for KRaft.
 
 use super::speaker::{Reason, Speaker, Statement};
 use crate::decision::{Compared, Decision};
@@ -36,6 +39,7 @@ fn diverging_epoch(speaker: Speaker<'_>) -> Option<Reason> {
     Some(speaker.comparing(text, last, epochs.theirs))
 }
 
+/// A follower appends entries.
 pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, words) = (speaker.decision, speaker.words());
     let count = decision.checks.last(&[RuleName::Append])?.number(&["entries", "records"])?;
@@ -56,6 +60,7 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     Some((result, reason))
 }
 
+/// A node rejects a replication request, because the logs or the terms differ.
 pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     let node = speaker.peer_name()?;
     Some(match speaker.decision.check.name {
@@ -67,6 +72,7 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     })
 }
 
+/// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     let Compared { theirs: new, own: old } = speaker.decision.check.compared(&["new"])?;
     let recipient = speaker.decision.checks.last(&[RuleName::SendSnapshot]).and_then(|check| check.node(&["follower"]));
@@ -79,6 +85,7 @@ pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
     Some((label!("callout-retry", index = speaker.index(new - 1)), reason))
 }
 
+/// A follower deletes the end of its log.
 pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     let offset = check.number(&["index", "offset"])? - speaker.words().first;

@@ -1,4 +1,5 @@
-//! Finds the place of a callout: near its node, and clear of every node, arrow and label.
+//! Finds a place for a [speech bubble](crate::app::stage::callout): near its node, and clear of every node, arrow and
+//! label. It tries each point of a grid with each way to wrap the text, and takes the one with the lowest cost.
 //!
 //! A callout has one font size and at most three lines, and nodes never move for it. Without a free place, it is shown
 //! beside the picture instead.
@@ -48,6 +49,7 @@ mod cost {
     pub const ROUTE_AHEAD: f64 = 1.0;
 }
 
+/// A placed callout, with its text broken into lines.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bubble {
     pub rect: Rect,
@@ -58,15 +60,18 @@ pub struct Bubble {
     pub tail: [Point; 2],
 }
 
+/// What the bubble has to avoid.
 struct Surroundings<'a> {
     floor: &'a SceneLayout,
     speaker: NodePosition,
     /// The areas that must stay visible, besides the nodes.
     reserved: Vec<Rect>,
+    /// Points that the arrows have yet to reach. They may be covered, at a cost.
     routes_ahead: Vec<Rect>,
 }
 
 impl Surroundings<'_> {
+    /// Reserves the areas of the clients and of all text, apart from the labels of arrows.
     fn add_marks(&mut self, scene: &Scene, badges: &[Badges]) {
         let (floor, rem) = (self.floor, self.floor.ground().rem);
         let text_line = |centre, half_width_rem: f64| Rect { centre, half: (half_width_rem * rem, 0.45 * rem) };
@@ -100,6 +105,7 @@ impl Surroundings<'_> {
         }
     }
 
+    /// The ends of the pointer from a bubble to its node.
     fn tail(&self, Rect { centre, half }: Rect) -> [Point; 2] {
         let (node, inset) = (self.speaker.at, 0.7 * self.floor.ground().rem);
         let nearest = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
@@ -107,7 +113,7 @@ impl Surroundings<'_> {
         [root, along(node, root, self.speaker.radius / distance(node, root))]
     }
 
-    /// `None` if the place is taken, or costs at least `limit`.
+    /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
         let (spots, rem, gap) = (&self.floor.spots, self.floor.ground().rem, rect.distance(self.speaker.at));
         let tail_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
@@ -158,7 +164,7 @@ fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
     all
 }
 
-/// `None` if the cluster view has no free place for the callout.
+/// Wraps and places a callout. `None` if the cluster view has no free place for the callout.
 pub fn place(
     callout: &Callout,
     scene: &Scene,

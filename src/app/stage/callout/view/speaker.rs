@@ -1,4 +1,5 @@
-//! The deciding node, and the phrases that its reasons share.
+//! Helpers for the text of a [callout](crate::app::stage::callout), the speech bubble in which a node explains its
+//! decision. The [`Speaker`] is that node, and its *peer* is the sender of the message that it has handled.
 
 use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::common::view::wording;
@@ -15,9 +16,9 @@ use crate::text::{Phrases, Terminology};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reason {
     pub text: String,
-    /// Each node and offset.
+    /// The log entries to frame in the table, as nodes and offsets.
     pub entries: Vec<(ReplicaId, u64)>,
-    /// Each node, and the keys of one of its variables.
+    /// The variables to highlight in the table: a node, and the variable's column key in each protocol.
     pub variables: Vec<(ReplicaId, &'static [&'static str])>,
     /// The nodes that it counted towards a majority.
     pub counted: ReplicaSet,
@@ -32,6 +33,7 @@ impl From<String> for Reason {
 /// The result of a decision, and its reason.
 pub(super) type Statement = (String, Reason);
 
+/// A node's decision, with the state of the cluster before and after it.
 #[derive(Clone, Copy)]
 pub(super) struct Speaker<'a> {
     pub session: &'a Session,
@@ -49,6 +51,7 @@ impl Speaker<'_> {
         wording::phrases(self.session)
     }
 
+    /// Whether the run alters the protocol in the named way, such as `longest_log_wins`.
     pub fn has_change(self, name: &str) -> bool {
         self.session.base().protocol.changes().contains(&name)
     }
@@ -62,6 +65,7 @@ impl Speaker<'_> {
         self.decision.peer.map(|id| self.name(id))
     }
 
+    /// A term as the protocol calls it: "term 3" or "epoch 3".
     pub fn term(self, term: u64) -> String {
         format!("{} {term}", self.words().epoch)
     }

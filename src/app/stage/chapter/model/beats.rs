@@ -1,4 +1,6 @@
-//! The card of a chapter with beats: one sentence at a time, below the earlier ones.
+//! Adapts a chapter's [card](crate::app::stage::chapter::model::content::Card) while its text appears one sentence at a
+//! time. Each sentence belongs to a [beat](crate::lesson::beat::Beat), and is shown below the earlier ones once the run
+//! has reached the event that it describes.
 
 use super::content::{BeatText, Button, Card, Style};
 use crate::app::common::view::wording::{self, language};
@@ -10,9 +12,11 @@ use crate::lesson::Course;
 use crate::session::Session;
 use crate::text::Sentence;
 
+/// The sentences that the run has reached. In the latest one, a phrase is highlighted and new glossary terms are
+/// linked.
 fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
     let Some(told) = passage.told_at(session.position()) else { return Some(BeatText::invitation()) };
-    // The picture has left an earlier beat, so nothing is marked.
+    // On the way to the next beat, the picture no longer matches the last sentence, so no phrase is highlighted.
     let (is_marked, passage) = (told.index == passage.index, told);
     let mut earlier = passage.sentences();
     let current = earlier.pop()?;
@@ -25,7 +29,8 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
     Some(BeatText { earlier: earlier.into_iter().map(str::to_owned).collect(), before, marked, after })
 }
 
-/// Changes the card that the chapter would have without beats.
+/// Replaces the text of `card` with the sentences of the beats so far. Until the passage has finished, the card also
+/// hides the choices and the result, and offers to continue or to skip ahead.
 pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session: &Session) -> Card {
     if passage.is_finished && passage.is_answer {
         return card;
@@ -54,11 +59,8 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
     }
     let has_previous = passage.is_answer || passage.index > 0 || course.start().chapter > 0;
     if has_previous && card.buttons.iter().all(|button| button.style != Style::Back) {
-        card.buttons.push(Button {
-            style: Style::Back,
-            text: label!("navigation-previous"),
-            msg: Effect::Lesson(LessonMsg::Back),
-        });
+        let text = label!("navigation-previous");
+        card.buttons.push(Button { style: Style::Back, text, msg: Effect::Lesson(LessonMsg::Back) });
     }
     Card { text: Sentence::default(), beat: beat_text(passage, course, session), ..card }
 }

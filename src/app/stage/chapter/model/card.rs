@@ -1,5 +1,8 @@
-//! Decides what a chapter shows: its text, question, feedback and buttons. Lessons, walkthroughs, the chapters of a
-//! scenario and the question in a link all become a [`Card`].
+//! Builds the [`Card`] beside the cluster: a chapter's text, its question, the feedback on an answer, and its buttons.
+//!
+//! The chapter comes from a lesson or a [walkthrough](crate::lesson::walkthrough::Walkthrough), from the captions of a
+//! scenario file, or from a question that the sender of a link has attached to it. A lesson's chapter may ask a
+//! question, or set a task that the student solves by acting on the run.
 
 use super::beats::with_beats;
 use super::challenge;
@@ -25,7 +28,9 @@ use crate::scenario::{Chapter, plain};
 use crate::session::{Condition, Session};
 use crate::text::Sentence;
 
+/// The most characters shown of a title or a choice that a user wrote.
 const LINE_MAX: usize = 80;
+/// The most characters shown of a longer text that a user wrote.
 const TEXT_MAX: usize = 2_000;
 
 const fn button(style: Style, text: String, msg: LessonMsg) -> Button {
@@ -71,6 +76,7 @@ pub fn title(run: RunContext<'_>, session: &Session) -> String {
     }
 }
 
+/// The card for the unanswered question in a shared link.
 fn link_question(asked: &Chapter) -> Card {
     let choice = |(index, text): (usize, &String)| Choice {
         text: plain(text, LINE_MAX),
@@ -93,6 +99,7 @@ fn link_question(asked: &Chapter) -> Card {
     }
 }
 
+/// The card for the current caption of a scenario that has several chapters.
 fn scenario_chapter(run: RunContext<'_>, session: &Session, narration: &Narration) -> Option<Card> {
     let (index, chapters) = (run.chapter()?, &session.base().chapters);
     let turn = |is_next, style, text| Some(Button { style, text, msg: Effect::Time(run.turn_chapter(is_next)?) });
@@ -125,7 +132,7 @@ struct LessonChapter<'a> {
 
 impl LessonChapter<'_> {
     fn card(&self) -> Card {
-        let course = self.course;
+        let (course, (index, count)) = (self.course, self.course.place());
         let is_open = (course.is_open() || course.waits_for_class()) && !self.is_playing;
         let next_lesson = NextStep::after(course).filter(|_| course.is_over() && !self.is_playing);
         let (verdict, headline) = self.verdict().unzip();
@@ -134,7 +141,7 @@ impl LessonChapter<'_> {
         let mut card = Card {
             title: course.part_title().to_owned(),
             number: path::number(course.name()),
-            progress: Some(course.place()),
+            progress: Some((index, count)),
             is_walkthrough: course.walkthrough().is_some(),
             note: match self.session.base().chapters.as_slice() {
                 [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
@@ -171,7 +178,7 @@ impl LessonChapter<'_> {
                 .filter(|&count| count > 0)
                 .map(|count| label!("lessons-skipped", count = count)),
             lesson: course.is_lesson().then(|| course.name().to_owned()),
-            successor: course.notes().successor.clone().filter(|_| course.is_lesson() && course.place().0 == 0),
+            successor: course.notes().successor.clone().filter(|_| course.is_lesson() && index == 0),
             source: match course.notes().source.as_slice() {
                 [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
                 _ => None,
@@ -185,12 +192,13 @@ impl LessonChapter<'_> {
         card
     }
 
-    /// Whether this is a note of the author's that opens a lecture.
+    /// Whether this is the title slide of a lecture: a first step with only text, in a walkthrough that includes
+    /// lessons.
     fn is_title_screen(&self) -> bool {
         let course = self.course;
         let is_lecture = course.walkthrough().is_some_and(|it| it.steps.iter().any(Step::is_lesson));
         let is_note = course.step().is_some() && course.words().asks.is_empty() && course.goal().is_none();
-        is_lecture && is_note && course.place().0 == 0
+        is_lecture && is_note && matches!(course.place(), (0, _count))
     }
 
     /// The correct choice, once it has been revealed to a reader who did not select it.
@@ -210,11 +218,14 @@ impl LessonChapter<'_> {
         self.course.chapter().is_some() || opening.is_some_and(|it| it.to_lowercase() == answer.to_lowercase())
     }
 
-    /// The headline without a stall's advice, which may lead away from the goal of a task.
+    /// The narration's headline. If it reports a [stall](crate::explain::stall::Stall), its advice is omitted, which
+    /// may lead away from the task's goal.
     fn situation(&self) -> Sentence {
         without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
     }
 
+    /// Adds the state of a [challenge](crate::lesson::challenge::Challenge): its settings, its limits, and a hint or
+    /// the reason why the attempt has failed.
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
         let words = &self.course.notes().challenge;
         let button = |style, text, msg| Button { style, text, msg: Effect::Challenge(msg) };
@@ -314,6 +325,7 @@ impl LessonChapter<'_> {
         })
     }
 
+    /// The body text of the card, and separately the rule with which it may end.
     fn text_and_rule(&self) -> (Sentence, Option<Sentence>) {
         let Self { session, course, narration, .. } = *self;
         if self.is_playing {
@@ -334,18 +346,21 @@ impl LessonChapter<'_> {
         if course.step().is_some() {
             return (whole.into(), None);
         }
-        let (text, rule) = whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |it| (it.0, Some(it.1)));
+        let (text, rule) =
+            whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |(text, rule)| (text, Some(rule)));
         let mut before = course.said_before();
         let linked = language().with_arts(wording::words(session), &before, text.trim_end());
         before.push(text);
         (linked, rule.map(|rule| language().with_arts(wording::words(session), &before, rule)))
     }
 
+    /// The choices of a multiple-choice question. If they are to be put in order, those already placed are omitted.
     fn choices(&self) -> Vec<Choice> {
+        let (answer, _) = self.course.outcome();
         let (given, correct) = match self.course.stage() {
             Stage::Told => (None, None),
             Stage::Guessed(guess) => (Some(guess), None),
-            Stage::Shown(guess) => (Some(guess), self.course.outcome().0),
+            Stage::Shown(guess) => (Some(guess), answer),
         };
         let choice = |(guess, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
@@ -358,6 +373,7 @@ impl LessonChapter<'_> {
         open.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
+    /// The button that leads on, followed by those that undo, retry and go back, where they apply.
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
         let (course, (index, count)) = (self.course, self.course.place());
         let next = |style, text| Some(button(style, text, LessonMsg::Next));

@@ -1,4 +1,5 @@
-//! The wording of a challenge's limits and failures.
+//! The status texts of a [challenge](crate::lesson::challenge::Challenge), in which the student must reach a goal with
+//! limited time and actions.
 
 use super::near_miss::near_miss;
 use crate::app::common::view::wording::{self, language};

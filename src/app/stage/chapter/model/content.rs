@@ -1,14 +1,15 @@
-//! The content of a chapter's card.
+//! The card beside the cluster during a lesson, as plain data that is ready to be drawn.
 
 use crate::app::common::model::path::NextStep;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::unit::Successor;
 use crate::text::Sentence;
 
+/// Everything that is shown of the current chapter. Fields that are empty or `None` are not drawn.
 #[derive(Debug, Default)]
 pub struct Card {
     pub title: String,
-    /// The lesson's number on the path.
+    /// The lesson's number in the recommended order of lessons.
     pub number: Option<usize>,
     /// The current chapter, from 0, and the number of chapters.
     pub progress: Option<(usize, usize)>,
@@ -21,7 +22,7 @@ pub struct Card {
     pub premise: Option<String>,
     pub headline: String,
     pub text: Sentence,
-    /// Replaces the text in a chapter with beats.
+    /// Replaces `text` in a chapter that is told one sentence, or [beat](crate::lesson::beat::Beat), at a time.
     pub beat: Option<BeatText>,
     /// Set if the headline and the text respond to an answer.
     pub verdict: Option<Verdict>,
@@ -29,7 +30,7 @@ pub struct Card {
     pub asked: Option<String>,
     /// Why the given answer is wrong.
     pub mistake: Option<String>,
-    /// The headline that states the answer if the text, which otherwise does, is hidden.
+    /// A headline that states the correct answer. It is used when presentation mode hides `text`.
     pub short_answer: Option<String>,
     /// Whether the text is a hint or the result of an attempt, and so cannot be hidden.
     pub needs_text: bool,
@@ -44,9 +45,10 @@ pub struct Card {
     pub choices: Vec<Choice>,
     /// Whether the choices are sentences, which need a row each.
     pub has_long_choices: bool,
-    /// The settings of a challenge, and whether each is selected.
+    /// The settings among which a [challenge](crate::lesson::challenge::Challenge) lets the student choose: the label,
+    /// whether it is selected, and how to select it.
     pub settings: Vec<(String, bool, Effect)>,
-    /// The limits of an open challenge.
+    /// The time and the actions that remain in an open challenge.
     pub limits: Option<String>,
     /// The name and the URL of the report that the lesson retells.
     pub source: Option<(String, String)>,
@@ -58,15 +60,17 @@ pub struct Card {
     pub next_lesson: Option<NextStep>,
     /// The id of the lesson, whose challenge may belong to an assignment.
     pub lesson: Option<String>,
+    /// Whether the lesson's graded challenge is over, so that the primary button can return to the assignment.
     pub has_ended_challenge: bool,
     /// Says that the chapters before this one were skipped.
     pub skipped: Option<String>,
     pub buttons: Vec<Button>,
-    /// The focus never passes between buttons of different sets, so a repeated Enter cannot reveal an answer.
+    /// A key for the current group of buttons. The focus never passes between buttons of different sets, so a repeated
+    /// Enter cannot reveal an answer.
     pub button_set: &'static str,
 }
 
-/// The sentence of a beat, split around the phrase that names what the picture marks.
+/// The current sentence, split around the phrase that is highlighted together with a part of the picture.
 #[derive(Debug)]
 pub struct BeatText {
     /// The sentences of the earlier beats.
@@ -108,6 +112,7 @@ pub enum Verdict {
     Neutral,
 }
 
+/// One answer of a multiple-choice question.
 #[derive(Debug)]
 pub struct Choice {
     pub text: String,

@@ -1,4 +1,7 @@
-//! The text and the bands of the tasks that are about majorities.
+//! Feedback for the lesson tasks about majorities.
+//!
+//! In one, the student must leave the cluster without a majority. In the other, the student selects one majority that
+//! stores an entry (the holders) and another that votes, and finds that the two always overlap.
 
 use super::content::{Card, Style};
 use crate::app::common::view::wording;
@@ -51,6 +54,7 @@ pub fn add_majorities(card: &mut Card, course: &Course, session: &Session) {
     }
 }
 
+/// The coloured bands that show the selected holders and voters in the cluster view.
 pub fn bands(course: &Course, session: &Session) -> Vec<Band> {
     let Some((group, choice)) = course.majorities() else { return Vec::new() };
     let band = |nodes, name: String| Band { nodes, description: format!("{name}: {}", names(nodes, session)), name };

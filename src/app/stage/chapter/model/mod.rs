@@ -1,4 +1,4 @@
-//! State and update logic.
+//! Builds the content of a chapter's card from the student's progress.
 
 mod beats;
 pub mod card;

@@ -1,4 +1,5 @@
-//! Explains why a state that resembles a safety violation is not one.
+//! Feedback for a [challenge](crate::lesson::challenge::Challenge) whose goal is to violate safety. It explains why a
+//! state that looks like a violation is not one, such as two leaders in different terms.
 
 use crate::label;
 use crate::lesson::challenge::{Challenge, Check, Tool};
@@ -15,7 +16,8 @@ fn latest_committed_value(sim: &Sim) -> Option<u64> {
     })
 }
 
-/// A read violates nothing if it has every write that was committed when it began.
+/// Says why the client's last read was not stale. A read violates nothing if it has every write that was committed when
+/// it began.
 fn last_read(sim: &Sim) -> Option<String> {
     let value = sim.clients().first()?.requests().rfind(|request| request.want == ClientOperation::Read)?.result?;
     let latest = latest_committed_value(sim)?;
@@ -26,7 +28,8 @@ fn last_read(sim: &Sim) -> Option<String> {
     })
 }
 
-/// `None` unless the goal is a violation, and the run has none.
+/// Says why the current state is still safe, if it could be taken for a violation. `None` unless the goal is a
+/// violation, and the run has none.
 pub fn near_miss(challenge: &Challenge, session: &Session) -> Option<String> {
     let sim = session.sim();
     if !challenge.goal.contains(&Check::Is(Condition::Broken)) || !sim.violations().is_empty() {

@@ -1,4 +1,5 @@
-//! The outline of a lesson's argument, as far as the student has come.
+//! The outline beside a lesson that builds up a proof. Each line covers some chapters. It is worded as a question until
+//! the student has finished them, and as their result afterwards.
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::lesson::unit::OutlineLine;
@@ -15,6 +16,7 @@ pub enum LineState {
 pub struct Line<'a> {
     pub text: &'a str,
     pub state: LineState,
+    /// Whether the line is one case of a case distinction.
     pub is_case: bool,
 }
 
@@ -24,7 +26,8 @@ fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
     !awaits_result && !course.precedes_exercise() && run.school.unfinished_passage().is_none() && !run.time.is_going()
 }
 
-/// `None` if the lesson has no outline. While the student puts the steps in order, it has only those.
+/// The lines of the outline; `None` if the lesson has none. In the exercise in which the student puts the steps of the
+/// proof in order, they are the steps placed so far.
 pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
     let course = run.school.course().filter(|course| !course.notes().outline.is_empty())?;
     if let Some(ordering) = course.ordering().filter(|_| course.is_open()) {
@@ -32,7 +35,7 @@ pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
             |index: usize| Line { text: &course.words().choices[index], state: LineState::Established, is_case: false };
         return Some(ordering.placed.into_iter().map(line).collect());
     }
-    let number = course.chapter()?.1 + 1;
+    let number = course.chapter().map(|(_lesson, index)| index + 1)?;
     let finished = if is_chapter_finished(run, course) { number } else { number - 1 };
     let lines =
         course.notes().outline.iter().map(|OutlineLine { chapters: [first, last], question, result, is_case }| {

@@ -81,8 +81,9 @@ pub enum ClusterAction {
     Duplicate(FlightName),
 }
 
-/// Builds the command that moves each node, and each of the first `clients` clients, to the partition group that `put`
-/// returns. Groups are numbered without gaps, largest first, so a client that joins later is on the largest side.
+/// Builds the command that moves each node, and the first `clients` clients, to a side of a partition. `new_group` maps
+/// an id and its current group to its new group. The groups are then renumbered without gaps, largest first, so a
+/// client that joins later is on the largest side.
 fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8) -> Command {
     let (sim, old) = (session.sim(), session.sim().groups());
     let clients = (0..clients).filter_map(|client| u8::try_from(client).ok()).map(client_id);

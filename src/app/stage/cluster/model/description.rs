@@ -1,4 +1,5 @@
-//! Names a selected subject, and explains its state.
+//! The heading and the first sentence of the inspector: the name of the selected node, message, entry or link, and why
+//! it is in its current state.
 
 use super::actions::Selected;
 use crate::app::common::view::flights::find;
@@ -35,7 +36,7 @@ fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Senten
     Some(wording::describe(session, trace, false))
 }
 
-/// `None` if the subject no longer exists.
+/// Describes the selection. `None` if the subject no longer exists.
 pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
     let (sim, words) = (session.sim(), wording::words(session));
     let entry = |offset| format!("{} {}", capital(words.entry), words.number(offset));

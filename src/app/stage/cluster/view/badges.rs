@@ -1,5 +1,7 @@
-//! The marks on a node that the released [`Node`](super::scene::Node) cannot hold: its ballot, its clock rate,
-//! its membership and its work.
+//! *Badges* are the labels around a node in the cluster view, such as its vote, its clock rate, its membership and a
+//! disk sync in progress. Most are drawn as a caption, or as *plates*: small framed labels stacked above the node.
+//!
+//! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership};
@@ -18,11 +20,11 @@ pub const PLATE_REM: f64 = 1.1;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Badges {
-    /// The ballot of a candidate, or of a leader at the moment of its election.
+    /// The responses to the vote requests of a candidate, or of a leader at the moment of its election.
     pub ballot: Option<Ballot>,
-    /// Its votes in words.
+    /// The nodes that have voted for it, for a screen reader.
     pub tally: String,
-    /// Its rejections in words.
+    /// The nodes that have rejected it, for a screen reader.
     pub rejections: String,
     /// Whether its name is shown above it.
     pub has_nameplate: bool,
@@ -32,21 +34,22 @@ pub struct Badges {
     pub clock: Option<String>,
     /// `None` for an ordinary voter.
     pub caption: Option<Caption>,
-    /// Its work and its queue, or that its disk is stalled.
+    /// What it is busy with, such as a sync, and its queue; or that its disk is stalled.
     pub work: Option<String>,
     /// When that work began and will end, in global microseconds.
     pub work_us: Option<(u64, u64)>,
     /// In the view of another node: when that node last heard from this one.
     pub last_heard: Option<LastHeard>,
-    /// In the story: the value that it stores.
+    /// In the [story](crate::app::stage::story): the value that it stores.
     pub value: Option<String>,
-    /// In the story: a fact that the repair on display is about, such as the time left on its timer.
+    /// In the story: a fact that the current chapter is about, such as the time left on its timer.
     pub note: Option<String>,
     /// In the story: the name and the value of a spare machine or an archive beside it.
     pub reserve: Option<(String, String)>,
 }
 
 impl Badges {
+    /// Badges with nothing but a ballot and its description.
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
         let in_words = |message: &str, voters: Option<ReplicaSet>| {
             let names: Vec<_> =
@@ -67,7 +70,7 @@ impl Badges {
         PLATE_REM * float(plates.into_iter().filter(|&is_shown| is_shown).count())
     }
 
-    /// The areas of the text around a node, apart from its ballot.
+    /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them.
     pub fn text_areas(&self, floor: &SceneLayout, place: usize) -> Vec<Rect> {
         let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
         let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
@@ -103,7 +106,7 @@ pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
 }
 
-/// All the badges of each node, by id.
+/// The badges of each node, by id. With `keeps_tally`, a leader keeps showing the votes that elected it.
 pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let badges = |id: ReplicaId| {

@@ -1,4 +1,5 @@
-//! The responses that a candidate has received from its voters.
+//! A *ballot* is the row of marks beside a candidate in the cluster view. It shows which voters have granted their
+//! vote, which have rejected the candidate, and which have not been heard.
 //!
 //! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.
 
@@ -31,6 +32,7 @@ pub enum MarkKind {
     SetName,
 }
 
+/// One small box of a drawn ballot.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
     pub kind: MarkKind,
@@ -46,6 +48,7 @@ pub struct PlacedBallot {
     pub marks: Vec<Mark>,
 }
 
+/// Whether a node takes a role in the step with this trace.
 fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
     trace.iter().any(|event| match event.what {
         TraceEventKind::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),

@@ -1,4 +1,5 @@
-//! Arranges each ballot as rows of marks, and places it beside its candidate, away from the links.
+//! Lays out each candidate's [ballot](crate::app::stage::cluster::view::ballot::Ballot), which has one mark for each
+//! voter's response. It tries eight places around the candidate, and takes the one that covers the least.
 
 use super::badges::Badges;
 use super::ballot::{Ballot, Mark, MarkKind, PlacedBallot, Response};
@@ -37,6 +38,7 @@ mod cost {
 
 type Row = Vec<(MarkKind, String)>;
 
+/// A summary such as `3✓ 1✗ 5?`, for a set with too many voters to show each.
 fn counts(ballot: Ballot, set: ReplicaSet) -> Row {
     let count = |(response, sign)| {
         let voters = set.iter().filter(|&voter| ballot.response(voter) == response).count();
@@ -45,6 +47,7 @@ fn counts(ballot: Ballot, set: ReplicaSet) -> Row {
     [(Response::Granted, '✓'), (Response::Rejected, '✗'), (Response::NotHeard, '?')].map(count).into()
 }
 
+/// Divides the marks into rows of similar length. A joint configuration has one row for each voter set.
 fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
     let label = |id: ReplicaId| {
         scene.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
@@ -111,6 +114,7 @@ fn places(floor: &SceneLayout, place: usize, badges: &Badges, half: Point) -> [R
     centres.map(|(x, y)| Rect { centre: (within(x, half.0, ground.width), within(y, half.1, ground.height)), half })
 }
 
+/// How many of the straight lines between nodes pass close to a rectangle. They are ignored in a large cluster.
 fn crossed_links(floor: &SceneLayout, rect: Rect) -> usize {
     let spots = if floor.spots.len() <= CLEAR_LINKS_MAX { &floor.spots[..] } else { &[] };
     let links = spots.iter().enumerate().flat_map(|(index, from)| spots[..index].iter().map(move |to| (from, to)));

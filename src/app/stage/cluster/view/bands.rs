@@ -1,4 +1,4 @@
-//! A named group of nodes.
+//! A *band* is a broad coloured line through a group of nodes. Lessons use two of them to show that majorities overlap.
 
 use super::placement::{Point, distance};
 use crate::raft::ReplicaSet;

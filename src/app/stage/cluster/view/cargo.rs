@@ -1,4 +1,5 @@
-//! The log entries that travel with the messages.
+//! The log entries that messages carry. The cluster view draws them as one small box behind each arrowhead, and
+//! animates that box from the sender's log to the receiver's.
 
 use super::arrows::DETAILED_NODES_MAX;
 use super::messages::Flight;
@@ -25,7 +26,7 @@ pub struct Cargo {
 pub type Cargoes = BTreeMap<MessageId, Cargo>;
 
 impl Cargo {
-    /// The entries of a message as far as a scene knows them.
+    /// A box with only the term of the message's first entry, for when no session is at hand. `None` without entries.
     pub fn of(flight: &Flight) -> Option<Self> {
         flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new: None })
     }
@@ -56,10 +57,8 @@ pub fn cargoes(session: &Session) -> Cargoes {
             .zip(records.entries().iter().copied())
             .find(lacks)
             .map(|(offset, it)| (offset, it.epoch));
-        Some((
-            (key.from, key.to, key.number),
-            Cargo { term: first.epoch, text, offset: Some(records.base()), first_new },
-        ))
+        let carried = Cargo { term: first.epoch, text, offset: Some(records.base()), first_new };
+        Some(((key.from, key.to, key.number), carried))
     });
     all.collect()
 }

@@ -1,4 +1,4 @@
-//! A client that is drawn with its name and its receipts, which show the responses that it has received.
+//! The clients that some lessons draw by name, each with labels that show what the cluster has told it.
 
 use crate::raft::ReplicaId;
 
@@ -6,11 +6,13 @@ use crate::raft::ReplicaId;
 pub enum ReceiptState {
     /// The request has not been acknowledged.
     Open,
+    /// The request has been acknowledged.
     Saved,
     /// The client was told something that is not true.
     Broken,
 }
 
+/// A label at a client, with one of its requests and the response so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
     pub lines: Vec<String>,
@@ -27,12 +29,13 @@ pub struct NamedClient {
     pub receipts: Vec<Receipt>,
     /// The node on whose side of a partition it is.
     pub neighbour: ReplicaId,
-    /// Whether the text is about it.
+    /// Whether the lesson's current sentence is about it.
     pub is_referenced: bool,
     pub is_selectable: bool,
 }
 
 impl NamedClient {
+    /// The name and the receipts, for a screen reader.
     pub fn description(&self) -> String {
         let receipts = self.receipts.iter().map(|receipt| receipt.lines.join(" "));
         [self.name.clone()].into_iter().chain(receipts).collect::<Vec<_>>().join(", ")

@@ -1,4 +1,8 @@
-//! Lays out a scene. Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
+//! Computes where the nodes, the clients and the partition lines of a
+//! [scene](crate::app::stage::cluster::view::scene::Scene) are drawn, and answers geometric questions about them.
+//! Layout is slow, so the page reuses a [`SceneLayout`] until the nodes, the partition or the size change.
+//!
+//! Some public fields are no longer used by the page, and remain because they are released.
 
 use super::ballot::PlacedBallot;
 use super::clients::NamedClient;
@@ -100,7 +104,8 @@ impl Plan {
         }
     }
 
-    /// The side of each position on the ring, and the side of the ring's inside: the client's, or else the largest.
+    /// The side of the partition for each position on the ring, and the side to which the ring's inside belongs: the
+    /// client's, or else the largest. That is `usize::MAX` if the client is cut off from all nodes.
     fn sides(&self) -> (Vec<usize>, usize) {
         let mut sides = vec![0; self.positions.len()];
         for (side, group) in self.groups.iter().enumerate() {
@@ -205,7 +210,7 @@ impl SceneLayout {
         self.seating.map_or(inside_ring, |seating| seating.figure_radius())
     }
 
-    /// The centre of a client's figure. Without a seating, all clients share one.
+    /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
     pub(crate) fn client_place(&self, number: u8) -> Option<Point> {
         self.seating.map_or(self.client, |seating| seating.clients.get(usize::from(number)).copied())
     }
@@ -254,7 +259,7 @@ impl SceneLayout {
         Some(Track { ends, ..track })
     }
 
-    /// The fraction of its path at which a lost message disappears: at the first cut, or else a little after halfway.
+    /// The fraction of its path at which a lost message disappears: at a partition line, or else just after halfway.
     pub(crate) fn lost_at(&self, from: Point, to: Point) -> f64 {
         self.cuts.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
@@ -311,18 +316,18 @@ fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
     line.iter().any(|&(px, py)| (px - x).hypot(py - y) < radius)
 }
 
-/// The line from one end to another. Each end is a centre and the size of its ring. `None` if both ends are in the same
-/// place.
-fn line(a: (Point, f64), b: (Point, f64), radius: f64, wide: f64) -> Option<Track> {
-    let ((ax, ay), (bx, by)) = (a.0, b.0);
+/// The straight path between two ends, each given as a centre and the radius of its outline in node radii.
+/// `head_margin` keeps the message's head that far from both. `None` if the ends are in the same place.
+fn line((a, a_ring): (Point, f64), (b, b_ring): (Point, f64), radius: f64, wide: f64) -> Option<Track> {
+    let ((ax, ay), (bx, by)) = (a, b);
     let whole = (bx - ax).hypot(by - ay);
     if whole < 1.0 {
         return None;
     }
     let (x, y) = ((bx - ax) / whole, (by - ay) / whole);
     let aside = (radius * 0.14).max(PATH_OFFSET_MIN);
-    let start = rim((x, y), a.1, radius);
-    let end = whole - rim((-x, -y), b.1, radius) - wide;
+    let start = rim((x, y), a_ring, radius);
+    let end = whole - rim((-x, -y), b_ring, radius) - wide;
     let at = |far: f64| (ax - y * aside + x * far, ay + x * aside + y * far);
     Some(Track { from: at(start), first: at(start + wide), last: at(end.max(start + wide)), ends: 1.0 })
 }

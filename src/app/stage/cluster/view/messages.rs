@@ -1,4 +1,5 @@
-//! The messages in the cluster view, both in flight and lost.
+//! Collects the messages that the cluster view draws as arrows. Each becomes a [`Flight`], whether it is still
+//! travelling, was lost by the network, or has just been dropped by the user.
 
 use crate::app::common::view::checks::Check;
 use crate::app::common::view::message_filter::kind;
@@ -81,17 +82,18 @@ fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
     }
 }
 
+/// A message with only what its summary says. The caller adds its name, its entries, and whether it is lost or held.
 pub(crate) fn flight(
     rpc: &Rpc,
-    ends: (ReplicaId, ReplicaId),
+    (from, to): (ReplicaId, ReplicaId),
     number: u32,
     summary: &MessageSummary<AnyKind>,
     flight_us: (u64, u64),
 ) -> Flight {
     Flight {
         name: None,
-        from: ends.0,
-        to: ends.1,
+        from,
+        to,
         number,
         manner: message_style(summary),
         says: rpc.outcome.as_ref().map_or_else(|| rpc.title.clone(), |outcome| format!("{}\n{outcome}", rpc.title)),
@@ -184,7 +186,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
     all.extend(dropped(session));
     all.sort_by_key(|flight| {
         // A lost message has no name, and a duplicate follows its original.
-        (flight.flight_us.1, flight.from, flight.to, flight.number, flight.name.map(|name| name.3))
+        (flight.flight_us.1, flight.from, flight.to, flight.number, flight.name.map(|(.., is_copy)| is_copy))
     });
     all.into_iter().map(Rc::new).collect()
 }

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the cluster view as plain data. [`scene`] says what is shown, and [`layout`] and [`arrows`] say where.
 
 pub mod arrows;
 pub mod badges;

@@ -1,4 +1,7 @@
-//! Draws a network partition as dividing lines, called cuts, around arcs of the ring, so that no node has to move.
+//! Computes the dividing lines, called *cuts*, that show a network partition.
+//!
+//! The nodes keep their places on the ring, and a cut curves around each arc of neighbours that are on the same side.
+//! If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
 use super::placement::{Placement, Point, StageArea, along, distance, float};
 use super::ring::Ring;
@@ -21,7 +24,7 @@ pub struct Group {
     pub has_client: bool,
 }
 
-/// The outline of a side. The page does not draw it.
+/// The outline of a side. It is part of the released API, but the page does not draw it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideOutline {
     pub(crate) line: Vec<Point>,
@@ -74,8 +77,9 @@ fn around(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
 }
 
 impl PartitionLines {
-    /// `sides` has the side of each position of the ring. Every stretch is cut off, except those on the side of
-    /// the ring's inside, which is `open` unless the client is alone.
+    /// Computes the cuts. `sides` has the side of each position on the ring. Each arc gets a cut, except those on
+    /// `inner_side`, which stay connected to the client in the middle. If no node is on that side, the client gets a
+    /// circle, and the largest side stays uncut. Without a `ring`, the nodes are in rows, and only get letters.
     pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Placement, ground: &StageArea) -> Self {
         let (count, is_client_alone) = (sides.len(), !sides.contains(&open));
         let size = |side: &usize| sides.iter().filter(|&it| it == side).count();

@@ -1,4 +1,5 @@
-//! A scene together with the marks on its nodes.
+//! Everything that a cluster view shows: the nodes and messages of a [`Scene`], and the [`Badges`] around each node,
+//! such as its vote.
 
 use super::badges::Badges;
 use super::scene::Scene;

@@ -1,4 +1,5 @@
-//! The clients of a lesson, each with what it knows about its latest request.
+//! Builds the named clients that some lessons draw. Each has a [`Receipt`]: a label with its latest request, and the
+//! response that it has received so far.
 
 use super::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::common::view::wording::language;
@@ -31,7 +32,7 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
     Receipt { lines, state }
 }
 
-/// `referenced` is the number of the client that the text is about, from 0.
+/// All clients of the simulation. `referenced` is the one that the lesson's text is about, counted from 0.
 pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
     // A single client is drawn inside the ring, where its arrow would cross the receipt. The arrow already shows that
     // it is waiting.

@@ -1,4 +1,5 @@
-//! Places 1 to 25 nodes in an area of any size. The result depends on nothing else, so nodes hold still during a run.
+//! Places 1 to 25 nodes on a ring, as large as the drawing area allows, or in rows if no ring fits. The result depends
+//! only on their number and the area, so nodes hold still during a run.
 //!
 //! Partitions and membership are drawn on top of the ring.
 
@@ -17,6 +18,7 @@ const NAV_HEIGHT: f64 = 2.6;
 const ROUND_FROM_REM: f64 = 5.0;
 /// From this size of the area, in rem, there is a margin for the captions of the nodes.
 pub(super) const CAPTIONS_FROM_REM: f64 = 20.0;
+/// From this height, in rem, at least the lowest nodes have room for a caption with their vote.
 pub(super) const VOTES_FROM_REM: f64 = 16.0;
 
 /// The line on which the centres of the nodes lie.
@@ -38,10 +40,11 @@ impl Ring {
         let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
         let (top, side) = (it.outer.max(radius + 0.8 * rem) + caption, it.outer.max(1.9 * rem) + 4.0);
         let (wide, high) = (width - 2.0 * side, height - top - it.foot - bottom);
+        // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
         let unit = Self { count, centre: (0.0, 0.0), half: (1.0, 1.0) };
         let points = unit.spots().into_iter().chain([unit.hub()]);
         let (right, up, down) =
-            points.fold((0.5, 0.0, 0.0), |(x, up, down), it| (it.0.max(x), it.1.min(up), it.1.max(down)));
+            points.fold((0.5, 0.0, 0.0), |(right, up, down), (x, y)| (x.max(right), y.min(up), y.max(down)));
         // Two nodes need no more distance than three.
         let half_width = (wide / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
         let half_height = (high / (down - up)).min(half_width);
@@ -117,7 +120,7 @@ fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
     })
 }
 
-/// The ring with the largest nodes, among those that are at most `stretch` times as wide as high.
+/// The ring with the largest nodes, among those that are at most `aspect_max` times as wide as high.
 fn largest_ring(count: usize, ground: &StageArea, stretch: f64) -> Option<(Ring, f64)> {
     let share = match count {
         0..3 => 0.17,

@@ -178,6 +178,7 @@ pub struct Scene {
     pub altered: String,
 }
 
+/// A node's log, which is read from its disk while it is down.
 fn log_of(sim: &Sim, id: ReplicaId) -> Option<&Log> {
     sim.log(id).or_else(|| sim.disk_log(id))
 }
@@ -241,6 +242,7 @@ pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     sim.is_voter(id) || lists_node(id) && leader.is_some_and(|leader| is_leading(leader) && lists_node(leader))
 }
 
+/// A node with what only the whole cluster shows: its side of a partition, and its part in a safety violation.
 fn node(session: &Session, id: ReplicaId) -> Node {
     let sim = session.sim();
     let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));
@@ -271,21 +273,17 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
         }
         _ => None,
     };
+    let name = language().replica_name(words, id, word, Some(term), sim.is_paused(id), None);
     Node {
-        id,
-        label: node_label(session, id),
-        name: wording::plain(session, &language().replica_name(words, id, word, Some(term), sim.is_paused(id), None)),
-        hint: String::new(),
         role,
         word,
         is_observer,
         is_paused: sim.is_paused(id),
-        is_broken: false,
         term,
         term_word: words.epoch,
         fuse: node_timer(sim, id).filter(|_| is_voter),
         votes,
-        log: LogStrip::default(),
+        ..blank_node(session, id, wording::plain(session, &name))
     }
 }
 
@@ -338,6 +336,7 @@ pub fn next_value(sim: &Sim) -> u64 {
     in_logs.chain(asked.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
 }
 
+/// The client with this number, from 0. `None` until there has been a leader or a client has been added.
 pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     let sim = session.sim();
     let has_led = session.last_before(Jump::Election).is_some()
@@ -376,14 +375,6 @@ pub fn scene(session: &Session) -> Scene {
     let observers = nodes.iter().filter(|node| node.is_observer).count();
     let groups = groups(sim, &order);
     let (altered, _) = wording::changed_rules_notice(session);
-    Scene {
-        nodes,
-        observers,
-        flights: flights(session),
-        groups,
-        links: links(session),
-        lists: Vec::new(),
-        client: client(session, 0),
-        altered,
-    }
+    let (flights, links, client) = (flights(session), links(session), client(session, 0));
+    Scene { observers, flights, groups, links, client, altered, ..Scene::of_nodes(nodes) }
 }

@@ -1,7 +1,8 @@
-//! Places two clients in the upper corners, and up to five nodes between and below them.
+//! The layout for lessons with two named clients. The clients are in the upper corners, each below its
+//! [receipts](crate::app::stage::cluster::view::clients::Receipt), and up to five nodes are between and below them.
 //!
-//! Together they form a convex polygon, so every client reaches every node in a straight line, and one cut can
-//! separate any node, with one client, from the rest.
+//! Together they form a convex polygon, so every client reaches every node in a straight line, and one [partition
+//! line](crate::app::stage::cluster::view::partitions) can separate any node, with one client, from the rest.
 
 use super::partitions::{PartitionLines, curve};
 use super::placement::{Placement, Point, Rect, StageArea, along, distance, float};
@@ -21,6 +22,7 @@ pub struct ClientPlacement {
     pub font_size: f64,
 }
 
+/// The centres of the nodes and their radius, for the space between the clients and the y coordinate `bottom`.
 fn node_places(count: usize, ground: &StageArea, seating: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
     let (StageArea { width, rem, .. }, unit, top) = (*ground, seating.font_size, seating.clients[0].1);
     let middle = width / 2.0;
@@ -52,6 +54,7 @@ fn centroid(points: &[Point]) -> Point {
 }
 
 impl ClientPlacement {
+    /// Places the two clients and `count` nodes.
     pub(super) fn arrange(count: usize, ground: &StageArea) -> (Self, Placement) {
         let StageArea { width, height, rem, .. } = *ground;
         let unit = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
@@ -78,7 +81,8 @@ impl ClientPlacement {
         })
     }
 
-    /// `sides` has the side of each node, and `client_sides` that of each client.
+    /// The lines, or cuts, that show a partition. They leave the polygon between neighbours on different sides. `sides`
+    /// has the side of each node, and `client_sides` that of each client.
     pub(super) fn cuts(
         &self,
         sides: &[usize],
@@ -100,7 +104,7 @@ impl ClientPlacement {
         let middle = centroid(&places.spots);
         let hub = if let [(&node, _)] = alone[..] { along(node, middle, 0.5) } else { middle };
         let pairs = clockwise.iter().zip(clockwise.iter().cycle().skip(1));
-        // Each crosses the polygon's edge at a right angle.
+        // Each cut crosses an edge at a right angle. An exit is its end outside the polygon, and that crossing.
         let exits = pairs.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
             // A figure is smaller than a node, so the cut runs nearer to it.
             let is_client = |point| f64::from(u8::from(self.clients.contains(&point)));
@@ -111,7 +115,7 @@ impl ClientPlacement {
         });
         let lines = match exits.collect::<Vec<_>>().as_slice() {
             &[[start, first], [end, second]] => {
-                // With this control point, the middle of the curve is the hub.
+                // With this control point, the middle of the curve is the junction.
                 let control = along(along(along(start, end, 0.5), along(first, second, 0.5), 5.0 / 6.0), hub, 1.6);
                 vec![curve(&[start, first, control, control, second, end])]
             }

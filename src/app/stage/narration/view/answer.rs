@@ -1,4 +1,6 @@
-//! The answer to a shared question: a headline and an explanation of the same outcome.
+//! The text that answers the question in a shared link, once the run has played to its
+//! [ending](crate::app::stage::run::model::ending::Ending). It says that a write was committed or lost, or that an
+//! election was won or lost, and why.
 
 use super::brief::{brief, is_message};
 use super::headline::{Summary, summary};
@@ -21,8 +23,9 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// The `fate` that the last event has decided, or else the result of an election, or else an earlier loss. The usual
-    /// narration covers any other moment, and safety violations.
+    /// The answer at the current moment. It reports `fate`, the write that the last event has committed or lost; or
+    /// else the result of an election; or else an earlier lost write. `None` at any other moment and after a safety
+    /// violation, which the usual narration covers.
     pub fn at(session: &Session, fate: Option<WriteFate>) -> Option<Self> {
         match fate {
             _ if !session.sim().violations().is_empty() => None,
@@ -72,9 +75,10 @@ fn is_timeout(session: &Session) -> bool {
     events().any(|what| matches!(what, TraceEventKind::Fired { .. })) && !events().any(is_message)
 }
 
+/// Describes the last event, which has decided the election.
 fn deciding_event(session: &Session) -> Sentence {
     let (step, trace) = (session.position(), session.last_step());
-    // The brief for a new role counts the leader's followers, and does not say why this node gave up.
+    // The usual sentence for a new role counts the leader's followers, and does not say why this node gave up.
     let change = change_at(session, step, trace).filter(|change| !matches!(change, Change::Role(_)));
     let brief = change.map(|change| brief(session, step, change, trace));
     brief.filter(|brief| !brief.is_empty()).unwrap_or_else(|| wording::describe(session, session.last_trace(), false))

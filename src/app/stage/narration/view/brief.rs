@@ -1,4 +1,8 @@
-//! The sentence below the headline, which describes the last change.
+//! The *brief* is the sentence below the narration's headline. It describes the last notable [`Change`], such as a vote
+//! or a commit.
+//!
+//! `Phrases::brief` has a general sentence for each kind of change. This file gathers the facts for it, and handles the
+//! cases in which it would be misleading.
 
 use super::disks;
 use crate::app::common::view::wording;
@@ -36,6 +40,7 @@ fn changed_node(change: Change) -> Option<ReplicaId> {
     }
 }
 
+/// Gathers the facts that the general sentence needs, such as the size of a majority and the changed node's role.
 pub(super) fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext {
     let sim = session.sim();
     let voters = match change {

@@ -1,11 +1,12 @@
-//! The parts of the narration that are about disks.
+//! The sentences of the [narration](crate::app::stage::narration) about disks that are slow, have stalled or have lost
+//! data.
 
 use crate::explain::slow_work::{SlowNodes, Slowness, current_slowness};
 use crate::sim::{ExtendedNote, Sim, StepTrace, WorkKind};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-/// The cause of a stall as a clause, and the advice as a sentence.
+/// For a cluster that makes no progress because nodes are slow: the cause as a clause, and the advice as a sentence.
 pub(super) fn explanation(phrases: Phrases<'_>, slow: SlowNodes) -> (Sentence, Sentence) {
     let (nodes, duration) = (phrases.nodes(slow.nodes), phrases.duration(slow.duration_us.into()));
     match slow.slowness {
@@ -27,7 +28,8 @@ pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
         return phrases.disk_losses(sim, violation.step);
     }
     let slow = SlowNodes::find(sim, |id| current_slowness(sim, now_us, id));
-    slow.map(|slow| tr!("slow-remark", cause = explanation(phrases, slow).0).capital()).unwrap_or_default()
+    let explanation = slow.map(|slow| explanation(phrases, slow));
+    explanation.map(|(cause, _advice)| tr!("slow-remark", cause = cause).capital()).unwrap_or_default()
 }
 
 /// Describes the data that a disk lost in a step.

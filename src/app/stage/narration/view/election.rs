@@ -1,4 +1,6 @@
-//! The headline of an election in which a node has lost, or several can still win.
+//! The [narration](crate::app::stage::narration)'s headline during a contested election. It says which candidates can
+//! still win, and why the others cannot. The parameter `role` is `Candidate` for an election, and `Prospective` for a
+//! pre-vote.
 
 use crate::app::common::view::wording::{self, language};
 use crate::outcome::standing::{CandidateStatus, VoteObstacle, standing};
@@ -10,10 +12,12 @@ use crate::tr;
 /// More voters than this are counted instead of named.
 const NAMED_VOTERS_MAX: u32 = 4;
 
+/// The Fluent message with this id, about some nodes.
 fn about(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
     tr!(message, nodes = phrases.each_node(nodes), count = nodes.len()).capital()
 }
 
+/// A clause that says why these voters will not vote for a candidate.
 fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sentence {
     let (phrases, count) = (wording::phrases(session), voters.len());
     let nodes =
@@ -35,6 +39,7 @@ fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sen
     tr!(message, nodes = nodes, count = count, term_word = phrases.1.epoch)
 }
 
+/// Says that a candidate cannot win, with all the reasons.
 fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &CandidateStatus) -> Sentence {
     let reasons = match standing {
         CandidateStatus::TooFewVotes(reasons) => {
@@ -48,6 +53,7 @@ fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &Candi
     tr!(message, node = language().who(id), term = term, reasons = reasons).capital()
 }
 
+/// Says that these candidates cannot win. Only a single one gets detailed reasons.
 fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
     if let [(id, standing)] = losers {
         return one_defeat(session, role, *id, standing);
@@ -64,6 +70,7 @@ fn requirement(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
     Some(tr!("election-each-needs", need = voters.majority()))
 }
 
+/// Names the candidates that have not lost. It says that they can win only if that is known of all of them.
 fn prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_win: bool) -> Sentence {
     match role {
         _ if nodes.is_empty() => Sentence::default(),

@@ -1,4 +1,5 @@
-//! The headline for the present moment.
+//! The headline of the [narration](crate::app::stage::narration): one statement about the cluster's situation, such as
+//! who leads, or how far a write has been replicated.
 //!
 //! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, lost writes, nodes
 //! that are not voters, and the two voter sets of a joint configuration.
@@ -16,6 +17,7 @@ use crate::sim::{Property, Sim, Violation};
 use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
 
+/// The headline, and what the rest of the narration needs to know about it.
 pub(super) struct Summary {
     pub text: Sentence,
     /// The lesson that explains it.
@@ -26,18 +28,20 @@ pub(super) struct Summary {
     pub stall: Option<Stall>,
 }
 
-/// For the old and the new voters: how many of `some` are among them, how many they are, and their majority.
+/// For the old and the new voters: how many of `nodes` are among them, how many they are, and their majority.
 fn joint_counts(voters: Voters, some: ReplicaSet) -> Option<[[u32; 3]; 2]> {
     Some(voters.both()?.map(|set| [set.intersection(some).len(), set.len(), Voters::new(set).majority()]))
 }
 
+/// A candidate's votes among the old and the new voters. `None` outside joint consensus.
 fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
     let tally = sim.votes(node)?;
     let [[old, _, old_need], [new, _, new_need]] = joint_counts(tally.voters, tally.granted)?;
     Some(tr!(message, node = language().who(node), old = old, old_need = old_need, new = new, new_need = new_need))
 }
 
-/// An uncommitted write in a cluster whose nodes are not all in one voter set.
+/// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
+/// the write is from an earlier term.
 fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
     let (voters, term_word) = (sim.committers(), phrases.1.epoch);
     if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
@@ -102,7 +106,7 @@ fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> O
     Some(tr!("headline-unapplied", write = write, leader = leader, term = phrases.term(term)))
 }
 
-/// The violations whose property alone does not say what happened.
+/// The headline for the first safety violation, if the name of the violated property does not say what happened.
 fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
     let violation = match property {
@@ -139,6 +143,7 @@ fn rivals(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sente
     })
 }
 
+/// A more precise sentence than the general one for `headline`, if one is needed.
 fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
     match *headline {
         Headline::Broken { .. } => violation(sim, phrases).map(Sentence::capital),
@@ -153,6 +158,7 @@ fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sent
     }
 }
 
+/// The id of the lesson that explains why the cluster makes no progress.
 const fn lesson(stall: Stall) -> Option<&'static str> {
     match stall.cause {
         Cause::TooFewRunning { set: Some(_), .. } => Some("joint-consensus"),
@@ -164,6 +170,8 @@ const fn lesson(stall: Stall) -> Option<&'static str> {
     }
 }
 
+/// Builds the headline. A [stall](crate::explain::stall::Stall) takes precedence over a lost write, that over an
+/// unapplied write, and that over the usual wording. A safety violation is always reported.
 pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let (marks, commands) = (session.marks(), session.actions());

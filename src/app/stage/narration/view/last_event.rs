@@ -29,7 +29,8 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
     })
 }
 
-/// A delivery reads the same whether or not it was made by hand, and a vote comes with the voter's reason.
+/// Describes the last event in full. A delivery reads the same whether or not it was made by hand, and a vote comes
+/// with the voter's reason.
 #[must_use]
 pub fn last_event(session: &Session) -> Sentence {
     let trace = match session.last_step() {

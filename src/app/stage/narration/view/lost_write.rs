@@ -1,4 +1,6 @@
-//! A write that can never commit, because the cluster has committed conflicting entries.
+//! Finds and describes a *lost write* for the [narration](crate::app::stage::narration): one that can never commit,
+//! because the cluster has committed conflicting entries. A typical example is a write to a leader in the minority of a
+//! partition.
 
 use crate::app::common::view::changes::{STEPS_BACK, change_at};
 use crate::app::common::view::wording::language;
@@ -11,10 +13,12 @@ use crate::sim::{Sim, TraceEventKind};
 use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
 
+/// Whether the lost entry is still in some node's log.
 #[derive(Clone, Copy, Debug)]
 enum Status {
     /// A node on the other side of a partition from the leader still holds it.
     AwaitsHeal,
+    /// A node still holds it, until a leader overwrites that part of its log.
     AwaitsRepair,
     Deleted,
 }
@@ -33,6 +37,7 @@ pub(crate) struct LostWrite {
     status: Status,
 }
 
+/// The write in an entry, as text; `None` for other kinds of entry.
 fn name(entry: Entry) -> Option<String> {
     if let Payload::Set { key, value } = entry.payload { Some(language().write(key, value)) } else { None }
 }
@@ -78,6 +83,8 @@ impl LostWrite {
         Self { offset, entry, status }
     }
 
+    /// A lost write that a voter still holds or has just deleted. None is reported while a client writes continuously,
+    /// or if the run does not have the protocol's guarantees.
     pub(crate) fn find(session: &Session) -> Option<Self> {
         let sim = session.sim();
         if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
@@ -101,6 +108,7 @@ impl LostWrite {
         }
     }
 
+    /// Says what was committed instead.
     pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
         let term = phrases.term(self.entry.epoch);
         match committed_entry(sim, self.offset).and_then(name) {

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Builds the sentences of the narration from a run. [`summary`] is the entry point.
 
 pub(crate) mod answer;
 pub(crate) mod brief;

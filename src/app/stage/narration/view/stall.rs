@@ -1,4 +1,5 @@
-//! The headline of a stalled cluster: its symptom, its cause, and what would help.
+//! Puts a [`Stall`] into words, for the headline of a cluster that makes no progress. The headline has a symptom (no
+//! leader, say), its cause (too few nodes are running), and advice (restart one).
 
 use super::disks;
 use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
@@ -126,6 +127,7 @@ fn symptom(symptom: Symptom) -> Sentence {
     }
 }
 
+/// The whole headline: symptom, cause and advice.
 pub(super) fn describe(phrases: Phrases<'_>, stall: Stall) -> Sentence {
     let (cause, advice) = explanation(phrases, stall.cause);
     tr!("stall", symptom = symptom(stall.symptom), cause = cause, advice = advice)
@@ -144,5 +146,6 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
 
 /// The symptom and the cause, without the advice.
 pub(crate) fn finding(phrases: Phrases<'_>, stall: Stall) -> Sentence {
-    tr!("cause-stalled", symptom = symptom(stall.symptom), cause = explanation(phrases, stall.cause).0)
+    let (cause, _advice) = explanation(phrases, stall.cause);
+    tr!("cause-stalled", symptom = symptom(stall.symptom), cause = cause)
 }

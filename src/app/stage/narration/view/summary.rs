@@ -1,4 +1,5 @@
-//! The headline, and a sentence about the last change. Both depend only on the run and the position.
+//! Builds the [`Narration`] beside the cluster: a headline about its situation, and a sentence about the last notable
+//! change. Both depend only on the run and the position.
 
 use super::brief::{brief, change_context};
 use super::headline::{Summary, summary};
@@ -28,6 +29,7 @@ pub struct Narration {
     pub rule: Option<&'static str>,
 }
 
+/// Why the cluster makes no progress, if the headline reports that.
 fn stall(session: &Session) -> Option<Stall> {
     summary(session, last_notable_change(session).map(|(_, change, _)| change)).stall
 }
@@ -42,7 +44,7 @@ pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
     stall(session).map(|stall| finding(wording::phrases(session), stall))
 }
 
-/// The disabled option that the headline recommends.
+/// The disabled option, PreVote or CheckQuorum, that the headline recommends.
 pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
     Safeguard::against(stall(session)?.cause)
 }

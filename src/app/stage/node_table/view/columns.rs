@@ -1,4 +1,8 @@
-//! Chooses which log positions get a column, and folds the stretches between them.
+//! Chooses which log entries the [node table](crate::app::stage::node_table) shows when the logs are too long for its
+//! width.
+//!
+//! The most informative offsets, called *anchors*, get a column first: where logs diverge, end, or change state or
+//! term. Their neighbours fill the remaining space. Each range that is left over becomes a single column, a *fold*.
 
 use crate::app::stage::cluster::view::shapes::text_width;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +32,7 @@ pub enum State {
     Unconfirmed,
     /// In the view of one node, a position in another node's log.
     Unknown,
-    /// The student has deleted the entry, or has not appended it.
+    /// In a practice problem, the student has deleted the entry, or has not appended it.
     Omitted,
     /// The source does not say whether the entry is committed.
     Stored,
@@ -49,6 +53,7 @@ pub enum State {
     Empty,
 }
 
+/// What one node has at one offset. `term` is `None` if no entry is shown there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
     pub state: State,
@@ -94,7 +99,7 @@ pub fn text_rem(text: &str) -> f64 {
     text_width(text) * FONT_REM * 1.02 + PADDING_REM
 }
 
-/// Adds the offsets in `low + 1..=high` at which `key` changes, latest first, until there are `most`.
+/// Adds the offsets in `low + 1..=high` at which `key` changes, latest first, until there are `limit`.
 ///
 /// States and terms never return to an earlier value along a log, so a range with equal ends has no change.
 fn changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, most: usize, found: &mut Vec<u64>) {
@@ -118,6 +123,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         let mut found = Vec::new();
         changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
         for offset in found.into_iter().chain([0]) {
+            // Each offset gets a rank, where 0 is the most important.
             states.extend(match logs.slot(row, offset).state {
                 State::Conflicting | State::Superseded | State::Extra => Some((0, offset)),
                 State::Missing => Some((2, offset)),
@@ -147,6 +153,7 @@ pub struct LogSpace {
 #[derive(Debug, Default)]
 pub struct Choice {
     pub columns: Vec<Column>,
+    /// Whether the entries have room for their commands, such as `x=3`, besides their terms.
     pub has_commands: bool,
     /// How many further entries would fit.
     pub spare: usize,
@@ -223,7 +230,8 @@ impl Selection<'_> {
     }
 }
 
-/// The columns for the offsets below `end`.
+/// Chooses the columns for the offsets below `end`. The offsets in `focus` take precedence. If `is_browsing`, the user
+/// has scrolled to the first of them, and only its neighbourhood is shown.
 pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: LogSpace) -> Choice {
     let spare = |used_rem: f64| {
         (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= room.width_rem).count()

@@ -1,4 +1,6 @@
-//! Compares the logs of a simulation with the leader's log and with the committed entries.
+//! Supplies the logs of a simulation to the [node table](crate::app::stage::node_table). Each entry gets a short text,
+//! and a state such as committed or conflicting, from a comparison with the leader's log and with the committed
+//! entries.
 
 use super::columns::{Logs, Slot, State};
 use crate::app::common::view::table_parts::Withheld;
@@ -50,10 +52,12 @@ impl<'a> RunLogs<'a> {
         logs
     }
 
+    /// Hides the states that would give away the answer to an open question.
     pub fn withholding(self, withheld: Withheld) -> Self {
         Self { withheld, ..self }
     }
 
+    /// The state of an entry that differs from the leader's or from the committed one; otherwise `None`.
     fn conflict(&self, offset: u64, entry: Entry) -> Option<State> {
         let sim = self.session.sim();
         let differs = |other: Option<Entry>| other.is_some_and(|other| !is_same(other, entry));
@@ -79,7 +83,7 @@ impl<'a> RunLogs<'a> {
         nodes.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
     }
 
-    /// Whether a node has applied a session's command without effect, because its log has it earlier too.
+    /// Whether a node has skipped a client's command as a duplicate, because the same request is earlier in its log.
     fn is_skipped(&self, row: usize, offset: u64, command: Payload) -> bool {
         let Some(replica) = self.session.sim().ids().nth(row).and_then(|id| self.session.sim().replica(id)) else {
             return false;
@@ -90,7 +94,8 @@ impl<'a> RunLogs<'a> {
             && earlier.any(|entry| entry.payload == command)
     }
 
-    /// The name of a configuration entry of the paper's Raft, after what it changes.
+    /// The text of a Raft configuration entry: `C_new` if it ends joint consensus, the learners if only they have
+    /// changed, and otherwise the voters.
     fn configuration(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
         let mut earlier = (offset.saturating_sub(SEARCH_MAX)..offset).rev().map_while(|it| log.get(it));
         let previous = earlier.find_map(|entry| match entry.payload {

@@ -1,4 +1,5 @@
-//! Projections of the run.
+//! Computes the node table as plain data. [`table`] assembles it from any logs, and [`run`] supplies those of a
+//! simulation.
 
 pub mod columns;
 pub mod entries;

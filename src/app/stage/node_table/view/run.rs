@@ -1,4 +1,5 @@
-//! The node table of a simulation.
+//! Builds the [node table](crate::app::stage::node_table) of a simulated run. It chooses the variables that fit beside
+//! the logs, and marks the entries that matter at the moment, such as those that the last event changed.
 
 use super::entries::RunLogs;
 use super::table::{Mark, NodeTable, Outline};
@@ -43,8 +44,10 @@ pub struct Request<'a> {
     pub browsed: Option<u64>,
     /// The selected message.
     pub message: Option<FlightName>,
-    /// Each node and offset that a callout or a beat is about. The table then points out no check of its own.
+    /// The entries that a [speech bubble](crate::app::stage::callout) or a lesson's sentence is about, as nodes and
+    /// offsets. If set, a consistency check is marked only for a selected message.
     pub framed: Option<&'a [(ReplicaId, u64)]>,
+    /// What to hide so as not to give away the answer to an open question.
     pub withheld: Withheld,
 }
 
@@ -92,6 +95,7 @@ fn message_marks(sim: &Sim, name @ (from, ..): FlightName) -> Vec<(ReplicaId, u6
     entries.into_iter().flatten().map(|offset| (from, offset, Mark::Carried)).collect()
 }
 
+/// Marks the leader's nextIndex and matchIndex in each follower's log, if those variables are wanted.
 fn progress_marks(sim: &Sim, wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u64, Mark)> {
     let Some((leader, _)) = sim.leader() else { return Vec::new() };
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
@@ -138,11 +142,13 @@ fn tallies(session: &Session) -> Vec<String> {
     vec![label!("table-tally", index = words.number(offset), old = old, new = new)]
 }
 
+/// Describes a consistency check for the legend, with a result such as "term 2 ≠ term 3 ✗".
 fn check_sentence(session: &Session, check: &Check) -> String {
     let words = wording::words(session);
     let (place, number) = (words.place, words.number(check.offset));
-    let (own, node) = (format!("{} {}", words.epoch, check.terms.0), wording::short_node_name(session, check.checker));
-    let result = match check.terms.1.map(|term| format!("{} {term}", words.epoch)) {
+    let (expected_term, found_term) = check.terms;
+    let (own, node) = (format!("{} {expected_term}", words.epoch), wording::short_node_name(session, check.checker));
+    let result = match found_term.map(|term| format!("{} {term}", words.epoch)) {
         _ if !check.is_answered => label!("table-check-pending", node = node, term = own),
         None => label!("table-check-missing", node = node),
         Some(other) if check.passes() => format!("{own} = {other} ✓"),

@@ -1,4 +1,5 @@
-//! The content of a node table, and how it is assembled from any source of logs.
+//! The [node table](crate::app::stage::node_table) as plain data, and how it divides its width between the logs and the
+//! variables. Entries that do not fit are collapsed into *folds*, columns that stand for a range of offsets.
 
 use super::columns::{Choice, Column, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, State, choose, float, text_rem};
 use super::variables::{ABSENT, StateCell, Variable};
@@ -30,7 +31,7 @@ pub enum Mark {
     Carried,
     /// A consistency check compares this position.
     Checked,
-    /// A callout compares this position, or a beat names it.
+    /// A [speech bubble](crate::app::stage::callout) compares this position, or a lesson's sentence names it.
     Framed,
     /// The leader's nextIndex for the node.
     Next,
@@ -92,7 +93,7 @@ pub struct NodeTable {
     pub content_rem: f64,
 }
 
-/// The nodes and variables of a table.
+/// What a table should show besides the logs, before it is fitted to a width. Each variable comes with its key.
 #[derive(Debug, Default)]
 pub struct Outline {
     pub nodes: Vec<(ReplicaId, String)>,
@@ -118,12 +119,15 @@ pub fn heading_lines(text: &str) -> (&str, &str) {
     text.split_at(split.unwrap_or(text.len()))
 }
 
+/// The estimated width of a variable's column.
 fn column_rem((key, variable): &(&str, Variable)) -> f64 {
     let ((first, second), least) = (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
     variable.cells.iter().map(|cell| &*cell.value).chain([first, second.trim()]).map(text_rem).fold(least, f64::max)
 }
 
 impl NodeTable {
+    /// Fits a table to `width_rem`. It first decides which variables stay in view, then gives the remaining width to
+    /// the log, and finally builds the rows.
     pub fn new(words: &Terminology, mut outline: Outline, logs: &dyn Logs, width_rem: f64) -> Self {
         let names = outline.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
         let total = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
@@ -224,6 +228,15 @@ impl NodeTable {
         Self { spare: 0, ..table }
     }
 
+    /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
+    pub const fn first_index(&self) -> u64 {
+        self.numbering.1
+    }
+
+    pub const fn is_kraft(&self) -> bool {
+        self.first_index() == 0
+    }
+
     pub fn terms(&self) -> impl Iterator<Item = u32> {
         self.cells().filter_map(|cell| cell.slot.term)
     }
@@ -233,6 +246,7 @@ impl NodeTable {
     }
 }
 
+/// Logs that consist only of terms: each has a name, the offset of its first entry, and the terms.
 struct Terms<'a>(&'a [(String, u64, &'a [u32])]);
 
 impl Logs for Terms<'_> {

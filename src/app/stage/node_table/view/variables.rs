@@ -1,4 +1,5 @@
-//! The variables of all nodes, under the names of Figure 2 or of Kafka.
+//! The columns of the [node table](crate::app::stage::node_table) other than the log: each node's role, state machine
+//! and protocol variables. They have the names that Figure 2 of the Raft paper or Kafka uses.
 
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::values::value;
@@ -39,7 +40,7 @@ pub struct Reader<'a> {
     pub before: Option<&'a Sim>,
 }
 
-/// The first `most` keys of a state machine: `x=3 y=4`.
+/// The first `keys_max` keys of a state machine: `x=3 y=4`.
 fn contents(map: &[(u16, u64)], most: usize) -> String {
     let pair = |&(key, value): &(u16, u64)| language().short_payload(Payload::Set { key, value });
     let rest = (map.len() > most).then(|| format!("+{}", map.len() - most));
@@ -48,6 +49,7 @@ fn contents(map: &[(u16, u64)], most: usize) -> String {
 }
 
 impl Reader<'_> {
+    /// Builds a column by calling `read` for each node, before and after the last event.
     fn read(self, name: String, read: impl Fn(&Sim, ReplicaId) -> Option<String>) -> Variable {
         let cell = |id: ReplicaId| {
             let text = |sim: &Sim| read(sim, id).unwrap_or_else(|| ABSENT.to_owned());
@@ -68,6 +70,7 @@ impl Reader<'_> {
         })
     }
 
+    /// The contents of each node's state machine, limited to `keys_max` keys.
     pub fn machine(self, name: String, keys: usize) -> Variable {
         self.read(name, |sim, id| Some(contents(sim.replica(id)?.listener().map(), keys)))
     }
@@ -113,6 +116,7 @@ impl Reader<'_> {
         })
     }
 
+    /// The id of each node's disk in KRaft.
     pub fn directories(self) -> Variable {
         self.read("directoryId".to_owned(), |sim, id| Some(sim.directory(id).to_string()))
     }

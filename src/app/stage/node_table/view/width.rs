@@ -1,6 +1,6 @@
 //! How wide the table of the simple view has to be. The cluster view gets the rest.
 //!
-//! There are only a few widths, so that the ring seldom moves.
+//! There are only a few widths, so that the nodes seldom move as the logs grow.
 
 use super::run::{Request, longest_log, node_table};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;

@@ -1,5 +1,6 @@
-//! Omits the marks that would answer an open question. The entries themselves stay, because the student reasons from
-//! them.
+//! Hides the parts of the [node table](crate::app::stage::node_table) that would give away the answer to a lesson's
+//! question, such as which entries are committed or conflict. The entries themselves stay, because the student reasons
+//! from them.
 
 use super::columns::State;
 use super::table::Outline;
@@ -10,6 +11,7 @@ use crate::app::common::view::table_parts::Withheld;
 const COMMIT_KEYS: [&str; 4] = ["commitIndex", "highWatermark", "lastApplied", "machine"];
 
 impl Withheld {
+    /// The state to display instead of an entry's real one.
     pub(super) const fn state(self, state: State) -> State {
         match (self, state) {
             (Self::Nothing, _) | (_, State::Empty | State::Compacted) => state,

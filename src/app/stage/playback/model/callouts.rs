@@ -1,4 +1,5 @@
-//! Chooses the decisions at which playback pauses.
+//! Pauses playback so that the user can read a [callout](crate::app::stage::callout), the speech bubble in which a node
+//! explains its decision.
 
 use super::speed::reading_ms;
 use crate::app::stage::callout::view::content::Callout;
@@ -7,6 +8,7 @@ use crate::raft::checks::RuleName;
 use crate::session::Session;
 use std::collections::BTreeSet;
 
+/// Remembers for which decisions playback has paused.
 #[derive(Clone, Debug, Default)]
 pub struct CalloutPauses {
     pub is_enabled: bool,
@@ -25,7 +27,8 @@ pub fn callout_ms(session: &Session) -> Option<f64> {
 }
 
 impl CalloutPauses {
-    /// Whether a decision deserves a pause. One that repeats in the same term does not, such as each further commit.
+    /// Records a notable decision, and returns whether it deserves a pause. One that repeats in the same term does not,
+    /// such as each further commit.
     pub(super) fn admit(&mut self, decision: &Decision, session: &Session) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
         decision.is_notable() && self.shown.insert((decision.outcome, decision.check.name, term))

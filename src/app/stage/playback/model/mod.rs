@@ -1,4 +1,4 @@
-//! State and update logic.
+//! Decides how fast a run plays, where it pauses, and how far a step or a skip goes.
 
 pub mod callouts;
 mod obstacle;

@@ -1,7 +1,8 @@
-//! Why a skip has failed, and whether a longer one could succeed.
+//! Explains why a [skip](super::skip), such as "until the next election", reached its time limit before its target. It
+//! also decides whether to offer a longer one.
 //!
-//! Both examine the run at the skip's limit, and an obstacle states only what was observed until then. A skip to a rule
-//! has no condition.
+//! The functions examine the run at that limit, and state only what was observed until then. Their `condition` is the
+//! target of the skip, or `None` if it was waiting for a node to apply a rule.
 
 use crate::executor::NEVER;
 use crate::explain::{is_running, reach};
@@ -14,6 +15,7 @@ use crate::tr;
 /// A cluster has settled after this many of its longest timeouts without an action or a new leader.
 const SETTLING_TIMEOUTS: u64 = 5;
 
+/// What kept the run from its target. The last three variants only describe the leadership, if no cause is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Obstacle {
     /// The old leader stepped down before the new one was elected.
@@ -21,6 +23,7 @@ pub(super) enum Obstacle {
         old: ReplicaId,
         new: ReplicaId,
     },
+    /// A client keeps writing, so the cluster never becomes idle.
     PeriodicWrites,
     NoMajority,
     /// The node that should commit cannot reach a majority.
@@ -33,11 +36,12 @@ pub(super) enum Obstacle {
     NewLeader(ReplicaId),
 }
 
+/// The [notable events](crate::sim::Mark), such as changes of role, up to the current position.
 fn past_marks(session: &Session) -> &[Mark] {
     &session.marks()[..session.marks().partition_point(|mark| mark.step <= session.position())]
 }
 
-/// The marks of the wins so far, latest first.
+/// The election wins so far, latest first.
 fn wins(session: &Session) -> impl Iterator<Item = &Mark> {
     past_marks(session).iter().rev().filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))
 }
@@ -53,6 +57,7 @@ fn succession(session: &Session, start: u64) -> Option<Obstacle> {
         .then_some(Obstacle::Succession { old: old.replica, new: new.replica })
 }
 
+/// The running voters that cannot reach the leader, if there are any.
 fn cut_off(sim: &Sim) -> Option<Obstacle> {
     let (leader, _) = sim.leader()?;
     let unreached = sim.voters().all().without(reach(sim, leader, sim.voters()));
@@ -91,9 +96,10 @@ impl Obstacle {
     }
 
     pub fn sentence(self, phrases: Phrases<'_>) -> Sentence {
-        let who = |node| phrases.0.who(node);
+        let (language, terminology) = (phrases.0, phrases.1);
+        let who = |node| language.who(node);
         let sentence = match self {
-            Self::Succession { old, new } if phrases.1.pulls => tr!("skip-resigned", old = who(old), new = who(new)),
+            Self::Succession { old, new } if terminology.pulls => tr!("skip-resigned", old = who(old), new = who(new)),
             Self::Succession { old, new } => tr!("skip-stepped-down", old = who(old), new = who(new)),
             Self::PeriodicWrites => tr!("skip-periodic-writes"),
             Self::NoMajority => tr!("skip-no-majority"),

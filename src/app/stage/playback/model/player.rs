@@ -1,7 +1,8 @@
-//! Plays, steps and seeks a run.
+//! Plays, steps and seeks a run. A *position* is a number of events since its start. A [skip](super::skip) runs at full
+//! speed until something happens, such as the next election.
 //!
 //! Playback speeds up while the cluster is idle, slows down while messages are in flight, and pauses briefly at each
-//! change. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
+//! notable [`Change`]. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_ms};
 use super::skip::{Skip, SkipFailure, Target};
@@ -98,7 +99,7 @@ pub enum TimeMsg {
     Until(Condition),
     /// Seeks to the previous event of a kind.
     Last(Jump),
-    /// Repeats the last search with twice its time limit.
+    /// Repeats the last skip with twice its time limit.
     WaitOn,
     Pace(Pace),
     /// Runs until a node applies a rule.
@@ -117,19 +118,20 @@ pub struct PlaybackState {
     speed: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,
-    /// Whether the goal is far enough away to fast-forward.
+    /// Whether the target position is far enough away to fast-forward.
     hurries: bool,
     /// Whether every event on the way to a position must be seen.
     pub(crate) never_hurries: bool,
-    /// The real time spent playing towards the goal.
+    /// The real time spent playing towards the target position.
     watched_ms: f64,
     last_skip: Option<Skip>,
     /// Why that skip has failed.
     pub(crate) skip_failure: Option<String>,
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
+    /// The pauses in which the user reads a node's speech bubble.
     pub(crate) callouts: CalloutPauses,
-    /// Whether one step covers a run of identical outcomes.
+    /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
     pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
@@ -150,7 +152,7 @@ impl PlaybackState {
         matches!(self.goal, Some(Goal::Ever))
     }
 
-    /// Whether playback, a search or a timed pause is in progress, so that ticks are needed.
+    /// Whether playback, a skip or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
         self.goal.is_some()
@@ -172,7 +174,7 @@ impl PlaybackState {
         self.is_single
     }
 
-    /// Stops playback or a search.
+    /// Stops playback or a skip.
     pub const fn stop(&mut self) {
         self.hurries = false;
         self.goal = None;
@@ -194,8 +196,8 @@ impl PlaybackState {
         (self.goal, self.stands_ms) = (Some(Goal::EndOfPause), duration_ms);
     }
 
-    /// Pauses briefly after an action. Decisions that were already shown get callouts again, and so does a manual
-    /// delivery.
+    /// Pauses briefly after the user's action, or long enough to read its [callout](crate::app::stage::callout) if it
+    /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn follow_action(&mut self, session: &Session) {
         self.look_first();
         self.callouts.shown.clear();
@@ -214,7 +216,7 @@ impl PlaybackState {
         self.callouts.position == Some(session.position())
     }
 
-    /// Starts playback that continues until the user pauses it, replacing any other goal.
+    /// Starts playback that continues until the user pauses it, replacing any other destination.
     pub const fn play(&mut self) {
         self.hurries = false;
         self.goal = Some(Goal::Ever);
@@ -297,7 +299,7 @@ impl PlaybackState {
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
     }
 
-    /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen, and `words` is the number of
+    /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen; `word_count` is the number of
     /// words in the narration.
     pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> FrameResult {
         if let Some(Goal::Skip(skip)) = self.goal {
@@ -383,6 +385,7 @@ impl PlaybackState {
         ticked
     }
 
+    /// Runs one frame of a skip. Returns a notice if the skip has failed.
     fn continue_skip(&mut self, skip: Skip, session: &mut Session) -> Option<Notice> {
         // A failure must not take back an edit that the user has made meanwhile.
         if !matches!(session.to_undo(), Some(Edit::Search)) {
@@ -411,7 +414,7 @@ impl PlaybackState {
         }
     }
 
-    /// Moves the speed towards `wanted`. Playback slows down immediately, but accelerates gradually.
+    /// Approaches `target_speed`. Playback slows down immediately, but accelerates gradually.
     fn approach_speed(&mut self, wanted: f64, left_ms: f64) {
         let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
         self.speed = wanted.min(self.speed + (wanted - self.speed) * part);

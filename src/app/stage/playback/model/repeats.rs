@@ -1,6 +1,7 @@
-//! Recognises runs of identical outcomes in an election, which one step of the simple view covers.
+//! Recognises consecutive events of an election that have the same outcome, such as three voters that reject a
+//! candidate for the same reason. In the simple view, one press of *Step* covers the whole series.
 //!
-//! A granted vote is never part of a run, because each one binds its voter and so changes the picture.
+//! A granted vote is never part of a series, because each one binds its voter and so changes the picture.
 
 use crate::app::common::view::changes::{STEPS_BACK, change_at};
 use crate::explain::Change;
@@ -31,6 +32,7 @@ fn is_rejection(event: &TraceEvent) -> bool {
 }
 
 impl Repeat {
+    /// Classifies an event by its change and its trace. `None` if it must have a step of its own.
     fn of(change: Change, trace: &[TraceEvent]) -> Option<Self> {
         let mut notes = trace
             .iter()
@@ -60,7 +62,7 @@ impl Repeat {
         Self::of(change_at(session, session.begun(), trace)?, trace)
     }
 
-    /// The node of each change in the run that ends with the last event, latest first.
+    /// The node of each change in the series that ends with the last event, latest first.
     pub fn nodes(session: &Session) -> Vec<ReplicaId> {
         let (kind, here) = (Self::last(session), session.begun());
         let past = session.recent().rev().skip_while(|&(step, _)| step > here);

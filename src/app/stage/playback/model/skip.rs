@@ -1,4 +1,7 @@
-//! Runs at full speed to a target. No event after the time limit runs, and a skip that fails returns to its start.
+//! A *skip* runs the simulation at full speed until something happens, as in *Until the next election*.
+//!
+//! It has a limit in virtual time, after which no event runs. If it has not reached its target by then, it returns to
+//! its start and says why.
 
 use super::obstacle::{Obstacle, can_waiting_help};
 use super::stepping::SEARCH_STEPS_PER_FRAME;
@@ -31,7 +34,8 @@ pub(super) struct Skip {
 
 pub(super) struct SkipFailure {
     pub notice: Notice,
-    /// The text that names the obstacle. [`Notice`] is released, and has no place for it.
+    /// Says what prevented the target. It is separate because [`Notice`] is a released type, which cannot get new
+    /// fields.
     pub text: Option<String>,
 }
 
@@ -40,6 +44,7 @@ impl Skip {
         Self { target, start: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
     }
 
+    /// The same skip from the current moment, with twice the time limit.
     pub const fn longer(self, session: &Session) -> Self {
         Self { limit_us: self.limit_us.saturating_mul(2), ..Self::new(self.target, session) }
     }
@@ -48,8 +53,10 @@ impl Skip {
         self.start_us.saturating_add(self.limit_us)
     }
 
-    /// Breaks at the target or at a safety violation, or with its failure. Its start must be the
-    /// session's marked place.
+    /// Runs as many events as one animation frame allows. Returns `Break(None)` at the target or at a new safety
+    /// violation, `Break(Some(_))` if the skip has failed, and otherwise `Continue`.
+    ///
+    /// The caller must have called [`Session::mark_place`] at the start, because a failure returns there.
     pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<SkipFailure>> {
         let violations = session.sim().violations().len();
         for _ in 0..SEARCH_STEPS_PER_FRAME {
@@ -75,7 +82,7 @@ impl Skip {
         ControlFlow::Continue(())
     }
 
-    /// Describes a skip that has ended at the session's moment.
+    /// Explains why the skip has ended at the current moment without reaching its target.
     fn failure(self, session: &Session) -> SkipFailure {
         let failed = |text, can_wait| SkipFailure {
             notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },

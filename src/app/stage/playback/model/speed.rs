@@ -1,4 +1,5 @@
-//! Chooses a playback speed at which the current messages can be followed. It depends only on the run.
+//! Chooses a playback speed at which the user can follow the messages in flight, and the length of the pauses for
+//! reading. The speed depends only on the run.
 
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -9,9 +10,12 @@ use crate::sim::MarkKind;
 use std::rc::Rc;
 use unicode_width::UnicodeWidthChar;
 
-/// The real time that the fastest message in flight takes on screen, in milliseconds: for a vote or an entry before the
-/// first leader is elected, for one after that, and for routine messages such as heartbeats.
-const FLIGHT_MS: [f64; 3] = [900.0, 600.0, 400.0];
+/// The real time that the fastest vote or entry takes on screen before the first leader is elected, in milliseconds.
+const FIRST_ELECTION_FLIGHT_MS: f64 = 900.0;
+/// The same after that election.
+const FLIGHT_MS: f64 = 600.0;
+/// The same if only routine messages, such as heartbeats, are in flight.
+const ROUTINE_FLIGHT_MS: f64 = 400.0;
 /// The most real time that an idle period takes, in milliseconds: without a leader, and with one.
 const IDLE_MAX_MS: [f64; 2] = [2_500.0, 1_200.0];
 /// The factor by which an idle period is slowed down, up to the limit above.
@@ -43,16 +47,16 @@ pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
     let now_us = session.playhead_us();
     let flying = || scene.flights.iter().filter(|it| it.flight_us.1 > now_us && it.held.is_none());
     let shortest = |all: &mut dyn Iterator<Item = &Rc<Flight>>| {
-        all.map(|it| it.flight_us.1.saturating_sub(it.flight_us.0)).min().map(float)
+        all.map(|it| it.flight_us).map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(float)
     };
     let has_led = session.marks().iter().any(|mark| {
         mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
     });
     if let Some(flight_us) = shortest(&mut flying().filter(|it| is_worth_watching(it))) {
-        return flight_us / FLIGHT_MS[usize::from(has_led)];
+        return flight_us / if has_led { FLIGHT_MS } else { FIRST_ELECTION_FLIGHT_MS };
     }
     if let Some(flight_us) = shortest(&mut flying()) {
-        return flight_us / FLIGHT_MS[2];
+        return flight_us / ROUTINE_FLIGHT_MS;
     }
     let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
     // With a leader, the next event is usually a heartbeat.

@@ -1,4 +1,5 @@
-//! Moves at once to the next or the previous event of interest.
+//! Implements *Step* and *Back*. They pass over routine events such as heartbeats, and stop at a notable
+//! [change](crate::explain::Change) or [decision](crate::decision::Decision), such as a vote or a commit.
 
 use super::repeats::Repeat;
 use crate::app::common::view::changes::{STEPS_BACK, change_at, last_notable_change};
@@ -7,11 +8,11 @@ use crate::decision::Decision;
 use crate::raft::ReplicaId;
 use crate::session::Session;
 
-/// The most steps that a search takes in one frame.
+/// The most events that are simulated in one animation frame, so that the page stays responsive.
 pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 
-/// Goes to the next change, notable decision or violation, or else to the next event of `only_node`. Returns false if
-/// no event is left.
+/// Goes to the next change, notable decision or safety violation. With `only_node`, it goes to that node's next event
+/// instead. Returns false if no event is left.
 pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
     let (start, violations) = (session.position(), session.sim().violations().len());
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.

@@ -39,11 +39,14 @@ pub enum Phase {
 /// Why no node can be added.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
+    /// The cluster has the maximum number of nodes.
     Full,
     FixedVoters,
     Partitioned,
     NoQuorum,
+    /// The run is too long to be replayed with a reserve node.
     TooLong,
+    /// The simulation did not get past this phase within its limits.
     Stuck(Phase),
     Rejected(ActError),
 }
@@ -72,7 +75,7 @@ impl Refusal {
     }
 }
 
-/// The course of a successful addition.
+/// The plan of a successful addition, from which the headline reports its progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Addition {
     pub node: ReplicaId,
@@ -101,6 +104,8 @@ impl Addition {
         }
     }
 
+    /// Runs until the node is a voter, sends each request when it is due, and records the phases. With
+    /// `is_learner_first`, the node joins as a learner and is then promoted.
     fn simulate(&mut self, run: &mut Session, is_learner_first: bool) -> Result<(), Refusal> {
         let timeout_us = run.base().protocol.longest_timeout_us();
         let (last_us, last_position) = (run.playhead_us() + TIMEOUTS_MAX * timeout_us, run.position() + EVENTS_MAX);
@@ -132,6 +137,7 @@ impl Addition {
         begun.filter(|_| position < self.end).map(|&(_, phase)| phase)
     }
 
+    /// Says what the addition is waiting for at a position.
     #[must_use]
     pub fn headline(&self, position: u64) -> Option<Sentence> {
         let message = match self.phase_at(position)? {
@@ -144,6 +150,7 @@ impl Addition {
     }
 }
 
+/// Rejects an addition that is known to fail without simulating it.
 fn check(session: &Session) -> Result<(), Refusal> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();

@@ -1,4 +1,5 @@
-//! The messages of *Branches*.
+//! The messages for undo, redo and the *Branches* panel. A branch is an alternative history of the run, which begins
+//! when the user goes back in time and acts differently.
 
 use super::comparison::ComparisonTarget;
 

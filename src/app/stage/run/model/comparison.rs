@@ -1,4 +1,7 @@
-//! A second run shown at the same virtual time: another branch, or the other protocol with the same seed and faults.
+//! Shows a second run beside the current one, and keeps it at the same virtual time.
+//!
+//! The user can compare with another branch (an alternative history of the same run), or with the other protocol (Raft
+//! or KRaft) under the same seed and faults. A lesson can also supply the second run itself.
 
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
@@ -7,10 +10,14 @@ use crate::session::Session;
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
 
+/// The placeholder target of a run that a lesson supplies. [`ComparisonTarget`] is released, so it cannot get a variant
+/// for that.
+const UNUSED_TARGET: ComparisonTarget = ComparisonTarget::Future(0);
+
 /// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ComparisonTarget {
-    /// A branch, by id.
+    /// The branch with this id.
     Future(u32),
     /// The same run under the other protocol.
     Protocol,
@@ -24,10 +31,12 @@ pub struct ComparedRun {
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
-    /// Whether it is the second run of a chapter, which [`ComparisonTarget`] cannot name.
+    /// Whether a lesson has supplied the run, instead of the user selecting a target.
     is_pair: bool,
 }
 
+/// Opens the target as a session of its own. `None` if the branch does not exist, or the run is invalid under the other
+/// protocol.
 fn open(session: &Session, which: ComparisonTarget) -> Option<Session> {
     match which {
         ComparisonTarget::Future(id) => session.beside(id),
@@ -49,14 +58,9 @@ impl ComparedRun {
         Some(beside)
     }
 
+    /// Wraps the run that a lesson's chapter shows beside its own.
     pub(crate) fn pair(other: Session) -> Self {
-        Self {
-            which: ComparisonTarget::Future(0),
-            scene: scene(&other),
-            session: Box::new(other),
-            is_behind: false,
-            is_pair: true,
-        }
+        Self { which: UNUSED_TARGET, scene: scene(&other), session: Box::new(other), is_behind: false, is_pair: true }
     }
 
     pub(crate) const fn is_pair(&self) -> bool {
@@ -94,13 +98,14 @@ impl ComparedRun {
         self.scene = self.cluster_scene();
     }
 
-    /// Builds the scene of its whole cluster.
+    /// Builds the content of the second run's cluster view. A lesson's run is drawn without its client.
     pub(crate) fn cluster_scene(&self) -> Scene {
         let mut scene = scene(&self.session);
         scene.client.take_if(|_| self.is_pair);
         scene
     }
 
+    /// Replaces that content, for example with what a single node sees.
     pub(crate) fn set_scene(&mut self, scene: Scene) {
         self.scene = scene;
     }
@@ -108,6 +113,7 @@ impl ComparedRun {
     /// Like [`follow`](Self::follow), but leaves the scene to the caller.
     pub(crate) fn advance(&mut self, at_us: u64) {
         let other = &mut self.session;
+        // Seek within the events that have been simulated already, and then simulate any further ones.
         if at_us < other.playhead_us() || other.has_future() {
             other.seek_time(at_us);
         }

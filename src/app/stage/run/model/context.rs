@@ -1,4 +1,5 @@
-//! Read-only access to the current run and its shared state.
+//! [`RunContext`] gives the features of the page read-only access to the run on screen, and to the state around it:
+//! playback, the selection, the open lesson and the toolbar. Other files of this folder add further queries to it.
 
 use super::comparison::ComparedRun;
 use super::course::LessonPlayer;
@@ -30,6 +31,7 @@ pub struct RunContext<'a> {
     pub beside: Option<&'a ComparedRun>,
     /// The virtual time for which the next action is scheduled.
     pub later_us: Option<u64>,
+    /// The speech bubble that is on display.
     pub callout: Option<&'a Callout>,
     /// Whether playback is advancing.
     pub is_moving: bool,
@@ -43,7 +45,7 @@ impl<'a> RunContext<'a> {
         self.look.viewpoint.filter(|it| !it.is_revealed && self.session.is_some()).map(|it| it.node)
     }
 
-    /// The position in the story, if the story is shown.
+    /// The current chapter of the [story](crate::app::stage::story), *Invent Raft*, if that is shown.
     pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
         self.session.and(self.school.course())?.story()
     }
@@ -60,7 +62,8 @@ impl<'a> RunContext<'a> {
         record.at_start(record.seed)
     }
 
-    /// The attempt at a challenge that is still open.
+    /// The student's attempt at the lesson's [challenge](crate::lesson::challenge::Challenge), while that is unsolved.
+    /// A challenge restricts the allowed actions.
     pub(crate) fn attempt(&self) -> Option<&'a Attempt> {
         self.school.course().filter(|course| course.is_open())?.attempt()
     }
@@ -85,7 +88,7 @@ impl<'a> RunContext<'a> {
         })
     }
 
-    /// Whether an open question hides everything that predicts the run.
+    /// Whether a question awaits its answer. The page then hides everything that would give the answer away.
     pub(crate) fn is_asking(&self) -> bool {
         self.question().is_some()
             || self.school.course().is_some_and(|course| course.has_question() || course.waits_for_class())

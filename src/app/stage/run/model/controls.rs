@@ -1,8 +1,9 @@
-//! The controls that the source of the stage offers, apart from the toolbar's actions.
+//! Says which controls the [stage](crate::app::stage) offers, apart from the toolbar's actions. That depends on what it
+//! shows: a simulated run has more controls than an imported log, for example.
 
 use super::look::Viewpoint;
 
-/// The default offers nothing.
+/// The optional controls. By default, all are off.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Controls {
     /// Whether the toolbar has the switches for the view and the protocol.
@@ -15,13 +16,15 @@ pub struct Controls {
     /// Whether a compared branch offers to go to its first difference.
     pub has_first_difference: bool,
     pub has_timeline_bar: bool,
-    /// Whether one step covers a run of identical outcomes.
+    /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
     pub groups_repeats: bool,
     /// Whether the table takes only the width that the run's logs need.
     pub has_fitted_table: bool,
-    /// Whether the card has the playback controls, instead of the footer.
+    /// Whether the lesson's [card](crate::app::stage::chapter::model::content::Card) has the playback controls, instead
+    /// of the footer.
     pub hides_footer: bool,
-    /// Whether selecting a node or an arrow acts on it at once. The election's own buttons then replace the toolbar.
+    /// Whether this is an [election by hand](crate::app::stage::election), in which selecting a node or an arrow acts
+    /// on it at once. Its own buttons then replace the toolbar.
     pub is_by_hand: bool,
 }
 

@@ -1,4 +1,8 @@
-//! The current lesson. A manual action pauses it and enters the sandbox; resuming restores the lesson's own run.
+//! [`LessonPlayer`] holds the open lesson or [walkthrough](crate::lesson::walkthrough::Walkthrough), whose progress is
+//! a [`Course`].
+//!
+//! If the user acts on the run outside a task, the lesson is paused, and the user continues freely in the sandbox.
+//! Resuming restores the lesson's own run.
 
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::label;
@@ -36,15 +40,16 @@ pub struct LessonPlayer {
     pub(super) is_away: bool,
     /// The index of the answer given to the question in a link.
     pub(super) answer: Option<usize>,
-    /// The link of the lesson's run that is open.
+    /// The link of the lesson's run that is loaded. It is empty once the student controls the run, as in a task.
     pub(super) run: String,
-    /// The part of the walkthrough whose view has been selected.
+    /// The index of the walkthrough step that was entered last, so that an included lesson resets the view only once.
     pub(super) part: Option<usize>,
     /// The index of the step to show once the walkthrough's lessons have loaded.
     pub(super) awaited_step: Option<usize>,
-    /// The index of the current beat, until its passage is finished.
+    /// The index of the [beat](crate::lesson::beat::Beat) whose sentence is being told. `None` once the chapter's beats
+    /// have finished.
     pub(super) beat: Option<usize>,
-    /// Whether a figure has started the playback, and the reader has not intervened since.
+    /// Whether the lesson is playing as a figure in an article, and the reader has not intervened.
     pub(super) is_playing_figure: bool,
 }
 
@@ -113,6 +118,7 @@ impl LessonPlayer {
         }
     }
 
+    /// Like [`translate`](Self::translate), and also for the lessons that a walkthrough includes.
     pub(crate) fn translate_units(&mut self, units: &[Unit]) {
         for course in self.course.iter_mut().chain(&mut self.left) {
             if let Some(unit) = units.iter().find(|unit| unit.lesson.name == course.name()) {
@@ -122,7 +128,7 @@ impl LessonPlayer {
         }
     }
 
-    /// Closes the open task if the run solves it.
+    /// Closes the open task if the student's run solves it, and returns true if so.
     pub fn watch(&mut self, session: &Session) -> bool {
         self.run.is_empty() && self.course.as_mut().is_some_and(|course| course.watch(session))
     }
@@ -143,7 +149,7 @@ impl LessonPlayer {
     /// begins, the lesson's remaining scripted actions are discarded, so that the student controls the run.
     pub fn arrive(&mut self, session: &mut Session) {
         let Some(course) = self.course.as_mut().filter(|_| self.beat.is_none()) else { return };
-        // A step can be between two events, or inside one.
+        // The moment of a walkthrough's step can be between two events, or inside one.
         if let Some(moment) =
             course.step().and_then(|step| step.run().ok()).filter(|it| it.position == session.position())
         {
@@ -172,6 +178,7 @@ pub fn finished_lessons(outside: &dyn PageEnvironment) -> Vec<String> {
     outside.read(Slot::Lessons).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
+/// A button of a lesson's [challenge](crate::lesson::challenge::Challenge).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChallengeMsg {
     /// Shows the next hint, or hides the last one.

@@ -28,6 +28,7 @@ pub enum Redraw {
     All,
 }
 
+/// A change that a feature requests.
 #[derive(Clone, Debug)]
 pub enum Effect {
     /// Plays, steps or seeks.
@@ -47,11 +48,11 @@ pub enum Effect {
     GoToChapter(usize),
     /// Starts the optional challenge of a chapter.
     StartFollowUp,
-    /// In the story, sends a bid to a node.
+    /// In the auction of the [story](crate::app::stage::story), sends a client's bid to a node.
     Bid(Bidder, ReplicaId),
-    /// Starts the election by hand again.
+    /// Restarts the [election that the user steps through by hand](crate::app::stage::election).
     RestartElection,
-    /// Goes past the remaining beats, to the question or the result.
+    /// Skips the chapter's remaining [sentences](crate::lesson::beat::Beat), and shows its question or result.
     SkipBeats,
     /// Returns to the moment of the question in a link, and opens it again.
     BackToQuestion,
@@ -59,7 +60,7 @@ pub enum Effect {
     ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.
     EndWalkthrough,
-    /// Plays `run` as a new branch that starts at the position `from`, or else at the present moment.
+    /// Plays `session` as a new branch that starts at the position `from`, or else at the present moment.
     PlayBranch {
         from: Option<u64>,
         run: Box<Session>,
@@ -75,6 +76,7 @@ pub enum Effect {
     Unschedule(Plan<Action>),
     /// Undo, redo, or an action on a branch.
     Branches(BranchMsg),
+    /// Sets the title of the run.
     Rename(String),
     /// Navigates or answers in a lesson.
     Lesson(LessonMsg),

@@ -1,4 +1,6 @@
-//! Decides what the picture highlights, and what it withholds until a question is answered.
+//! Decides what the cluster view and the node table emphasise: whether a node gets a [speech
+//! bubble](crate::app::stage::callout), and which log entries get a frame. It also decides what the table hides so as
+//! not to give away the answer to an open question.
 
 use super::context::RunContext;
 use crate::app::common::view::flights::find;
@@ -15,7 +17,8 @@ impl<'a> RunContext<'a> {
         self.school.course().is_none_or(Course::has_task) && self.chapter().is_none()
     }
 
-    /// The current beat, once the run has reached its event.
+    /// The [beat](crate::lesson::beat::Beat) of the lesson's current sentence, if the run is at the event that it
+    /// describes.
     pub(crate) fn reached_beat(&self) -> Option<&'a Beat> {
         let (beat, session) = (self.school.passage()?.beat(), self.session?);
         (beat.position == session.position()).then_some(beat)
@@ -23,7 +26,7 @@ impl<'a> RunContext<'a> {
 
     /// Whether a decision in the last event gets a callout.
     pub(crate) fn shows_callout(&self, session: &Session) -> bool {
-        // The table frames what a selected message is going to compare.
+        // While a message in flight is selected, the table points at the check that it will cause instead.
         let is_looking_ahead =
             matches!(self.protocol.selected(), Some(Selected::Message(name)) if find(session.sim(), name).is_some());
         if is_looking_ahead || self.beside.is_some() || self.look.is_setting_up() {
@@ -43,7 +46,8 @@ impl<'a> RunContext<'a> {
         session.playhead_us() == session.sim().now_us() && !is_chapter_moment && !self.is_asking()
     }
 
-    /// Each node and offset that the callout compares or the beat names.
+    /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the
+    /// callout compares.
     pub(crate) fn framed_entries(&self) -> Vec<(ReplicaId, u64)> {
         let named = self.reached_beat().and_then(|beat| {
             let offset = beat.offset?;
@@ -52,6 +56,7 @@ impl<'a> RunContext<'a> {
         named.or_else(|| Some(self.callout?.reason.entries.clone())).unwrap_or_default()
     }
 
+    /// What the table must hide until the open question has been answered.
     pub(crate) fn withheld(&self) -> Withheld {
         let Some(course) = self.school.course() else {
             return if self.is_asking() { Withheld::Conflicts } else { Withheld::Nothing };

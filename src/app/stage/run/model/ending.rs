@@ -1,10 +1,15 @@
-//! The position at which the answer to a shared question stops.
+//! Finds where playback stops after the question in a shared link.
+//!
+//! The sender attaches a question to a moment, such as "Will this write survive?". The recipient answers, and the run
+//! plays to its *ending*: the position at which the outcome is visible. Unless the link names that position, it is
+//! found by simulating ahead.
 
 use crate::app::common::view::milestone::Milestone;
 use crate::app::common::view::write_fate::{WriteFate, WriteFates};
 use crate::session::Session;
 
-/// Without a milestone, the answer plays for the cluster's longest timeout, but for at most this many events.
+/// If no [`Milestone`], such as a win or a commit, follows the question, the run plays for the cluster's longest
+/// timeout, but for at most this many events.
 const QUIET_EVENTS_MAX: u64 = 200;
 
 /// Where *See what happens* stops.
@@ -13,8 +18,9 @@ pub struct Ending {
     pub position: u64,
     /// Whether the link names the position.
     pub is_chosen: bool,
-    /// The fate of a write in question, if it is decided at this position.
+    /// The write that is committed or lost at this position, if the question is about one.
     pub fate: Option<WriteFate>,
+    /// The run for which the ending was computed.
     pub run: RunIdentity,
 }
 
@@ -27,22 +33,24 @@ pub struct RunIdentity {
 }
 
 impl Ending {
-    /// The value of the parameter `until`.
+    /// The value of the URL parameter `until`; `None` for a default ending.
     pub fn parameter(self) -> Option<String> {
         self.is_chosen.then(|| self.position.to_string())
     }
 }
 
-/// What follows a question. Its sender and its recipient compute the same.
+/// What happens after a question. It depends only on the run, so the sender and the recipient get the same result.
 pub struct Outcomes {
     /// The ending if the link names none.
     pub default_ending: u64,
+    /// Where each undecided write is committed or lost.
     pub fates: Vec<WriteFate>,
 }
 
 impl Outcomes {
-    /// The question at the position `asked` is about the writes that are undecided there. Otherwise it is about what
-    /// the sender's last action leaves undecided: writes first, and then an election.
+    /// Simulates ahead from a question. It is taken to be about the writes that are undecided at `question_position`.
+    /// If there are none, it is about what the sender's last action leaves undecided: writes first, and then an
+    /// election.
     pub fn of(session: &Session, asked: u64) -> Self {
         let last_action = session.actions().last().map(|action| action.step).filter(|&step| step >= asked);
         let starts = [asked].into_iter().chain(last_action.map(|step| step + 1));

@@ -1,4 +1,5 @@
-//! The wording of goals. A goal is played as a task without a solution to show.
+//! The instruction for a goal that a shared link sets its recipient, such as electing a certain node. A goal is played
+//! like a lesson's task, but has no solution to show.
 
 use crate::app::common::view::wording::{self, language};
 use crate::label;

@@ -1,7 +1,9 @@
-//! The open panel, the selection, and whether the simple or the protocol view is shown.
+//! [`ViewState`] holds what the user is looking at: the open panel, the selection, and whether the simple or the
+//! protocol view is shown.
 //!
-//! The product uses [`Overlay`]. Only this file names [`Panel`]: programs can assign the released field `ViewState::panel`,
-//! so the open overlay has to be stored there.
+//! Two types describe the open panel. [`Panel`] is part of the released API, so it cannot get new variants, and the
+//! rest of the page uses [`Overlay`] instead. This file converts between them. Other programs can assign the public
+//! field `ViewState::panel`, so the open overlay has to be stored there whenever `Panel` has a variant for it.
 
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
 
@@ -154,7 +156,7 @@ impl Viewpoint {
 /// The view state. It never affects the run.
 #[derive(Clone, Debug, Default)]
 pub struct ViewState {
-    /// The subject of the inspector.
+    /// The selected node, message or other subject, which the inspector shows.
     pub chosen: Option<Selected>,
     pub panel: Panel,
     /// Whether the protocol view is shown.
@@ -168,6 +170,7 @@ pub struct ViewState {
     pub counts_from_us: u64,
     /// The term whose definition is shown.
     pub explained: Option<GlossaryTerm>,
+    /// The question that the user is writing for a shared link.
     pub asks: QuestionDraft,
     /// Whether the open panel explains why no leader can be elected.
     pub asks_why: bool,
@@ -261,7 +264,8 @@ impl ViewState {
     }
 
     pub(crate) fn show(&mut self, overlay: Overlay) {
-        let released = RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |it| it.0);
+        let released =
+            RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |&(panel, _)| panel);
         self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { released });
         self.unnamed = overlay;
     }
@@ -287,6 +291,7 @@ impl ViewState {
         self.show(self.run_panel());
     }
 
+    /// Opens a panel, clears the selection, and remembers the panel that a screen covers.
     fn set_panel(&mut self, panel: Panel) {
         self.covered = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
         (self.asks_why, self.found_term) = (false, None);

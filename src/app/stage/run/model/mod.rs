@@ -1,4 +1,5 @@
-//! State and update logic.
+//! The state that the features of the [stage](crate::app::stage) share. [`context`] reads it, [`effect`] lists the
+//! changes that a feature can request, and [`control`] makes them.
 
 pub mod addition;
 pub mod branch_message;

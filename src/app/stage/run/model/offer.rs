@@ -1,4 +1,5 @@
-//! A button that offers an action.
+//! An [`Offer`] is an action that the user can take on the selected node, message or client, such as *Crash*. It is
+//! drawn as a button in the inspector or in a [`Menu`].
 
 use super::effect::Effect;
 use crate::app::stage::cluster::model::actions::Selected;
@@ -27,7 +28,7 @@ impl Offer {
         Self { text, key: None, effect }
     }
 
-    /// The kind by which a challenge allows it.
+    /// The kind of action, as a [challenge](crate::lesson::challenge::Challenge) lists it among its allowed tools.
     pub fn kind(&self) -> Option<Tool> {
         let Effect::Perform(actions) = &self.effect else { return None };
         actions.iter().find_map(|&action| Tool::of(action))

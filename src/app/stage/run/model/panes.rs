@@ -1,4 +1,5 @@
-//! The selected pane and the display options of the protocol view.
+//! The state of the protocol view, the detailed alternative to the simple view: its selected tab, called a [`Pane`],
+//! and its display options.
 
 use super::look::{Overlay, ViewState};
 use crate::app::common::view::message_filter::Spacing;
@@ -9,11 +10,13 @@ use crate::raft::checks::ProtocolRule;
 /// The width of an event in the sequence diagram at each zoom level, in rem.
 const EVENT_WIDTHS: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
 
-/// The content of a panel.
+/// A tab of the protocol view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pane {
+    /// The pending events.
     #[default]
     Next,
+    /// The table of the nodes' logs and variables.
     State,
     Sequence,
     Rules,
@@ -33,7 +36,7 @@ pub enum Pane {
 pub enum ProtocolMsg {
     Show(Pane),
     Spacing(Spacing),
-    /// Show more events in the sequence diagram, or fewer.
+    /// Shows more events in the sequence diagram if true, and fewer if false.
     Zoom(bool),
     /// The offset that the node table shows; `None` follows the events.
     FirstEntry(Option<u64>),
@@ -43,6 +46,7 @@ pub enum ProtocolMsg {
 pub struct ProtocolView {
     pub pane: Pane,
     pub spacing: Spacing,
+    /// An index into `EVENT_WIDTHS`.
     zoom: usize,
     pub(crate) first_entry: Option<u64>,
     /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can
@@ -121,7 +125,7 @@ impl ProtocolView {
         (self.first_entry, self.found_rule) = (None, None);
     }
 
-    /// Keeps the selection up to date.
+    /// Copies the selection from the view state, but keeps the previous one while *Share* is open.
     pub(crate) fn follow(&mut self, look: &ViewState) {
         self.selection = match (look.chosen, look.overlay()) {
             (Some(chosen), _) => Some((chosen, false)),

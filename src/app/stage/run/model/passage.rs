@@ -1,4 +1,7 @@
-//! The beats on display: those that open a chapter, or those that lead from its question to the answer.
+//! Tracks which sentence of a lesson's chapter is on display.
+//!
+//! A [`Beat`] ties one sentence to one event of the run. A *passage* is a series of beats. A chapter has up to two: its
+//! opening, which leads to its question, and its answer, which plays after the student has responded.
 
 use super::course::LessonPlayer;
 use crate::label;
@@ -6,12 +9,15 @@ use crate::lesson::beat::{Beat, sentences};
 use crate::lesson::{Stage, StudentResponse};
 use crate::session::Session;
 
+/// A series of beats, and the reader's progress through it.
 #[derive(Clone, Copy)]
 pub struct Passage<'a> {
     pub beats: &'a [Beat],
+    /// The text, with one sentence for each beat.
     text: &'a str,
     /// The index of the current beat.
     pub index: usize,
+    /// Whether this is the chapter's answer, rather than its opening.
     pub is_answer: bool,
     /// Whether the last beat stays on display with the question or the result, and so does not wait for the reader.
     pub ends_by_itself: bool,
@@ -28,8 +34,8 @@ impl<'a> Passage<'a> {
         self.index + 1 == self.beats.len()
     }
 
-    /// The passage as far as it has happened at a position. While the run plays towards a beat, that is the beat
-    /// before.
+    /// The passage at the latest beat whose sentence may be shown at `position`. While the run is still playing towards
+    /// the current beat, that is the previous one, or `None` if there is none.
     pub fn told_at(self, position: u64) -> Option<Self> {
         if self.is_finished || position >= self.beat().position {
             return Some(self);
@@ -44,13 +50,14 @@ impl<'a> Passage<'a> {
     }
 }
 
-/// A place within a chapter, as the parameter `beat` names it.
+/// A place within a chapter, as the URL parameter `beat` names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BeatLink {
     /// The opening beat with this index.
     Index(usize),
     /// The end of the opening, where the question or the task is open.
     Last,
+    /// The further question or exercise after the chapter's answer.
     FollowUp,
 }
 
@@ -77,14 +84,14 @@ impl LessonPlayer {
         }
     }
 
-    /// `None` if the chapter has no beats here.
+    /// The chapter's opening or its answer, depending on the student's progress. `None` if that has no beats.
     pub(crate) fn passage(&self) -> Option<Passage<'_>> {
         let course = self.course()?;
         let is_answer = match course.stage() {
             Stage::Told => false,
             // A class votes before the answer starts to play.
             Stage::Guessed(_) => self.beat.is_some(),
-            // The beats tell another solution than the student's.
+            // The student has solved the task, and the beats would describe the lesson's solution instead.
             Stage::Shown(StudentResponse::Did) => return None,
             Stage::Shown(_) => true,
         };

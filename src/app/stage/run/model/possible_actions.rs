@@ -1,4 +1,6 @@
-//! The actions that the state of a subject makes possible, before a challenge restricts them.
+//! Lists what the user can do to the selected node, message, client or partition in its current state. For example, a
+//! running node can crash, and a stopped one can restart. The caller removes what a
+//! [challenge](crate::lesson::challenge::Challenge) forbids.
 
 use super::offer::Offer;
 use crate::app::common::view::flights::{duplicate, find};
@@ -14,7 +16,7 @@ use crate::sim::{FlightName, Sim};
 /// How many other sides of a partition a node is offered to join.
 const JOINS_MAX: usize = 2;
 
-/// `id` is the Fluent id of the label.
+/// An action with the Fluent id of its label, and its keyboard shortcut.
 fn offer(id: &str, key: char, act: ClusterAction) -> Offer<ClusterAction> {
     Offer::with_key(label!(id), key, act)
 }
@@ -69,19 +71,13 @@ fn on_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     }
     let sides = sides(sim);
     if sides.iter().any(|side| side.contains(node) && side.len() > 1) {
-        offers.push(offer(
-            "action-isolate",
-            'X',
-            ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false },
-        ));
+        let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false };
+        offers.push(offer("action-isolate", 'X', isolate));
     }
     // Each other side is named after its first node.
     for with in sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).take(JOINS_MAX) {
-        offers.push(Offer::with_key(
-            wording::plain(session, &language().join(with)),
-            'I',
-            ClusterAction::Join { node, with },
-        ));
+        let text = wording::plain(session, &language().join(with));
+        offers.push(Offer::with_key(text, 'I', ClusterAction::Join { node, with }));
     }
     let is_leader = replica.status().role == RoleKind::Leader;
     if is_leader && !sim.is_paused(node) {

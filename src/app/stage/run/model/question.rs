@@ -1,10 +1,11 @@
-//! The question that a link can carry, and where the run is in relation to it.
+//! Queries about the question that the sender of a link can attach to a moment of the run. Once it is answered, the run
+//! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
 
 use super::context::RunContext;
 use crate::scenario::Chapter;
 use crate::session::Session;
 
-/// The question of a run. Several chapters are captions instead.
+/// The question of a run, which is stored as its only chapter. A run with several chapters has captions instead.
 pub fn question_of(session: &Session) -> Option<&Chapter> {
     if let [question] = session.base().chapters.as_slice() { Some(question) } else { None }
 }

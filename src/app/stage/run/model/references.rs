@@ -1,5 +1,7 @@
-//! The things that the text of each chapter refers to, as its script declares them in `references.json`. They decide
-//! which panel a lesson shows, and what is highlighted.
+//! Looks up what the text of the current chapter refers to, which decides what the lesson shows and highlights.
+//!
+//! The lesson generator writes `references.json`, with a string of keywords for each chapter. For example, `commitIndex
+//! entry-3` opens the node table with that column and highlights entry 3, and `as-2` shows the run as node 2 sees it.
 
 use super::context::RunContext;
 use super::panes::Pane;
@@ -38,7 +40,7 @@ static ALL: LazyLock<BTreeMap<&str, Vec<&str>>> =
 pub struct References {
     pub pane: Option<Pane>,
     pub nodes: ReplicaSet,
-    /// The card to mark in the executor lanes of those nodes.
+    /// The task to highlight in the picture of those nodes' executors.
     pub task: Option<TaskMark>,
     pub variables: Vec<&'static str>,
     /// The positions in the log, counted as the protocol does.
@@ -60,7 +62,7 @@ pub struct References {
 }
 
 impl References {
-    /// Ignores the words for things that the cluster view always shows.
+    /// Reads a chapter's keywords. It ignores those for things that the cluster view always shows.
     fn parse(words: &'static str) -> Self {
         let mut references = Self { has_votes: words.split(' ').any(|word| word == "votes"), ..Self::default() };
         // A prefix says whether a thing exists before or after the answer. Its column stays for the whole chapter.
@@ -87,6 +89,7 @@ impl References {
     }
 }
 
+/// The nodes with these numbers, counted from 1.
 fn node_set(numbers: &[u8]) -> ReplicaSet {
     numbers.iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect()
 }
@@ -119,6 +122,7 @@ impl RunContext<'_> {
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
         let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
         let position = self.session.map_or(0, Session::position);
+        // `None` if the chapter has no beats, and `Some(None)` while the run is still playing towards the current one.
         let beat = self.school.passage().map(|passage| {
             Some(passage.beat()).filter(|_| passage.told_at(position).is_some_and(|told| told.index == passage.index))
         });

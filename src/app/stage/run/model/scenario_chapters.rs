@@ -1,4 +1,5 @@
-//! The chapters of a scenario, which are only captions that follow the position.
+//! Navigates the chapters of a scenario file. Unlike a lesson's chapters, they are only captions: each is shown from
+//! its position in the run until the next one begins.
 
 use super::context::RunContext;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -26,7 +27,7 @@ impl RunContext<'_> {
     #[must_use]
     pub fn has_primary_action(&self) -> bool {
         self.school.course().is_some()
-            || self.turn_chapter(true).is_some()
+            || self.turn_chapter(/* is_next */ true).is_some()
             || self.is_at_start()
             || self.is_at_ending()
             || self.question().is_some()

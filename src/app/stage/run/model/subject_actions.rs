@@ -1,4 +1,6 @@
-//! The actions on a selected subject that are allowed at the moment.
+//! The action buttons for the [selected](crate::app::stage::cluster::model::actions::Selected) node, message, client or
+//! partition. An open [challenge](crate::lesson::challenge::Challenge) removes those that it forbids, and may add a
+//! few.
 
 use super::offer::Offer;
 use super::possible_actions::possible_actions;
@@ -13,7 +15,7 @@ use crate::sim::Command;
 /// The kinds of action in *Disks*.
 pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Backup];
 
-/// Actions that are otherwise under *More*, but that a challenge can depend on.
+/// Actions that the inspector usually hides under *More*. A challenge may need them, so it offers them directly.
 fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
     let clock = |percent: u32, key| {
         Offer::with_key(
@@ -36,6 +38,7 @@ impl RunContext<'_> {
         self.attempt().is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
     }
 
+    /// The actions that are both possible and allowed.
     pub(crate) fn actions_on(&self, subject: Selected) -> Vec<Offer> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };

@@ -1,11 +1,12 @@
-//! The actions that the toolbar currently offers, and its hint.
+//! Queries about the toolbar: whether it offers actions, and which hint it shows while a [`Tool`] waits for the user to
+//! select a node.
 
 use super::addition::Addition;
 use super::context::RunContext;
 use super::tools::Tool;
 use crate::app::common::view::wording;
 use crate::label;
-use crate::lesson::challenge::Tool as Kind;
+use crate::lesson::challenge::Tool as ChallengeTool;
 
 impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
@@ -33,11 +34,11 @@ impl<'a> RunContext<'a> {
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
         let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
-            Tool::OnNode(Kind::Timeout) => label!("toolbar-hint-timeout"),
+            Tool::OnNode(ChallengeTool::Timeout) => label!("toolbar-hint-timeout"),
             Tool::OnNode(_) => label!("toolbar-hint-node"),
             Tool::Write => label!("toolbar-hint-write"),
             Tool::Crash
-                if !self.allows_any(&[Kind::Restart])
+                if !self.allows_any(&[ChallengeTool::Restart])
                     || session.sim().ids().all(|id| session.sim().replica(id).is_some()) =>
             {
                 label!("toolbar-hint-crash")

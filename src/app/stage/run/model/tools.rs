@@ -1,7 +1,8 @@
-//! The action that is waiting for its target.
+//! The state and the messages of the toolbar. An action such as *Crash* takes two clicks: its button activates a
+//! [`Tool`], and the user then selects the target node.
 
 use crate::app::stage::run::model::addition::Addition;
-use crate::lesson::challenge::Tool as Kind;
+use crate::lesson::challenge::Tool as ChallengeTool;
 use crate::raft::{ReplicaId, ReplicaSet};
 
 /// An action that is applied to the nodes that the user selects next.
@@ -11,7 +12,7 @@ pub enum Tool {
     Crash,
     Partition,
     /// Any other kind of action on one node.
-    OnNode(Kind),
+    OnNode(ChallengeTool),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +28,7 @@ pub enum ToolbarMsg {
     SplitVote,
     /// Makes two nodes candidates in the same term.
     TwoCandidates,
-    /// Also divides the other voters evenly between them.
+    /// Like `TwoCandidates`, and divides the other voters evenly between the two.
     Tie,
     /// Selects a target.
     Pick(ReplicaId),
@@ -39,6 +40,7 @@ pub enum ToolbarMsg {
 
 #[derive(Clone, Debug, Default)]
 pub struct Toolbar {
+    /// The action that is waiting for its target.
     pub(super) tool: Option<Tool>,
     /// The nodes selected for a partition.
     pub(super) picked: ReplicaSet,

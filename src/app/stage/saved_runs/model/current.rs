@@ -1,4 +1,5 @@
-//! The current run, and switching between runs.
+//! [`Runs`] holds the run on screen, opens other runs by replaying them, and remembers those to which the user can
+//! return.
 //!
 //! Invalid input never opens as a different run, and opening a run never discards one of the user's. A run from a link
 //! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
@@ -35,7 +36,7 @@ pub enum Run {
     Shown(Box<Session>),
 }
 
-/// A run that is no longer shown, but is kept in memory.
+/// An open run with the state of its storage entry, as it is kept in memory while another one is shown.
 #[derive(Clone, Debug)]
 struct Previous {
     session: Box<Session>,
@@ -85,6 +86,7 @@ pub struct Runs {
     identity: Identity,
     /// Whether the current run came from the link in the URL.
     is_from_address: bool,
+    /// Counts the runs that have been shown.
     generation: u64,
 }
 
@@ -130,7 +132,7 @@ impl Runs {
         if let Run::Shown(session) = &mut self.run { Some(session) } else { None }
     }
 
-    /// Changes whenever another run is shown or starts to open, so callers can tell that input was rejected.
+    /// The number of runs shown so far, and whether another is being opened. If input changes neither, it was rejected.
     pub(crate) const fn generation(&self) -> (u64, bool) {
         (self.generation, self.pending.is_some())
     }
@@ -153,7 +155,7 @@ impl Runs {
     /// The progress of the replay, once it has lasted long enough to be shown or needs confirmation.
     #[must_use]
     pub fn progress(&self) -> Option<Progress> {
-        self.pending.as_ref()?.0.progress()
+        self.pending.as_ref().and_then(|(replay, ..)| replay.progress())
     }
 
     /// Whether a replay is in progress and is not waiting for confirmation.
@@ -254,6 +256,7 @@ impl Runs {
         self.session().filter(|_| self.is_attempt)
     }
 
+    /// Records that the user has acted on a lesson's task in the current guest run.
     pub(crate) const fn mark_attempt(&mut self) {
         self.is_attempt = self.is_guest;
     }
@@ -330,7 +333,7 @@ impl Runs {
             return None;
         }
         let Some(saved) = store::load_latest(outside) else {
-            self.show_default_run(false);
+            self.show_default_run(/* is_guest */ false);
             return None;
         };
         self.open_saved(saved, Source::Kept, outside)
@@ -362,12 +365,14 @@ impl Runs {
         Some(Previous { session, is_guest: self.is_guest, identity })
     }
 
+    /// Makes a run the current one.
     fn put(&mut self, Previous { session, is_guest, identity }: Previous) {
         self.generation += 1;
         (self.is_attempt, self.is_resumed, self.is_election) = (false, false, false);
         (self.run, self.is_guest, self.identity) = (Run::Shown(session), is_guest, identity);
     }
 
+    /// Starts to replay a run. A short one is shown at once, and a longer one by a later [`tick`](Self::tick).
     fn open(
         &mut self,
         branches: Vec<SavedBranch>,
@@ -403,6 +408,7 @@ impl Runs {
         }
     }
 
+    /// Continues or cancels a long replay, as the user has chosen.
     fn answer(&mut self, goes_on: bool, outside: &mut dyn PageEnvironment) -> Option<Notice> {
         if let Some((replay, ..)) = self.pending.as_mut().filter(|_| goes_on) {
             replay.allow();
@@ -414,7 +420,7 @@ impl Runs {
         }
         if self.session().is_none() {
             if source == Source::Kept {
-                self.show_default_run(true);
+                self.show_default_run(/* is_guest */ true);
             } else {
                 self.open_own(outside);
             }
@@ -422,6 +428,7 @@ impl Runs {
         Some(Notice::NotOpened)
     }
 
+    /// Reports a run that cannot be opened, in the way that suits its origin.
     pub(crate) fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
         match source {
             Source::Address => {
@@ -429,13 +436,14 @@ impl Runs {
                 None
             }
             Source::Kept => {
-                self.show_default_run(true);
+                self.show_default_run(/* is_guest */ true);
                 Some(Notice::LostRun)
             }
             Source::Given => Some(Notice::CannotOpen(error)),
         }
     }
 
+    /// Shows a run whose replay has finished.
     fn show(&mut self, session: Session, source: Source, mut identity: Identity, outside: &mut dyn PageEnvironment) {
         identity.replayed_as(&session);
         self.is_from_address = source == Source::Address;

@@ -38,10 +38,12 @@ fn fragment_of(text: &str) -> &str {
     }
 }
 
+/// The run in a whole URL or a bare fragment.
 pub(crate) fn decode_link(text: &str) -> Result<Option<Run>, LinkError> {
     decode_fragment(fragment_of(text))
 }
 
+/// Content other than a plain run: a presentation, or a table of initial node states.
 pub(crate) enum Document {
     Walkthrough(Walkthrough),
     Table(Table),

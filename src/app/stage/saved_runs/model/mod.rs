@@ -1,4 +1,4 @@
-//! State and update logic.
+//! Reads runs from links and files, replays them, and saves them. [`current`] holds the run on screen.
 
 pub mod content;
 pub mod current;

@@ -28,7 +28,7 @@ pub struct Progress {
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub(crate) struct Replay {
-    /// The current branch comes first.
+    /// Each branch of the run with its replay. The current branch comes first.
     branches: Vec<(SavedBranch, Opening)>,
     lasted_ms: f64,
     /// Whether the replay is waiting for confirmation, and whether the user has already given it.
@@ -43,7 +43,8 @@ impl Replay {
             let opening = Opening::of(saved.run.clone())?.through(saved.length);
             replay.branches.push((saved, opening));
         }
-        replay.is_asking = replay.steps().1 > CONFIRM_ABOVE_STEPS;
+        let (_, total_steps) = replay.steps();
+        replay.is_asking = total_steps > CONFIRM_ABOVE_STEPS;
         Ok(replay)
     }
 
@@ -90,6 +91,7 @@ impl Replay {
         Ok(is_whole)
     }
 
+    /// Joins the replayed branches into one session.
     pub(crate) fn finish(self) -> Result<Session, InputError> {
         let mut branches = self
             .branches

@@ -1,4 +1,6 @@
-//! Selects the steps to list: the user's actions, and the events that changed something.
+//! Selects the steps for the list below the narration: the user's actions, and the events with a notable
+//! [change](crate::explain::Change). Only the last [`STEPS_BACK`] events are examined in full. Of earlier ones, the
+//! list has the actions and the election wins.
 
 use super::names::{name_of_action, name_of_win, step_name};
 use crate::app::common::view::changes::{STEPS_BACK, change_at};
@@ -18,6 +20,7 @@ pub struct ListedStep {
     pub name: String,
 }
 
+/// Prepares the names of the messages in the recent steps.
 fn namer(session: &Session) -> Namer {
     let first = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
     Namer::since(session, first.and_then(StepTrace::at_us).unwrap_or(0))
@@ -30,7 +33,7 @@ pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     Some((trace.at_us()?, step_name(session, &namer(session), change_at(session, here, trace.events), trace)))
 }
 
-/// The page adds a client by itself, before the user's first request.
+/// Whether the user asked for an action. The page adds a client by itself, before the user's first request.
 const fn is_by_user(action: Action) -> bool {
     !matches!(action, Action::Command(Command::AddClient { .. }))
 }

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Selects and names the steps in the list.
 
 pub mod list;
 pub mod names;

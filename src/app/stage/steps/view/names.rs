@@ -1,4 +1,5 @@
-//! Names a step in one short sentence: the user's action, or else its change, or else what triggered it.
+//! Names a step for the list below the narration, in one short sentence. It reports the user's action; or else a
+//! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
 
 use crate::app::common::view::flights::subject_of;
 use crate::app::common::view::rpc::Namer;
@@ -12,7 +13,7 @@ use crate::sim::{
 use crate::text::Sentence;
 use crate::{label, tr};
 
-/// The Fluent id of a name, its node, and the other node that it concerns.
+/// The Fluent id of a sentence, the node that it is about, and a second node. With only one node, that is given twice.
 type Name = (&'static str, ReplicaId, ReplicaId);
 
 fn command_name(command: Command) -> Option<Name> {
@@ -81,7 +82,8 @@ fn action_name(action: Action) -> Option<Name> {
     Some((id, action.place(), action.place()))
 }
 
-/// With pre-vote disabled, a KRaft node passes through this role within one event.
+/// Whether a node starts a pre-vote in this step, and is not yet a candidate at its end. With pre-vote disabled, a
+/// KRaft node passes through the prospective role within one event.
 fn ends_prospective(trace: &[TraceEvent]) -> bool {
     let role_change =
         |event: &TraceEvent| if let TraceEventKind::Note(note) = event.what { note.role_change() } else { None };
@@ -120,6 +122,7 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
     })
 }
 
+/// The name of a step in which a node finishes slow work, such as a disk sync, or is busy with it.
 const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<Name> {
     let id = match note {
         ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",

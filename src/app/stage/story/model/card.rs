@@ -1,4 +1,10 @@
-//! Decides what the card shows in the story. It never quotes the narration, which speaks of all of Raft.
+//! Builds the [card](crate::app::stage::chapter::model::content::Card) with the text and the buttons of the
+//! [story](crate::app::stage::story), *Invent Raft*. It never quotes the usual narration, which uses concepts that the
+//! student has yet to meet.
+//!
+//! A chapter opens one sentence, or [beat](crate::lesson::beat::Beat), at a time. Its [`Activity`] follows: for
+//! example, the student attacks the protocol so far with faults, or chooses a repair and watches the run that tests it
+//! (its trial). The result comes last.
 
 use super::rules::invented_rules;
 use crate::app::common::model::path::NextStep;
@@ -29,10 +35,12 @@ fn show_solution() -> Button {
     button(Style::Secondary, "story-show-solution", Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)))
 }
 
+/// A sentence without the asterisks around its highlighted phrase.
 fn unmarked(sentence: &str) -> String {
     sentence.replace('*', "")
 }
 
+/// Splits a sentence around the phrase between asterisks, which is highlighted. `earlier` is shown above it.
 fn beat_text(sentence: &str, earlier: Option<&String>) -> BeatText {
     let mut pieces = sentence.splitn(3, '*').map(str::to_owned);
     let [before, marked, after] = [(); 3].map(|()| pieces.next().unwrap_or_default());
@@ -40,6 +48,7 @@ fn beat_text(sentence: &str, earlier: Option<&String>) -> BeatText {
     BeatText { earlier, before: before.into(), marked, after: after.into() }
 }
 
+/// The card for the current phase of the chapter; `None` outside the story.
 pub fn story_card(run: RunContext<'_>) -> Option<Card> {
     let (course, place) = run.school.course().zip(run.story())?;
     let (chapter, passage) = (StoryChapter { run, course, place }, run.school.unfinished_passage());
@@ -49,7 +58,8 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
         (None, _, Some(attempt)) => chapter.task(attempt),
         (None, ..) => chapter.prompt(),
     };
-    let is_first = course.place().0 == 0 && run.school.passage().is_some_and(|passage| passage.index == 0);
+    let (chapter_index, _) = course.place();
+    let is_first = chapter_index == 0 && run.school.passage().is_some_and(|passage| passage.index == 0);
     if !is_first && card.buttons.iter().all(|button| !matches!(button.msg, Effect::Lesson(LessonMsg::Back))) {
         card.buttons.push(button(Style::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
     }
@@ -67,7 +77,8 @@ struct StoryChapter<'a> {
 }
 
 impl StoryChapter<'_> {
-    /// A prepared attack says that it is one, so that the student never takes it for their own.
+    /// The chosen option, or else the chapter's title. A scripted attack is headed as an example, so that the student
+    /// never takes it for their own.
     fn heading(&self) -> String {
         let StoryPlace { story, chapter, text, trial, .. } = self.place;
         match (trial, &chapter.activity, self.course.stage()) {
@@ -80,11 +91,13 @@ impl StoryChapter<'_> {
         }
     }
 
+    /// The sentences that narrate the chosen option's run, or else the chapter's answer.
     fn answer_sentences(&self) -> &[String] {
         let text = self.place.text;
         self.place.trial.map_or(&text.shows, |index| &text.trials[index].shows)
     }
 
+    /// The last sentence of the opening, which stays above the question, except when the student retests a repair.
     fn last_of_opening(&self) -> Option<BeatText> {
         self.place.text.says.last().filter(|_| !self.place.is_retest).map(|sentence| beat_text(sentence, None))
     }
@@ -94,11 +107,13 @@ impl StoryChapter<'_> {
         button(Style::Playback, id, Effect::Time(TimeMsg::PlayPause))
     }
 
-    /// With reduced motion, the tour waits at every beat, so there is nothing to pause.
+    /// Whether this is the tour, a short story that plays by itself, and can be paused. With reduced motion, the tour
+    /// waits at every beat, so there is nothing to pause.
     fn is_pausable_tour(&self) -> bool {
         self.place.story.is_tour() && !self.run.look.has_reduced_motion
     }
 
+    /// The card while the opening or the answer is being told.
     fn beat(&self, passage: Passage<'_>) -> Card {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.place.text.says };
         // A new rule takes the share of the screen that the previous sentence has otherwise.
@@ -106,7 +121,7 @@ impl StoryChapter<'_> {
         let text = |told: Passage<'_>| {
             let earlier = told.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
             let sentence = sentences.get(told.index)?;
-            // The picture has left an earlier beat, so nothing is marked.
+            // On the way to the next beat, the picture no longer matches the sentence, so no phrase is highlighted.
             Some(beat_text(&if told.index == passage.index { sentence.clone() } else { unmarked(sentence) }, earlier))
         };
         let has_play_pause = self.run.time.is_going() || self.is_pausable_tour();
@@ -123,9 +138,10 @@ impl StoryChapter<'_> {
     fn prompt(&self) -> Card {
         let (StoryPlace { story, chapter, text, .. }, course) = (self.place, self.course);
         let next_lesson = NextStep::after(course).filter(|_| course.is_over());
+        let (chapter_index, _) = course.place();
         let forward = match chapter.activity {
             _ if course.waits_for_class() => Some(Button { text: label!("lessons-show-the-answer"), ..next() }),
-            Activity::Rematch(_) => Some(Button { msg: Effect::GoToChapter(course.place().0 + 1), ..next() }),
+            Activity::Rematch(_) => Some(Button { msg: Effect::GoToChapter(chapter_index + 1), ..next() }),
             _ if story.is_tour() && next_lesson.is_some() => {
                 Some(Button { style: Style::Secondary, text: label!("tour-sandbox"), ..next() })
             }
@@ -151,6 +167,7 @@ impl StoryChapter<'_> {
         }
     }
 
+    /// The card while the student acts on the cluster, or after that attempt has failed.
     fn task(&self, attempt: &Attempt) -> Card {
         let (StoryPlace { text, clip, is_retest, .. }, is_open_ended) = (self.place, self.course.is_open_ended());
         let card = Card { question: Some(self.course.words().asks.clone()), button_set: "task", ..Card::default() };
@@ -186,8 +203,10 @@ impl StoryChapter<'_> {
         }
     }
 
+    /// The card with the verdict on the student's attack or choice.
     fn result(&self, guess: StudentResponse) -> Card {
         let StoryPlace { chapter, text, trial, is_retest, is_complete, .. } = self.place;
+        let (_, is_correct) = self.course.outcome();
         let again = |id| button(Style::Primary, id, Effect::Lesson(LessonMsg::Back));
         let (verdict, headline, buttons) = match chapter.activity {
             _ if is_retest => (Verdict::Neutral, label!("story-stopped"), vec![next(), retry(Style::Secondary)]),
@@ -207,9 +226,7 @@ impl StoryChapter<'_> {
                 let buttons = vec![again("story-another-attack"), Button { style: Style::Secondary, ..next() }];
                 (Verdict::Correct, label!("story-raft-holds"), buttons)
             }
-            Activity::Compare(_) if self.course.outcome().1 => {
-                (Verdict::Correct, label!("lessons-correct"), vec![next()])
-            }
+            Activity::Compare(_) if is_correct => (Verdict::Correct, label!("lessons-correct"), vec![next()]),
             Activity::Compare(_) => (Verdict::Neutral, text.asks.clone(), vec![next()]),
             Activity::Watch | Activity::Explore(_) | Activity::Summary => {
                 (Verdict::Neutral, self.heading(), vec![next()])

@@ -1,4 +1,5 @@
-//! The actions that a selected node, bidder or partition offers during a task.
+//! The menu of actions during a task of the [story](crate::app::stage::story), in which the cluster runs an auction. A
+//! selected node can be crashed or isolated, for example, and a selected client (a [`Bidder`]) can send a bid.
 
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
 use crate::app::stage::run::model::context::RunContext;
@@ -12,6 +13,7 @@ use crate::lesson::story::{Bidder, Vocabulary, next_bid};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
 
+/// One action for each leader to which the bidder can send its next bid.
 fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<Offer> {
     let (leaders, price): (Vec<_>, _) =
         (reachable_leaders(session.sim(), bidder).collect(), price(next_bid(session, bidder)));
@@ -22,6 +24,7 @@ fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<
     leaders.iter().map(|&node| Offer::new(text(node), Effect::Bid(bidder, node))).collect()
 }
 
+/// The actions on a node, each with the Fluent id of its label.
 fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, ClusterAction)> {
     if session.sim().replica(node).is_none() {
         return vec![("action-restart", ClusterAction::Start { node, is_wiped: false })];
@@ -31,7 +34,8 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Cluste
     usual.into_iter().chain((session.sim().groups().last() == 0).then_some(isolate)).collect()
 }
 
-/// `None` if nothing is selected.
+/// The allowed actions for the selection. `None` if nothing is selected, or a bidder is selected in a task without
+/// bids.
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
     let subject = run.look.chosen?;
     let mut note = label!("story-no-actions");

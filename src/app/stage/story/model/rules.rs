@@ -1,4 +1,5 @@
-//! The rules that the student has invented so far.
+//! Lists the rules of the protocol that the student has built so far in the [story](crate::app::stage::story), *Invent
+//! Raft*. A chapter adds at most one rule, usually when the student chooses the correct repair for a failure.
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::lesson::StoryPlace;
@@ -8,10 +9,12 @@ pub struct InventedRule<'a> {
     pub text: &'a str,
     /// Whether the current chapter has added it.
     pub is_new: bool,
+    /// Whether the latest rule has set this one aside, which lasts until another is added.
     pub is_suspended: bool,
 }
 
-/// Whether the chapter has reached the moment at which its rule acts.
+/// Whether the current chapter's rule is listed yet. It is once the chapter is complete, or once the run of the correct
+/// repair has reached the [beat](crate::lesson::beat::Beat) at which the rule takes effect.
 fn has_own_rule(run: RunContext<'_>, place: StoryPlace<'_>) -> bool {
     let Some(passage) = run.school.unfinished_passage() else { return place.is_complete };
     let is_sound_trial = place.trial.is_some() && place.clip.flaw.is_none();

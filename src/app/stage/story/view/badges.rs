@@ -1,4 +1,6 @@
-//! The marks on the nodes in the story. Each appears with the idea that it shows.
+//! The [labels around the nodes](crate::app::stage::cluster::view::badges::Badges) in the
+//! [story](crate::app::stage::story), such as a stored auction price or a vote. Each kind appears only once the
+//! [`Vocabulary`], the concepts introduced so far, includes it.
 
 use super::words::price;
 use crate::app::stage::cluster::view::badges::{Badges, open_vote};
@@ -10,7 +12,8 @@ use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Action, Command};
 
-/// The spare machine that is going to replace a server, or the archive of its disk.
+/// The name and the content of a box beside a server: the spare machine that is going to replace it, or the archive of
+/// its disk.
 fn reserve(session: &Session, id: ReplicaId) -> Option<(String, String)> {
     session.actions().iter().find_map(|placed| match placed.command {
         Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
@@ -33,7 +36,8 @@ fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
     }
 }
 
-/// By node id. Each server shows its value until the tag with the term takes that place.
+/// The badges of each node, by id. A server shows its latest price until terms are introduced, whose tag needs that
+/// place. With `keeps_tally`, a leader keeps showing the votes that elected it.
 pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let has_values = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
@@ -55,7 +59,7 @@ pub fn add_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabu
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
     let id = match (is_random, vocabulary) {
         (true, _) => "story-random-time-left",
-        // The part on equal timeouts is the first to compare the two kinds.
+        // Only the chapters that contrast equal and random timeouts call a timeout constant.
         (false, Vocabulary::Terms) => "story-constant-time-left",
         (false, _) => "story-time-left",
     };

@@ -1,7 +1,9 @@
-//! The bidders with their receipts, and the bids and answers that travel between them and the nodes.
+//! Shows the clients of the [story](crate::app::stage::story), in which the cluster runs an auction. Each [`Bidder`]
+//! writes bids, and has [receipts](crate::app::stage::cluster::view::clients::Receipt): labels that say what became of
+//! them. A bid that was reported as saved, but is now lost or unavailable, is a *broken promise*.
 //!
-//! The engine receives a bid at an instant. Its arrow takes the time before that event, and the answer the time after
-//! the commit.
+//! The simulation appends a bid instantly, without a message. This file adds an arrow for the [`BID_LATENCY_US`] before
+//! that event, and one for the answer after the commit.
 
 use super::words::{bidder_name, price, who};
 use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, Receipt, ReceiptState};
@@ -33,7 +35,7 @@ fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabular
     Receipt { lines, state }
 }
 
-/// Why a bidder cannot simply place a bid.
+/// A label that says why a bidder cannot simply bid: it reaches no leader, or several.
 pub fn obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
     let text = match (reachable_leaders(session.sim(), bidder).count(), vocabulary) {
         // The tour shows its servers before it introduces leaders.
@@ -57,7 +59,7 @@ fn most_important(all: Vec<Receipt>) -> Vec<Receipt> {
     ranked.into_iter().map(|(_, receipt)| receipt).collect()
 }
 
-/// Marks a wait that time will not end as a broken promise.
+/// Shows the client's latest pending receipt as a failure, for a run in which no answer will ever come.
 pub fn mark_endless_wait(client: &mut NamedClient) {
     let mut receipts = std::mem::take(&mut client.receipts);
     if let Some(waiting) = receipts.iter_mut().rfind(|receipt| receipt.state == ReceiptState::Open) {
@@ -79,7 +81,7 @@ pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -
     }
 }
 
-/// The bids that were saved less than a trip ago, each with the node that said so and the time.
+/// The bids whose acknowledgement is still travelling, each with the node that committed it and the time of the commit.
 fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
     let events = past.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
@@ -98,6 +100,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     answers.flatten().collect()
 }
 
+/// The arrow of a bid, or of its acknowledgement.
 fn flight(bid: Bid, node: ReplicaId, manner: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, who(node, vocabulary))];
     let says = if manner == MessageStyle::REQUEST {

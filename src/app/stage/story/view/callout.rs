@@ -1,6 +1,9 @@
-//! The callout for a node's decision, in the terms that the story has introduced.
+//! Rewords a node's [speech bubble](crate::app::stage::callout) for the [story](crate::app::stage::story), in which the
+//! student builds up Raft for an auction. Entries are prices, and the text uses only the [`Vocabulary`], the concepts
+//! introduced so far. For example, a price is "saved" until logs and commits are known.
 //!
-//! A rule that has not been invented yet is missing, not changed. The values come from the usual callout and its check.
+//! The story's early protocols are Raft with rules disabled. The usual bubble would call such a rule changed, but here
+//! it has not been invented yet. The values still come from the usual bubble and its check.
 
 use super::words::{price, who};
 use crate::app::stage::callout::view::content::Callout;
@@ -26,6 +29,7 @@ impl Narrator<'_> {
         who(id, self.vocabulary)
     }
 
+    /// Whether the run alters Raft in the named way, such as `longest_log_wins`.
     fn has_change(&self, name: &str) -> bool {
         self.session.base().protocol.changes().contains(&name)
     }
@@ -46,6 +50,7 @@ impl Narrator<'_> {
         })
     }
 
+    /// Says that a price is not saved or committed yet.
     fn refusal(&self, price: &str) -> String {
         label!(
             if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" },
@@ -53,6 +58,7 @@ impl Narrator<'_> {
         )
     }
 
+    /// A leader has counted the copies of an entry, and commits it or waits.
     fn commit(&self, Callout { node, outcome, reason, .. }: &Callout, decision: &Decision) -> Option<Statement> {
         let &(_, offset) = reason.entries.first()?;
         let (price, have) = (self.price_at(*node, offset)?, reason.counted.len());
@@ -78,6 +84,7 @@ impl Narrator<'_> {
         Some((result, text))
     }
 
+    /// A node grants or denies its vote.
     fn vote(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (candidate, check) = (self.name(callout.peer?), &decision.check);
         let is_granted = callout.outcome == Outcome::GrantVote;
@@ -116,6 +123,7 @@ impl Narrator<'_> {
         Some((result, text))
     }
 
+    /// A candidate has counted its votes.
     fn tally(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (have, all) = (callout.reason.counted.len(), self.session.sim().replicas());
         let votes =
@@ -141,6 +149,7 @@ impl Narrator<'_> {
         Some((label!("story-says-append", price = price(value), index = last + 1), text))
     }
 
+    /// Rewords the usual callout. `None` if the story has not introduced this kind of decision.
     fn decision(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
         let (result, text) = match callout.outcome {
             Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => self.commit(&callout, decision)?,
@@ -160,7 +169,8 @@ impl Narrator<'_> {
         Some(Callout { speaker: self.name(callout.node), result, reason, ..callout })
     }
 
-    /// A new candidate, or a leader that has just received a bid and cannot save it. Neither has made a check yet.
+    /// The callout for an event without a recorded decision: a node has become a candidate, or a leader has received a
+    /// bid that it cannot save yet.
     fn wait(&self) -> Option<Callout> {
         let (session, sim) = (self.session, self.session.sim());
         let is_candidacy = |what| matches!(what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate));
@@ -193,7 +203,7 @@ impl Narrator<'_> {
     }
 }
 
-/// `None` if the last event has nothing that the story can tell yet.
+/// The callout for the last event. `None` if the last event has nothing that the story can tell yet.
 pub fn story_callout(session: &Session, vocabulary: Vocabulary) -> Option<Callout> {
     let narrator = Narrator { session, vocabulary };
     let decided = Callout::with_decision(session).and_then(|(callout, decision)| narrator.decision(callout, &decision));

@@ -1,4 +1,5 @@
-//! Projections of a run in the words of the story.
+//! Simplifies the cluster view and the table to the concepts that the [story](crate::app::stage::story) has introduced
+//! so far.
 
 pub mod badges;
 pub mod bidders;

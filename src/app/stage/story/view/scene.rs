@@ -1,4 +1,6 @@
-//! Translates the nodes and messages of a scene into those of the story's current design.
+//! Simplifies a [scene](crate::app::stage::cluster::view::scene::Scene) for the [story](crate::app::stage::story),
+//! which builds up Raft one concept at a time. Whatever is not yet in the [`Vocabulary`] is hidden or renamed: at
+//! first, a leader is a "primary", AppendEntries is a "copy", and there are no terms.
 
 use super::words::{price, who};
 use crate::app::common::view::rpc::carried_entries;
@@ -14,10 +16,11 @@ use crate::sim::client_number;
 use crate::text::fluent::constant;
 use std::rc::Rc;
 
-/// A longer timeout means that the design has no takeover.
+/// Early chapters disable elections with a timeout longer than this. Such a timer is not drawn.
 pub const TAKEOVER_MAX_US: u64 = 60_000_000;
 
-/// `None` for a message that the design does not have.
+/// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::says`], the
+/// outcome of a response follows a line break.
 fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let is_vote = flight.kind == Traffic::Votes as usize;
     let for_candidate =
@@ -41,7 +44,8 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     (vocabulary >= needs).then_some(name)
 }
 
-/// The message cannot be selected, because the story has no inspector.
+/// The simplified message, or `None` to hide it. Its name is removed so that it cannot be selected, because the story
+/// has no inspector. Only a duplicate keeps the name, which tells it from its original.
 fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let flight = Flight { name: flight.name.filter(|&(.., is_copy)| is_copy), ..flight.clone() };
     if vocabulary == Vocabulary::Rpcs {
@@ -53,7 +57,7 @@ fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     Some(Flight { says, label, term: if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM }, ..flight })
 }
 
-/// Labels the entries in flight with their prices.
+/// Labels the entries in flight with the auction prices that they hold.
 pub fn with_prices(mut cargoes: Cargoes, session: &Session) -> Cargoes {
     for (key, flight) in session.sim().flights() {
         if let Some(cargo) = cargoes.get_mut(&(key.from, key.to, key.number))
@@ -71,7 +75,7 @@ pub fn with_prices(mut cargoes: Cargoes, session: &Session) -> Cargoes {
 
 pub struct Retelling {
     vocabulary: Vocabulary,
-    /// Whether the design has broken a promise.
+    /// Whether the run shows a safety failure, so that the nodes involved are marked.
     is_unsafe: bool,
     /// The node whose view the scene shows.
     viewer: Option<ReplicaId>,
@@ -108,6 +112,7 @@ impl Retelling {
         Node { name, hint: String::new(), word, is_broken, term: NO_TERM, fuse, ..node.clone() }
     }
 
+    /// The word inside a node, such as "server", "primary" or "backup".
     fn role_word(&self, node: &Node) -> &'static str {
         let is_remote = self.viewer.is_some_and(|viewer| viewer != node.id);
         let id = match node.role {

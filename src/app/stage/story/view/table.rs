@@ -1,4 +1,5 @@
-//! The node table in the story. It keeps the column widths of the full table.
+//! Simplifies the [node table](crate::app::stage::node_table) for the [story](crate::app::stage::story), whose log
+//! entries are bids in an auction. It keeps the column widths of the full table.
 
 use super::words::price;
 use crate::app::stage::node_table::view::columns::State;

@@ -1,4 +1,5 @@
-//! How the story names nodes, bidders and bids.
+//! How the [story](crate::app::stage::story), in which the cluster runs an auction, names its nodes, its two clients
+//! (the bidders) and the values that they write.
 
 use crate::label;
 use crate::lesson::story::{Bidder, Vocabulary};
@@ -13,7 +14,7 @@ pub fn bidder_name(bidder: Bidder) -> String {
     label!(if bidder == Bidder::Alice { "story-alice" } else { "story-bob" })
 }
 
-/// The price of a value. It starts at 40, so that it resembles no node, term or index.
+/// A written value as a price: 1, 2, 3 become 40, 50, 60, so that a price resembles no node, term or index.
 pub fn price(value: u64) -> String {
     label!("story-price", amount = value.saturating_add(3).saturating_mul(10))
 }

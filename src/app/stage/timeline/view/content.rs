@@ -1,4 +1,4 @@
-//! The content of the timeline's bar and its clock.
+//! What the timeline below the cluster shows: who was the leader when, the run's other branches, and the clock.
 
 use super::reigns::{Axis, LeaderTimeline};
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! Projections of the run.
+//! Computes the timeline as plain data.
 
 pub mod content;
 pub mod reigns;

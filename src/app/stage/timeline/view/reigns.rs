@@ -39,6 +39,7 @@ pub struct Campaign {
 /// The content of the timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderTimeline {
+    /// The periods of leadership, in the order in which they began.
     pub reigns: Vec<LeaderPeriod>,
     pub campaigns: Vec<Campaign>,
     /// The times of the manual actions, in global microseconds.
@@ -55,7 +56,8 @@ pub struct LeaderTimeline {
 }
 
 impl LeaderTimeline {
-    /// The leaders and the elections among these marks. A current leader's bar reaches to `ends_us`.
+    /// Collects the leaders and the elections from a run's [notable events](crate::sim::Mark). A current leader's bar
+    /// reaches to `ends_us`.
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
         let (language, words, mut line) = (wording::language(), wording::words(session), Self::default());
         let end_of = |place: usize, node: ReplicaId| {
@@ -102,9 +104,7 @@ impl LeaderTimeline {
         let is_free = |row: &usize| self.reigns.iter().all(|it| it.row != *row || it.span_us.1 <= from_us);
         (0..ROWS).find(is_free).unwrap_or(ROWS - 1)
     }
-}
 
-impl LeaderTimeline {
     /// Removes everything after `now_us`, which would reveal the answer of a lesson. `next_us` is the time of the next
     /// event.
     #[must_use]

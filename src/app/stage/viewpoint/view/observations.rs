@@ -1,5 +1,6 @@
-//! The events of one node since the start of a run. The session's own traces do not suffice, because how far back they
-//! reach depends on the other nodes.
+//! Collects the events of one node since the start of a run, for the [view that shows only what it
+//! knows](crate::app::stage::viewpoint). The session's own traces do not suffice, because how far back they reach
+//! depends on the other nodes.
 
 use crate::app::common::view::observation::{is_event_of, observed};
 use crate::explain::{Change, change};
@@ -45,6 +46,7 @@ impl Observations {
         if node != self.node || *session.base() != self.base {
             return *self = Self::new(session, node);
         }
+        // The recorded events stay valid up to the first action that differs, as after an undo or in another branch.
         let shared = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
         let forks = [self.actions.get(shared), session.actions().get(shared)].into_iter().flatten().map(|it| it.step);
         let valid = forks.fold(self.position.min(session.position()), u64::min);
@@ -73,7 +75,8 @@ impl Observations {
             .iter()
             .rev()
             .take_while(|event| !event.is_stop)
-            .find_map(|event| Some((event.received.filter(|it| it.0 == other)?.1, event.at_us)))
+            .filter_map(|event| Some((event.received?, event.at_us)))
+            .find_map(|((sender, message), at_us)| (sender == other).then_some((message, at_us)))
     }
 
     /// The node's part of the trace of its last event.
@@ -87,6 +90,7 @@ impl Observations {
     }
 }
 
+/// What a node observes of one step; `None` if the step is not its own.
 fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
     let own = is_event_of(trace, node).then(|| observed(trace, node))?;
     let received = own.iter().find_map(|event| match event.what {

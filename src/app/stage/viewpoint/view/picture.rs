@@ -1,4 +1,5 @@
-//! The ring as one node sees it. Every node keeps its position.
+//! The cluster view [as one node sees it](crate::app::stage::viewpoint). That node is drawn in full. The others keep
+//! their positions, but show only when they were last heard, and the role that their last message implied.
 
 use crate::app::common::view::flights::find;
 use crate::app::common::view::rpc::{Namer, describe};
@@ -28,7 +29,8 @@ fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     })
 }
 
-/// A term and a role in it. The leader of a term is later than its candidates.
+/// The role that a message implies for its sender: candidate or leader of a term. Claims are ordered by how recent they
+/// are, so a term's leader comes after its candidates.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Claim {
     term: u32,
@@ -41,16 +43,17 @@ impl Claim {
     }
 }
 
-/// The latest claims that a node knows of.
+/// The most recent claim that the viewing node has heard, and its own term and role.
 #[derive(Clone, Copy, Default)]
 struct LatestClaims {
     heard: Option<Claim>,
     own: Option<Claim>,
 }
 
-/// Another node, drawn from the last message that it sent and the time at which that arrived. A role that precedes
-/// another node's is shown as past. If it precedes only the viewer's own, the time remains, because the silence is why
-/// the viewer started an election.
+/// Another node, drawn from its last message and the time at which that arrived.
+///
+/// If a third node has made a later claim, the caption gives this node's role as past. If only the viewer's own claim
+/// is later, the caption still gives the time, because that silence is why the viewer started an election.
 fn other_node(
     session: &Session,
     id: ReplicaId,
@@ -89,8 +92,8 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::open(session.sim(), id)) })
 }
 
-/// A received message is drawn up to the node. A sent one stops halfway, because the node cannot know whether it
-/// arrives.
+/// The arrows for the messages in one event, numbered from `number`. A received message is drawn up to the node. A sent
+/// one stops halfway, because the node cannot know whether it arrives.
 fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
     let namer = Namer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {
@@ -110,12 +113,12 @@ fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight
 }
 
 impl Picture {
-    /// With the messages of the node's last event.
+    /// The node's view, with the messages of its last event.
     pub fn observed(session: &Session, seen: &Observations) -> Self {
         Self::with_messages(session, seen, &seen.last_trace(session), None)
     }
 
-    /// With a message that the node has received, but has yet to handle. Its sender keeps the role that it claims,
+    /// The view with a message that has arrived, but is not yet handled. Its sender keeps the role that it claims,
     /// because the node has not judged that claim yet.
     pub fn receiving(session: &Session, seen: &Observations, name @ (from, to, ..): FlightName) -> Option<Self> {
         let what = TraceEventKind::Delivered {
@@ -128,6 +131,7 @@ impl Picture {
         Some(Self::with_messages(session, seen, &trace, Some(from)))
     }
 
+    /// The node's view, with the messages in `trace`. The claim of `unhandled_sender` is shown even if it is outdated.
     fn with_messages(
         session: &Session,
         seen: &Observations,

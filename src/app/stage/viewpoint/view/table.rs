@@ -10,6 +10,7 @@ use crate::label;
 use crate::raft::{Log, PeerView, Replica, ReplicaId};
 use crate::session::Session;
 
+/// The logs as far as `node` knows them. `log`, `committed` and `peers` are its own state.
 struct KnownLogs<'a> {
     all: RunLogs<'a>,
     node: ReplicaId,
@@ -23,6 +24,7 @@ impl KnownLogs<'_> {
         self.log.map_or(0, Log::end_offset)
     }
 
+    /// Whether the node knows a row's entry: it is in its own log, or that follower has confirmed it.
     fn knows(&self, row: usize, offset: u64) -> bool {
         row == self.node.index() || self.peers.iter().any(|peer| peer.id.index() == row && peer.matched > Some(offset))
     }
@@ -56,7 +58,8 @@ impl Logs for KnownLogs<'_> {
     }
 }
 
-/// `has_votes` adds the columns for the term and the vote.
+/// The table with a question mark for everything that `node` cannot know. `has_votes` adds the columns for the term and
+/// the vote.
 pub fn known_table(session: &Session, node: ReplicaId, room: LogSpace, has_votes: bool) -> NodeTable {
     let (reader, replica) = (Reader { session, before: None }, session.sim().replica(node));
     let own = |mut variable: Variable| {

@@ -1,4 +1,5 @@
-//! The timeline of one node: its own events, and its own elections, since it last stopped.
+//! The list of steps and the timeline in the [view of one node](crate::app::stage::viewpoint). They have only that
+//! node's events and elections, and only those since it last stopped.
 
 use crate::app::common::view::rpc::Namer;
 use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
@@ -9,6 +10,7 @@ use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind, StepTrace};
 
+/// The node's latest events, oldest first.
 pub fn own_steps(session: &Session, seen: &Observations) -> Vec<ListedStep> {
     let namer = Namer::without_history(session);
     let latest = seen.events().iter().skip(seen.events().len().saturating_sub(STEPS_MAX).max(seen.forgotten()));
@@ -19,6 +21,8 @@ pub fn own_steps(session: &Session, seen: &Observations) -> Vec<ListedStep> {
     latest.map(step).collect()
 }
 
+/// The node's candidacies and periods of leadership up to the present. Safety violations are omitted, because no single
+/// node observes them.
 pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {
     let is_own =
         |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;

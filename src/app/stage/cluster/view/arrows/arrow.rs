@@ -1,4 +1,4 @@
-//! One message as an arrow.
+//! The arrow of one message in the cluster view. It grows along a fixed [`Route`] as the message travels.
 
 use super::route::Route;
 use crate::app::stage::cluster::view::messages::Flight;
@@ -26,6 +26,7 @@ pub struct Arrow {
     pub end: f64,
     /// `None` if there is no room along the route.
     pub label: Option<Label>,
+    /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: u8,
     /// The number of arrows of its broadcast when its label was last written.
     pub(super) copies: usize,
@@ -34,7 +35,7 @@ pub struct Arrow {
 }
 
 pub(super) fn key(flight: &Flight) -> Key {
-    (flight.from, flight.to, flight.number, flight.name.is_some_and(|name| name.3), flight.lost.is_some())
+    (flight.from, flight.to, flight.number, flight.name.is_some_and(|(.., is_copy)| is_copy), flight.lost.is_some())
 }
 
 impl Arrow {
@@ -49,8 +50,9 @@ impl Arrow {
         0.0
     }
 
-    /// Ranks the arrows at a point in the order in which they cover each other: arrowheads, labels, the drawn part, and
-    /// the rest of the route. For the drawn part, the rank is its distance. `None` beyond `reach`.
+    /// How well a click at `at` hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead
+    /// ranks first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the
+    /// route is further away than `reach`.
     pub(crate) fn remoteness(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
         let (tip, to_route) = (self.route.at(progress), self.route.distance(at));
         let is_ahead = distance(self.route.from, at) > distance(self.route.from, tip);

@@ -1,4 +1,7 @@
-//! Finds a place for each label, upright and at the part of its arrow that is already drawn.
+//! Places the labels of the message arrows, such as "RequestVote ×4", so that they cover no node, text or arrowhead.
+//!
+//! A label is upright, and lies beside the part of its arrow that is already drawn. Several places and ever shorter
+//! texts are tried. An arrow gets no label if none fits.
 
 use super::arrow::{Arrow, Label};
 use super::names::{Wording, is_same_broadcast, with_count, without_count};
@@ -46,7 +49,8 @@ fn half_size(title: &str, mark: &str, font_size: f64) -> Point {
     (width * font_size / 2.0, 0.78 * font_size)
 }
 
-/// Lowers the count of a label that has one. The label shrinks towards its arrow.
+/// Updates the count in a broadcast's label, such as "×4", after some copies have arrived. The label shrinks towards
+/// its arrow.
 fn recount(label: &mut Label, copies: usize) {
     if without_count(&label.title) != label.title {
         label.title = with_count(without_count(&label.title), copies);
@@ -57,6 +61,8 @@ fn recount(label: &mut Label, copies: usize) {
     }
 }
 
+/// What a label must not cover: the nodes (`circles`), any text (`rects`) and the arrows. `size` is that of the
+/// picture.
 struct Obstacles {
     size: Point,
     circles: Vec<(Point, f64)>,
@@ -94,6 +100,7 @@ impl Obstacles {
         }
     }
 
+    /// Whether a rectangle is inside the picture, and clear of all nodes and text.
     fn is_free(&self, rect: &Rect) -> bool {
         let Rect { centre: (x, y), half: (width, height) } = *rect;
         (width..self.size.0 - width).contains(&x)
@@ -112,7 +119,8 @@ impl Obstacles {
         })
     }
 
-    /// The place of a label, and the point of the arrow that it belongs to.
+    /// Finds a place for a label with the half size `half`, and returns it with the point of the arrow that it belongs
+    /// to. `entries_half` is the half size of any log entries on the arrow.
     fn find(&self, own: usize, half: Point, cargo: Option<Point>, fit: Fit) -> Option<(Rect, Point)> {
         let (route, drawn) = self.arrows[own];
         let sides: &[f64] =
@@ -175,6 +183,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at
     let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();
     let count_copies = |flight: &Flight| flights.iter().filter(|other| is_same_broadcast(other, flight)).count().max(1);
     let had_label: Vec<bool> = arrows.iter().map(|arrow| arrow.label.is_some()).collect();
+    // First keep the labels of the previous layout that are still valid.
     for arrow in arrows.iter_mut() {
         let Some(mut label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
         // After a step back, the arrow may no longer reach its label.
@@ -201,6 +210,7 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at
     order.sort_by_key(|&index| {
         (!had_label[index], arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1))
     });
+    // Each pass is `(is_quiet, fit, has_count)`.
     // A count is omitted only if it has room nowhere, and heartbeats come last.
     let passes = [
         (false, Fit::Clear, true),

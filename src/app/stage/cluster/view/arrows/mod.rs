@@ -1,4 +1,5 @@
-//! Lays out the messages of a scene as labelled arrows.
+//! Lays out the messages of a [scene](crate::app::stage::cluster::view::scene::Scene) as labelled arrows. Each
+//! direction between two nodes has a few parallel *lanes*, with one message in each.
 //!
 //! Every message gets an arrow or is counted. Routes and labels stay in place while a message is in flight; only the
 //! arrowhead moves.
@@ -72,7 +73,9 @@ impl Arrows {
                 let route = route(lane)?;
                 let end = match flight.lost {
                     None => 1.0,
+                    // The user dropped it at this point.
                     Some(Some(thousandths)) => START + (1.0 - START) * f64::from(thousandths) / 1_000.0,
+                    // The network lost it.
                     Some(None) => floor.lost_at(route.from, route.to).max(0.15),
                 };
                 let (label, is_new) = before(flight).map_or((None, true), |it| (it.label.clone(), false));

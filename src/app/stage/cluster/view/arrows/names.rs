@@ -1,4 +1,8 @@
-//! The wording of an arrow's label. Details are dropped for lack of space, but the name of an RPC is never cut.
+//! The possible texts of an arrow's label, from the longest to the shortest. Details are dropped for lack of space, but
+//! the name of an RPC is never cut.
+//!
+//! They are derived from [`Flight::says`], which has the RPC and its term, such as `RequestVote t2`. A response has a
+//! second line with a check mark or a cross, and its outcome.
 //!
 //! A vote and its request name their candidate, so that rivals can be told apart without colour.
 
@@ -19,7 +23,7 @@ pub struct Wording {
     pub names_candidate: bool,
 }
 
-/// Whether two requests are copies of one broadcast, and have had the same fate.
+/// Whether two requests are copies of one broadcast, and are alike in whether they were lost, held or manipulated.
 pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
     let fate = |it: &Flight| (it.from, it.flight_us.0, it.lost.is_some(), it.held.is_some(), it.is_touched);
     matches!(one.manner, MessageStyle::REQUEST | MessageStyle::HEARTBEAT)
@@ -86,7 +90,7 @@ fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
 }
 
 impl Wording {
-    /// `labelled` are the messages of the scene that have a label already.
+    /// The texts for one message. `labelled` are the messages of the scene that have a label already.
     pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
         let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));

@@ -1,4 +1,4 @@
-//! The path of an arrow. Arrows keep to the right, so opposite directions never share a line.
+//! The curve along which a message's arrow runs. Arrows keep to the right, so opposite directions never share a line.
 
 use crate::app::stage::cluster::view::layout::{SceneLayout, rim};
 use crate::app::stage::cluster::view::placement::{CLEAR_LINKS_MAX, Point, along, clearance, distance_to_segment};
@@ -32,7 +32,8 @@ impl Route {
         Self { control: (self.control.0 + 2.0 * distance, self.control.1), ..self }
     }
 
-    /// `None` if one end is a client that is not drawn.
+    /// The route between two nodes or clients. `lane` counts the parallel routes outwards from 0. A message to the
+    /// sender itself makes a small loop. `None` if one end is a client that is not drawn.
     pub(super) fn new(scene: &Scene, floor: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);
         let spacing = (radius * 0.22).clamp(8.0, 12.0);
@@ -54,11 +55,12 @@ impl Route {
             Some(_) => (floor.client_radius(), floor.client_radius() + 5.0),
             None => (radius, rim(direction, 1.22, radius)),
         };
-        let (near, far) = (margins(from, (x, y)), margins(to, (-x, -y)));
-        let slack = near.1 - near.0 + far.1 - far.0;
-        let kept = ((length - LENGTH_MIN - near.0 - far.0) / slack).clamp(0.0, 1.0);
-        let start = (near.0 + (near.1 - near.0) * kept).min(0.45 * length);
-        let end = length - (far.0 + (far.1 - far.0) * kept).min(0.45 * length);
+        let ((from_min, from_max), (to_min, to_max)) = (margins(from, (x, y)), margins(to, (-x, -y)));
+        // Between close nodes, the margins shrink towards their minimum, so that the arrow stays long enough.
+        let slack = from_max - from_min + to_max - to_min;
+        let kept = ((length - LENGTH_MIN - from_min - to_min) / slack).clamp(0.0, 1.0);
+        let start = (from_min + (from_max - from_min) * kept).min(0.45 * length);
+        let end = length - (to_min + (to_max - to_min) * kept).min(0.45 * length);
         let at = |far: f64, offset: f64| (a.0 - y * offset + x * far, a.1 + x * offset + y * far);
         let (from, to) = (at(start, offset), at(end, offset));
         if lane == 0 {

@@ -1,4 +1,6 @@
-//! Applies or schedules the commands of a manual action.
+//! Performs the user's actions, such as crashing a node, either at once or at a scheduled virtual time.
+//!
+//! Acting during a lesson leaves that lesson, unless it has set the student a task.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -12,7 +14,8 @@ impl RunControl<'_> {
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
     pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn PageEnvironment) {
         let all: Vec<Action> = all.into_iter().map(Into::into).collect();
-        // The inspector goes on to show what its event did. In a task, it would suspend the playback that follows.
+        // If the action runs the inspected event, the inspector stays open to show the result. During a task it
+        // closes anyway, because it would suspend the playback that follows.
         let is_inspected = |event| all == [Command::RunNow { event }.into()];
         if self.school.has_task() || !self.look.event().is_some_and(is_inspected) {
             self.look.deselect();
@@ -41,7 +44,10 @@ impl RunControl<'_> {
         self.finish_action(before, later_us, outside);
     }
 
-    /// Reports and saves an action that was taken in the branch `before`, or scheduled for `later_us`.
+    /// Updates the notice, the lesson and playback after an action, and saves the run.
+    ///
+    /// `previous_branch` was current before the action; acting in the past starts a new branch. `schedule_at_us` is set
+    /// if the action was only scheduled.
     pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         *self.toolbar = Toolbar::default();
@@ -61,7 +67,7 @@ impl RunControl<'_> {
             // The lesson no longer drives playback, so the effect of the action must play by itself.
             *self.notice = (!has_task).then_some(Notice::LeftLesson);
             if self.context().attempt().is_some() {
-                // An open panel would suspend the turn, and cover the cluster on a phone.
+                // An open panel would suspend playback, and cover the cluster on a phone.
                 self.look.close();
             }
             self.play_turn();
@@ -77,6 +83,7 @@ impl RunControl<'_> {
         }
     }
 
+    /// Cancels a scheduled action, unless a [challenge](crate::lesson::challenge::Challenge) is open.
     pub fn unschedule(&mut self, plan: Plan<Action>, outside: &mut dyn PageEnvironment) {
         if self.context().attempt().is_some() {
             return self.refuse(label!("challenge-not-allowed"));

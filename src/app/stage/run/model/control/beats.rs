@@ -1,4 +1,9 @@
-//! Plays a chapter beat by beat. The run plays to a beat's event, and only then shows its sentence.
+//! Plays a lesson's chapter one sentence at a time.
+//!
+//! A [beat](crate::lesson::beat::Beat) ties a sentence to an event of the run. The run plays to that event and shows
+//! the sentence. It then waits, for the reading time or until the reader presses *Continue*, and plays to the next
+//! beat. A chapter has up to two series of beats, called [passages](crate::app::stage::run::model::passage::Passage):
+//! one leads to its question, and one from there to the answer.
 
 use super::RunControl;
 use crate::app::stage::playback::model::callouts::callout_ms;
@@ -7,11 +12,12 @@ use crate::app::stage::playback::model::speed::reading_ms;
 use crate::app::stage::run::model::passage::{BeatLink, Passage};
 use crate::lesson::{Course, Stage};
 
-/// The shortest time for which the marks of a beat are on display, in milliseconds.
+/// The shortest pause at a beat, in milliseconds, so that the reader can see what the picture highlights.
 const MARKS_MS: f64 = 1_500.0;
 
 impl RunControl<'_> {
-    /// Starts the beats of the chapter or of its answer. Returns false if there are none.
+    /// Starts the chapter's opening beats or, once the student has responded, those of the answer. Returns false if
+    /// there are none.
     pub(super) fn start_passage(&mut self) -> bool {
         let Some(course) = self.school.course() else { return false };
         let (beats, question) = match course.stage() {
@@ -29,7 +35,8 @@ impl RunControl<'_> {
         true
     }
 
-    /// Pauses at the beat that a link names, and reopens the question. A stored attempt at that task continues instead.
+    /// Applies the URL's `beat` parameter once the lesson has loaded: restarts the chapter, and pauses at that beat. If
+    /// the student has a saved attempt at the same task, that attempt continues instead.
     pub(crate) fn go_to_requested_beat(&mut self) {
         let is_loaded = self.school.awaited_step().is_none();
         let link = self.look.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatLink::parse);
@@ -38,11 +45,12 @@ impl RunControl<'_> {
         if self.runs.attempt().is_some() && course.is_at_follow_up() == is_follow_up {
             return;
         }
-        course.go_to(course.place().0);
+        let (chapter_index, _) = course.place();
+        course.go_to(chapter_index);
         if is_follow_up {
             course.enter_follow_up();
         }
-        self.show_chapter(false);
+        self.seek_to_chapter();
         if let (BeatLink::Index(index), Some(passage)) = (link, self.school.passage())
             && index < passage.beats.len()
         {
@@ -64,7 +72,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays on to the moment that an article's figure shows. Its reader has the definitions in the article.
+    /// For a lesson that is embedded in an article as a figure: plays on to the decisive beat. Earlier beats do not
+    /// wait for *Continue*, because the article gives their definitions.
     pub(crate) fn play_to_figure(&mut self) {
         self.school.is_playing_figure = true;
         if !self.time.is_going() && self.school.unfinished_passage().is_some() {
@@ -72,22 +81,26 @@ impl RunControl<'_> {
         }
     }
 
+    /// Whether the current beat waits until the reader presses *Continue*.
     fn waits_at(&self, passage: Passage<'_>) -> bool {
         let deciding = self.deciding_story_beat(passage.is_answer);
         let is_deciding = deciding.map_or(passage.beat().is_decision, |index| passage.index >= index);
         passage.beat().stops && (is_deciding || !self.school.is_playing_figure)
     }
 
+    /// Whether the next chapter starts without a click.
     fn continues_by_itself(&self) -> bool {
         self.school.course().is_some_and(Course::auto_advances)
     }
 
-    /// Waits for the reading time, or for the reader.
+    /// Handles the arrival at a beat. The last one may end the passage, which reveals the question or the result.
+    /// Otherwise this starts a timed pause for reading, or leaves playback stopped if the reader has to press
+    /// *Continue*.
     fn stay_at_beat(&mut self) {
         let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
         let is_end = passage.is_at_last_beat() && !self.continues_by_itself();
         if is_end && passage.ends_by_itself {
-            self.show_chapter(false);
+            self.seek_to_chapter();
         } else if !(is_end || self.waits_at(passage) || self.look.has_reduced_motion) {
             let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
             let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
@@ -95,7 +108,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Continues when playback has reached the beat's event, or when its reading time is over.
+    /// Called when playback stops during a passage. Either it `has_just_arrived` at the beat's event, or the pause for
+    /// reading is over.
     pub(super) fn follow_beat(&mut self, has_just_arrived: bool) {
         let Some((passage, session)) = self.school.unfinished_passage().zip(self.runs.session_mut()) else { return };
         if passage.beat().position != session.position() {
@@ -118,9 +132,9 @@ impl RunControl<'_> {
         } else if session.position() < position {
             self.play_beat(passage.index);
         } else if passage.is_at_last_beat() && self.continues_by_itself() {
-            self.go_to_chapter(self.school.course().map_or(0, |course| course.place().0 + 1));
+            self.go_to_next_chapter();
         } else if passage.is_at_last_beat() {
-            self.show_chapter(false);
+            self.seek_to_chapter();
         } else {
             self.play_beat(passage.index + 1);
         }
@@ -128,7 +142,7 @@ impl RunControl<'_> {
 
     /// Jumps to the previous beat. Returns false at the first one.
     pub(super) fn previous_beat(&mut self) -> bool {
-        // From a result, the way back leads to its question.
+        // Once the result is shown, *Previous* reopens the question instead, which the caller does.
         let passage = self.school.passage().filter(|passage| {
             !passage.is_finished || self.school.course().is_some_and(|course| course.stage() == Stage::Told)
         });

@@ -1,4 +1,5 @@
-//! Handles undo, redo and the actions on branches.
+//! Handles undo, redo and the *Branches* panel, in which the user switches between alternative histories of a run, and
+//! renames, removes or compares them.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -13,7 +14,7 @@ impl RunControl<'_> {
         self.look.deselect();
         *self.notice = None;
         self.toolbar.cancel();
-        // A target position belongs to the branch that is being left.
+        // Playback towards a fixed position must stop, because that position is in the branch that is being left.
         if !self.time.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
             self.time.stop();
         }
@@ -51,7 +52,8 @@ impl RunControl<'_> {
         self.save_run(outside);
     }
 
-    /// Plays a continuation of the position `from`, or else of the present moment, in a new branch.
+    /// Adds `continuation` as a new branch, and plays to its end. It is a copy of this run that has been simulated
+    /// onwards from the position `from`, or else from the present moment.
     pub(crate) fn play_branch(
         &mut self,
         from: Option<u64>,

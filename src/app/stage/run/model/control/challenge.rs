@@ -1,4 +1,6 @@
-//! Plays the challenge of a lesson in turns: the run plays for a moment after each action, and then waits for the next.
+//! Controls a lesson's [challenge](crate::lesson::challenge::Challenge), in which the student tries to reach a goal by
+//! acting on the run. It is played in *turns*: the run plays for a moment after each action, and then waits for the
+//! next.
 
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -8,11 +10,12 @@ use crate::lesson::challenge::Attempt;
 use crate::session::Session;
 use crate::text::Notice;
 
-/// The value of `LessonPlayer::run` while the solution is shown.
+/// The value of `LessonPlayer::run_link` while the solution is shown, which has no link of its own.
 const SOLUTION: &str = "solution";
 
 impl RunControl<'_> {
-    /// Stepping back to the start of a challenge leaves the playhead at the last event before it.
+    /// Moves the clock forward to the challenge's start time. This is needed after stepping back, which leaves the
+    /// clock at the last event before that time.
     pub(crate) fn skip_to_challenge_start(&mut self) {
         let start_us = self.context().attempt().map_or(0, |attempt| attempt.challenge.start_us());
         if let Some(session) = self.runs.session_mut().filter(|session| session.playhead_us() < start_us) {
@@ -20,12 +23,13 @@ impl RunControl<'_> {
         }
     }
 
+    /// Shows a hint, or restarts the challenge or task.
     pub(crate) fn update_challenge(&mut self, msg: ChallengeMsg) {
         let Some(course) = self.school.course_mut() else { return };
         if msg == ChallengeMsg::Retry && course.has_task() && course.attempt().is_none() {
             *self.notice = None;
             self.look.close();
-            return self.show_chapter(false);
+            return self.seek_to_chapter();
         }
         let hints = course.notes().challenge.hints.len();
         if msg != ChallengeMsg::Hint && course.attempt().is_some() && course.stage() != Stage::Told {
@@ -40,7 +44,7 @@ impl RunControl<'_> {
         *self.notice = None;
         self.look.close();
         self.school.beat = None;
-        self.show_challenge(false);
+        self.show_challenge(/* is_animated */ false);
         if matches!(msg, ChallengeMsg::Choose(_)) {
             self.runs.mark_attempt();
             self.play_turn();
@@ -59,7 +63,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Shows the start of an open challenge, or else its solution.
+    /// Loads the start of an open challenge, or else its solution. With `is_animated`, the run plays through the
+    /// introduction or the solution; otherwise it jumps to the end of it.
     pub(super) fn show_challenge(&mut self, plays: bool) {
         let Some(course) = self.school.course.as_mut() else { return };
         course.prepare_challenge();
@@ -91,10 +96,10 @@ impl RunControl<'_> {
         if let Some(attempt) = course.attempt_mut() {
             (attempt.hint, attempt.setting) = (0, 0);
         }
-        self.show_challenge(false);
+        self.show_challenge(/* is_animated */ false);
     }
 
-    /// Continues an attempt at the current task or challenge.
+    /// Resumes a saved attempt at the current task or challenge.
     pub fn continue_attempt(&mut self, session: Session) {
         if let Some(course) = self.school.course_mut() {
             course.adopt_attempt(&session);
@@ -106,7 +111,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Stops playback when the attempt at a task or a challenge ends, and goes to the decision that stopped it.
+    /// Checks whether the student has just solved or failed the task, and stops playback if so. If a node's decision
+    /// defeated the attempt, it goes to that event.
     pub fn watch_attempt(&mut self) {
         if self.runs.session().is_some_and(|session| self.school.watch(session)) {
             self.time.stop();

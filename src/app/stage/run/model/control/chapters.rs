@@ -1,4 +1,9 @@
-//! Moves through the chapters of a lesson, and plays the run to each one.
+//! Moves through the chapters of the open lesson, whose progress is a [`Course`], and brings the run to the moment that
+//! each chapter describes.
+//!
+//! A chapter passes through the phases of [`Stage`]: its text and question are shown (`Told`), the student has
+//! responded (`Guessed`), and the answer is revealed (`Shown`). Its text may appear one
+//! [beat](crate::lesson::beat::Beat) at a time.
 
 use super::RunControl;
 use crate::app::common::view::rpc::carried_entries;
@@ -19,7 +24,7 @@ impl RunControl<'_> {
         *self.notice = course.is_none().then_some(Notice::NoLesson);
         if let Some(course) = course {
             self.school.start(course);
-            self.show_chapter(false);
+            self.seek_to_chapter();
             self.start_passage();
         }
     }
@@ -35,16 +40,14 @@ impl RunControl<'_> {
                 course.guess(guess);
                 self.school.beat = None;
                 if course.trial().is_some() || !course.waits_for_class() {
-                    self.show_chapter(true);
+                    self.play_to_chapter();
                 }
             }
             LessonMsg::Next if self.school.unfinished_passage().is_some() => self.next_beat(),
             LessonMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
-            LessonMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => {
-                self.go_to_chapter(self.school.course().map_or(0, |course| course.place().0 + 1));
-            }
+            LessonMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => self.go_to_next_chapter(),
             // The chapter has not been read yet: skip the animation, not the chapter.
-            LessonMsg::Next if self.time.is_going() && self.is_before_chapter() => self.show_chapter(false),
+            LessonMsg::Next if self.time.is_going() && self.is_before_chapter() => self.seek_to_chapter(),
             LessonMsg::Next => {
                 let Some(course) = &mut self.school.course else { return };
                 if course.can_reveal() {
@@ -57,7 +60,7 @@ impl RunControl<'_> {
                 } else if course.needs_another_choice() {
                     self.update_lesson(LessonMsg::Back);
                 } else if course.go_on() {
-                    self.show_chapter(true);
+                    self.play_to_chapter();
                 } else if course.walkthrough().is_some() {
                     self.play_freely();
                 } else {
@@ -73,7 +76,7 @@ impl RunControl<'_> {
                 if let Some(course) = &mut self.school.course {
                     course.go_back();
                 }
-                self.show_chapter(false);
+                self.seek_to_chapter();
             }
             LessonMsg::Answer(answer) => {
                 self.school.answer = answer;
@@ -89,19 +92,26 @@ impl RunControl<'_> {
         }
     }
 
+    pub(super) fn go_to_next_chapter(&mut self) {
+        self.go_to_chapter(self.school.course().map(Course::place).map_or(0, |(index, _count)| index + 1));
+    }
+
+    /// Starts the chapter with this index, or leaves the lesson if there is none.
     pub(crate) fn go_to_chapter(&mut self, index: usize) {
         let Some(course) = self.school.course_mut() else { return };
+        let (_, chapter_count) = course.place();
         // A walkthrough can end with the chapter that is skipped.
-        if index >= course.place().1 {
+        if index >= chapter_count {
             return self.update_lesson(LessonMsg::Leave);
         }
         course.go_to(index);
-        self.show_chapter(true);
+        self.play_to_chapter();
     }
 
+    /// Opens the further question or exercise that follows the chapter's answer, if it has one.
     pub(crate) fn start_follow_up(&mut self) {
         if self.school.course_mut().is_some_and(Course::enter_follow_up) {
-            self.show_chapter(true);
+            self.play_to_chapter();
         }
     }
 
@@ -110,6 +120,8 @@ impl RunControl<'_> {
             && self.school.course().is_some_and(|course| course.start().chapter == 0)
     }
 
+    /// The answer that the student gives by selecting something in the picture, if the question can be answered that
+    /// way.
     fn guess_for(&self, chosen: Selected) -> Option<StudentResponse> {
         if self.school.unfinished_passage().is_some() {
             return None;
@@ -136,7 +148,7 @@ impl RunControl<'_> {
         if let Selected::Node(id) | Selected::EntryOn(id, _) = chosen
             && self.school.course_mut().is_some_and(|course| course.toggle_node(id))
         {
-            self.show_chapter(true);
+            self.play_to_chapter();
             return true;
         }
         self.guess_for(chosen).map(|guess| self.update_lesson(LessonMsg::Guess(guess))).is_some()
@@ -152,7 +164,7 @@ impl RunControl<'_> {
     pub(crate) fn play_lesson(&mut self) {
         if self.is_before_chapter() && self.school.unfinished_passage().is_none() {
             *self.notice = None;
-            self.show_chapter(true);
+            self.play_to_chapter();
         } else {
             self.update_lesson(LessonMsg::Next);
         }
@@ -167,7 +179,17 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays or seeks to the current chapter, or to its answer.
+    /// Plays to the moment of the current chapter or of its answer, through any beats.
+    pub(crate) fn play_to_chapter(&mut self) {
+        self.show_chapter(true);
+    }
+
+    /// Jumps to that moment, past any beats.
+    pub(crate) fn seek_to_chapter(&mut self) {
+        self.show_chapter(false);
+    }
+
+    /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
     pub(crate) fn show_chapter(&mut self, plays: bool) {
         self.school.beat = None;
         self.enter_part();
@@ -198,10 +220,11 @@ impl RunControl<'_> {
         if plays && self.start_passage() {
             return;
         }
-        // The narration during playback would be true of only one run of a pair.
+        // The narration during playback would be true of only one of two runs that are shown side by side.
         self.go_to_target(plays && !self.beside.as_ref().is_some_and(ComparedRun::is_pair));
     }
 
+    /// Plays or jumps to the position of the chapter or of its answer, within the run that is loaded.
     pub(super) fn go_to_target(&mut self, plays: bool) {
         let Some((session, course)) = self.runs.session_mut().zip(self.school.course()) else { return };
         let position = course.target(session);

@@ -1,5 +1,7 @@
-//! Changes the run on screen. Playback, actions and the chapters of a course constrain each other, so they share one
-//! type. Only the shell creates it; features return effects.
+//! [`RunControl`] makes every change to the run on screen. Playback, the user's actions and the chapters of a lesson
+//! constrain each other, so they share this type, and each submodule adds the methods for one topic.
+//!
+//! Only the shell creates it. Features request changes by returning an [`Effect`](super::effect::Effect).
 
 mod actions;
 mod beats;
@@ -25,7 +27,8 @@ use crate::app::stage::saved_runs::model::current::Runs;
 use crate::lesson::unit::Unit;
 use crate::text::Notice;
 
-/// It borrows its parts, because they are released fields of the page.
+/// Mutable access to the run and the state around it. The parts are borrowed, because they are public fields of the
+/// released page type and cannot move here.
 pub struct RunControl<'a> {
     pub runs: &'a mut Runs,
     pub time: &'a mut PlaybackState,
@@ -36,7 +39,9 @@ pub struct RunControl<'a> {
     pub units: &'a [Unit],
     pub toolbar: &'a mut Toolbar,
     pub beside: &'a mut Option<ComparedRun>,
+    /// The virtual time for which the user's next action is scheduled; `None` to act at once.
     pub later_us: &'a mut Option<u64>,
+    /// The status message on display.
     pub notice: &'a mut Option<Notice>,
 }
 
@@ -80,7 +85,8 @@ impl RunControl<'_> {
         self.school.go_away();
     }
 
-    /// Saves an edit that is not a command. It makes a shared run the user's own, but does not end a lesson.
+    /// Saves an edit that is not a command, such as a new title. A run from a link then becomes one of the user's saved
+    /// runs, but a lesson continues.
     pub(crate) fn save_edit(&mut self, outside: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
             self.save_run(outside);

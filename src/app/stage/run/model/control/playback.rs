@@ -1,4 +1,4 @@
-//! Applies playback commands and animation frames to the current run.
+//! Applies the playback buttons and animation frames to the current run, and keeps an open lesson in step with them.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -12,6 +12,7 @@ use crate::lesson::StudentResponse;
 use std::cmp::Ordering;
 
 impl RunControl<'_> {
+    /// Handles *Play*, *Step*, *Back* and seeking. Moving past a lesson's open question reveals its answer.
     pub(crate) fn update_playback(&mut self, msg: TimeMsg, outside: &mut dyn PageEnvironment) {
         // In a lesson, *Play* continues the lesson. Only a task lets time pass freely.
         let waits =
@@ -72,7 +73,9 @@ impl RunControl<'_> {
         self.save_run(outside);
     }
 
-    /// Advances playback. `words` is the length of the current narration.
+    /// Advances by one animation frame, and returns what must be redrawn. Playback waits while a run is still being
+    /// opened, or a compared run is catching up. `word_count` is the length of the narration, and sets the pause for
+    /// reading it.
     pub fn tick(
         &mut self,
         elapsed_ms: f64,

@@ -1,4 +1,6 @@
-//! Plays from the question in a link to its answer, and back.
+//! Plays the question that the sender of a link has attached to a moment of the run, such as "Who wins this election?".
+//! Once the recipient has answered, the run plays to its [ending](crate::app::stage::run::model::ending::Ending), the
+//! position at which the outcome is visible.
 
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -6,7 +8,8 @@ use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
 use crate::app::stage::run::model::question::question_of;
 
 impl RunControl<'_> {
-    /// Finds the ending of a question that has just opened, and forgets one that belongs to another run.
+    /// Keeps the stored ending up to date. It comes from the link's `until` parameter, or else from simulating ahead,
+    /// and is discarded when the run changes.
     pub(crate) fn follow_question(&mut self) {
         if self.runs.is_replaying() || self.runs.progress().is_some() {
             return;
@@ -35,7 +38,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays to the ending if it is ahead, and otherwise without an end.
+    /// Plays to the ending if it is ahead, and otherwise until the user pauses.
     pub(super) fn play_to_ending(&mut self) {
         match self.context().ending_ahead().zip(self.runs.session_mut()) {
             Some((position, session)) => *self.notice = self.time.update(TimeMsg::PlayTo(position), session),
@@ -43,6 +46,7 @@ impl RunControl<'_> {
         }
     }
 
+    /// Goes back to the exact moment of the question, and clears the user's answer.
     pub(crate) fn return_to_question(&mut self) {
         let Some(session) = self.runs.session_mut() else { return };
         let Some(position) = question_of(session).map(|question| question.position) else { return };

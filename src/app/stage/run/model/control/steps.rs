@@ -1,4 +1,6 @@
-//! Plays walkthroughs and shared goals with the lesson player.
+//! Plays a [walkthrough](crate::lesson::walkthrough::Walkthrough): a presentation that a user has put together, in
+//! which each *step* is a moment of some run or an included lesson. It also starts the goal that a shared link can set.
+//! Both use the lesson player.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -33,7 +35,7 @@ impl RunControl<'_> {
             course.go_to(index);
             self.school.start(course);
             self.look.close();
-            self.show_chapter(false);
+            self.seek_to_chapter();
             self.start_passage();
         }
     }
@@ -53,11 +55,12 @@ impl RunControl<'_> {
         let index = number.saturating_sub(1);
         course.go_to(index);
         (self.school.part, self.school.awaited_step) = (None, self.school.awaited_step.and(Some(index)));
-        self.show_chapter(false);
+        self.seek_to_chapter();
         self.start_passage();
     }
 
-    /// An included lesson starts with its own run, and in the simple view unless its step names another.
+    /// Resets the run and the view when a walkthrough enters an included lesson. The lesson starts in the simple view,
+    /// unless its step names another.
     pub(super) fn enter_part(&mut self) {
         let Some(course) = &self.school.course else { return };
         let Some(step) = course.walkthrough().map(|it| &it.steps[course.part()]) else { return };
@@ -69,8 +72,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Shows the run of a step. With `plays`, a run that continues the current moment starts there instead of at the
-    /// step. Returns false if the run cannot be opened.
+    /// Opens the run of a step. If `is_animated` and that run passes through the moment on screen, it opens at that
+    /// moment, so that it can play on to the step. Returns false if the run cannot be opened.
     pub(crate) fn load_step(&mut self, step: &Step, plays: bool) -> bool {
         let target = match step.open() {
             Ok(target) => target,
@@ -90,7 +93,7 @@ impl RunControl<'_> {
         true
     }
 
-    /// Shows the view with this name, if there is one.
+    /// Selects a view by its name in a URL or a step: `simple`, `protocol` or a pane. Other names change nothing.
     pub(crate) fn show_view(&mut self, name: &str) {
         match PANE_NAMES
             .iter()
@@ -103,6 +106,7 @@ impl RunControl<'_> {
         }
     }
 
+    /// Previews one step without playing the walkthrough, in the user's own run if that contains its moment.
     pub fn show_step(&mut self, step: &Step, outside: &mut dyn PageEnvironment) {
         self.save_run(outside);
         self.school.go_away();
@@ -112,7 +116,7 @@ impl RunControl<'_> {
                 self.runs.visit(first);
                 *self.beside = None;
             }
-        } else if self.load_step(step, false) {
+        } else if self.load_step(step, /* is_animated */ false) {
             self.runs.return_to_own_moment();
         }
     }
@@ -125,6 +129,7 @@ impl RunControl<'_> {
         self.time.stop();
     }
 
+    /// Sets the task that a link's `goal` parameter names. A goal that is unknown or already met gets a notice instead.
     pub(crate) fn set_goal(&mut self, name: &str) {
         let Some(session) = self.runs.session_mut() else { return };
         let Some((_, goal)) = goal::unmet(session).into_iter().find(|(other, _)| other == name) else {

@@ -1,4 +1,5 @@
-//! Adapts actions and the selection to the story.
+//! Handles the student's input in the [story](crate::app::stage::story), the lesson in which the cluster runs an
+//! auction. Its clients are [bidders](crate::lesson::story::Bidder), and a bid is a write.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -9,7 +10,8 @@ use crate::raft::ReplicaId;
 use crate::sim::Command;
 
 impl RunControl<'_> {
-    /// The node receives the bid after its trip, so the run is computed up to there, and then played from the present.
+    /// Sends a bid to a node. The simulation appends it instantly, but on screen it takes [`BID_LATENCY_US`] to arrive.
+    /// So this simulates up to the arrival, appends the bid there, rewinds, and plays the result.
     pub(crate) fn place_bid(&mut self, bidder: Bidder, node: ReplicaId, outside: &mut dyn PageEnvironment) {
         self.deliver_bid();
         self.skip_to_challenge_start();
@@ -34,7 +36,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Completes the trip of the student's last bid, which a further action would otherwise discard.
+    /// Jumps to the arrival of a bid that is still travelling. It lies in the run's future, which a further action
+    /// would discard.
     pub(super) fn deliver_bid(&mut self) {
         let is_task = self.context().story().is_some() && self.school.has_task();
         if let Some(session) = self.runs.session_mut().filter(|_| is_task)
@@ -44,7 +47,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// The index of the beat that the article shows of the opening or the answer. `None` outside the story.
+    /// The index of the decisive [beat](crate::lesson::beat::Beat) of the chapter's opening or answer, at which a
+    /// guarantee is violated or a new rule takes effect. `None` outside the story.
     pub(super) fn deciding_story_beat(&self, is_answer: bool) -> Option<usize> {
         let place = self.context().story()?;
         Some(match &place.chapter.activity {
@@ -53,8 +57,8 @@ impl RunControl<'_> {
         })
     }
 
-    /// Keeps a selection only if it opens a menu. The inspector and the protocol view would name things that the story
-    /// has not introduced.
+    /// While the story is open, disables fast-forwarding and the protocol view, and keeps a selection only if it opens
+    /// a menu of actions. The inspector and the protocol view would name things that the story has not introduced.
     pub(crate) fn follow_story(&mut self) {
         self.time.never_hurries = self.context().story().is_some();
         if self.context().story().is_none() {
@@ -65,7 +69,7 @@ impl RunControl<'_> {
             matches!(self.look.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
         if opens_menu && self.school.has_task() {
             if self.school.unfinished_passage().is_some() {
-                self.show_chapter(false);
+                self.seek_to_chapter();
             }
             // The bid may end the attempt.
             self.deliver_bid();

@@ -1,4 +1,5 @@
-//! Turns the toolbar's buttons and the selected nodes into actions.
+//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`Tool`] that waits for the user
+//! to select a node.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -11,7 +12,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
-use crate::lesson::challenge::Tool as Kind;
+use crate::lesson::challenge::Tool as ChallengeTool;
 use crate::lesson::story::leaders;
 use crate::outcome::contest::{tie, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -79,13 +80,13 @@ impl RunControl<'_> {
     }
 
     /// Performs the node's action of this kind. If it has several, the inspector offers them.
-    fn use_on_node(&mut self, kind: Kind, node: ReplicaId, outside: &mut dyn PageEnvironment) {
+    fn use_on_node(&mut self, kind: ChallengeTool, node: ReplicaId, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         let mut offers = self.context().actions_on(Selected::Node(node));
         offers.retain(|offer| offer.kind() == Some(kind));
         match offers.as_slice() {
             [] => {
-                let id = if kind == Kind::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
+                let id = if kind == ChallengeTool::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
                 self.toolbar.refusal = Some(label!(id, node = wording::node(session, node)));
             }
             [Offer { effect: Effect::Perform(actions), .. }] => self.act(actions.clone(), outside),
@@ -96,6 +97,7 @@ impl RunControl<'_> {
         }
     }
 
+    /// Cancels the active tool, and shows why the action is not possible.
     pub(crate) fn refuse(&mut self, reason: String) {
         if self.context().attempt().is_some() {
             // On a phone, the panel that offered the action would cover the reason.
@@ -105,6 +107,8 @@ impl RunControl<'_> {
         self.toolbar.refusal = Some(reason);
     }
 
+    /// Performs the commands that set up an election between rival candidates. If there are none, it shows the message
+    /// with the Fluent id `refusal_id`.
     fn start_contest(&mut self, script: Option<Vec<Command>>, refusal: &str, outside: &mut dyn PageEnvironment) {
         match script {
             Some(commands) => self.act(commands, outside),
@@ -112,6 +116,7 @@ impl RunControl<'_> {
         }
     }
 
+    /// Fires the election timers of all nodes that are not paused, to provoke a split vote.
     fn time_out_all(&mut self, outside: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         let awake = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
@@ -122,6 +127,7 @@ impl RunControl<'_> {
         self.act(timeouts, outside);
     }
 
+    /// Plans the addition of a voter, and plays it.
     fn add_node(&mut self, outside: &mut dyn PageEnvironment) {
         let pending_end = self.context().addition().map(|addition| addition.end);
         let Some(session) = self.runs.session_mut() else { return };

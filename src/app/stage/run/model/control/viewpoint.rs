@@ -1,4 +1,5 @@
-//! Selects the node through which the run is seen: by hand, from a link, or for a chapter.
+//! Enters and leaves the [view of one node](crate::app::stage::viewpoint), which shows only what that node knows. The
+//! user, a link or a lesson's chapter can select the node.
 
 use super::RunControl;
 use crate::app::stage::cluster::model::actions::Selected;
@@ -10,10 +11,11 @@ use crate::raft::ReplicaId;
 use crate::scenario::plain;
 use crate::text::{Failure, Notice};
 
-/// How many characters of an invalid node a notice quotes.
+/// The most characters of an invalid `node` parameter that the error message quotes.
 const QUOTE_MAX: usize = 30;
 
 impl RunControl<'_> {
+    /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view closes the protocol view.
     pub(crate) fn see_as(&mut self, viewpoint: Option<Viewpoint>) {
         self.look.close();
         self.toolbar.cancel();
@@ -21,7 +23,8 @@ impl RunControl<'_> {
         self.look.viewpoint = viewpoint;
     }
 
-    /// Applies the parameter of a link, and leaves a view that is no longer possible.
+    /// Applies a link's `node` parameter. Leaves the node's view if that node does not exist, or if something is open
+    /// that shows the whole cluster.
     pub(crate) fn follow_viewpoint(&mut self) {
         let Some(nodes) = self.runs.session().map(|session| session.sim().replicas()) else { return };
         if let Some(text) = self.look.requested_viewer.take() {
@@ -44,7 +47,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// A chapter in the view of a node reveals the cluster with its answer.
+    /// Sets up the node's view and the second run that the current chapter asks for, if any. The whole cluster is
+    /// revealed once the student has answered.
     pub(super) fn show_chapter_viewpoint(&mut self) {
         let references = self.context().references().unwrap_or_default();
         let Some(course) = self.school.course() else { return };

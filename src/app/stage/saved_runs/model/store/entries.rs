@@ -1,8 +1,13 @@
-//! The storage keys of saved runs.
+//! Reads and writes saved runs in the browser's storage.
 //!
-//! Each run has its own key, so a save is one atomic write and tabs never rewrite each other's runs. Links that
-//! earlier versions stored are read in place: such a run's id is derived from its link, and an entry with that id
-//! supersedes it. [`Slot::Run`] still mirrors the latest link, for earlier versions on the same origin.
+//! Each run is one *entry* with its own key, so a save is one atomic write, and tabs never rewrite each other's runs.
+//!
+//! Older versions of the page may share the storage. They keep bare links in two *legacy* items: the latest run in
+//! [`Slot::Run`], and the others in [`Slot::Earlier`]. Those links are listed as entries too, without being moved.
+//! Their ids are derived from the links, and a real entry with the same id supersedes them.
+//!
+//! Each save also copies its link to `Slot::Run`, the *mirror*, so that an older version opens the latest run. The
+//! mirror is therefore either such a copy, or a run that an older version has saved and that exists nowhere else.
 
 use super::snapshot::Snapshot;
 use crate::app::common::model::checksum::checksum;
@@ -10,21 +15,25 @@ use crate::app::common::model::environment::{PageEnvironment, Slot};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
+/// The key of an entry is this prefix and the run's id.
 const PREFIX: &str = "run.2.";
 /// The time of a save has its own key, because earlier versions reject a run with an unknown field.
 const DATE_PREFIX: &str = "run-date.1.";
 
+/// The JSON under an entry's key.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Value {
     /// Orders the runs by their last save.
     sequence: u32,
-    /// The checksum of the mirror that this save was about to replace. If that second write failed, or is not yet
-    /// visible to another tab, this tells the stale mirror from a run that an earlier version stored.
+    /// The checksum of the link that was in the mirror before this save. The mirror is updated in a second write, which
+    /// can fail or reach another tab late. A mirror with this checksum is thus only stale, and not an older version's
+    /// run.
     replaces: Option<u32>,
     run: Snapshot,
 }
 
+/// A saved run as it was read. `sequence` and `replaces` come from its [`StoredValue`].
 pub(super) struct Entry {
     pub(super) id: String,
     /// The run, or the stored text if it is not in a known format.
@@ -33,10 +42,12 @@ pub(super) struct Entry {
     replaces: Option<u32>,
 }
 
+/// The id of a run that an older version stored as a bare link.
 fn legacy_id(link: &str) -> String {
     format!("v1-{:08x}", checksum(link))
 }
 
+/// Writes one entry. Returns false if the storage refuses.
 fn put(id: &str, value: &Value, outside: &mut dyn PageEnvironment) -> bool {
     serde_json::to_string(value).is_ok_and(|text| outside.set_item(&format!("{PREFIX}{id}"), Some(&text)))
 }
@@ -47,6 +58,7 @@ pub(super) fn saved_ms(id: &str, outside: &dyn PageEnvironment) -> Option<u64> {
 }
 
 impl Entry {
+    /// Reads an item of the storage. `None` if its key is not that of a run.
     fn parse((key, text): (String, String)) -> Option<Self> {
         let id = key.strip_prefix(PREFIX)?.to_owned();
         Some(match crate::scenario::read_json("saved run", &text) {
@@ -69,12 +81,14 @@ impl Entry {
 pub(super) struct Entries {
     /// The most recently saved run comes first.
     pub(super) all: Vec<Entry>,
+    /// The link in [`Slot::Run`].
     mirror: String,
     /// Whether the mirror is the only copy of a run.
     is_mirror_original: bool,
 }
 
 impl Entries {
+    /// Reads all entries, and adds the legacy links that none of them supersedes.
     pub(super) fn read(outside: &dyn PageEnvironment) -> Self {
         let mut all: Vec<Entry> = outside.items().into_iter().filter_map(Entry::parse).collect();
         all.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
@@ -85,7 +99,7 @@ impl Entries {
         if is_mirror_original {
             all.insert(0, Entry::legacy(&mirror));
         }
-        // Lines with a tab belong to the default implementation of `PageEnvironment::items`.
+        // Lines with a tab are not links: the default `PageEnvironment::items` keeps its keys and values there.
         for link in outside.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
             let legacy = Entry::legacy(link);
             if !link.is_empty() && !all.iter().any(|entry| entry.id == legacy.id) {
@@ -114,6 +128,8 @@ impl Entries {
 
     /// Saves a run as the most recent one. If this returns false, nothing was written.
     pub(super) fn write(&self, id: &str, run: &Snapshot, outside: &mut dyn PageEnvironment) -> bool {
+        // If the mirror is the only copy of another run, that run gets an entry before the mirror is overwritten.
+        // One sequence number is left free for it.
         let sequence = self.last_sequence().saturating_add(2);
         let displaced = Some(legacy_id(&self.mirror)).filter(|other| self.is_mirror_original && other != id);
         let replaces = displaced.is_none().then(|| checksum(&self.mirror));
@@ -130,7 +146,8 @@ impl Entries {
         true
     }
 
-    /// Deletes a run, after the older copies that would otherwise reappear.
+    /// Deletes a run. Its legacy copies go first, because they would otherwise reappear in the list. Returns false if
+    /// the storage refuses.
     pub(super) fn remove(entry: &Entry, outside: &mut dyn PageEnvironment) -> bool {
         let mirror = outside.read(Slot::Run).unwrap_or_default();
         let is_mirrored = entry.covers(&mirror, &legacy_id(&mirror)) || entry.replaces == Some(checksum(&mirror));

@@ -1,4 +1,6 @@
-//! Saved runs. `docs/reference/storage.md` describes the keys.
+//! Saves, lists, loads and deletes runs in the browser's storage, which several tabs may share. Each run is one
+//! *entry*; `docs/reference/storage.md` describes the keys. A run is *blank* if it is the default cluster before its
+//! first step.
 //!
 //! Invariants: a run occupies one entry however often it is saved; a save never overwrites edits that this tab has not
 //! seen; a failed save changes nothing; only the user deletes a run that is not blank.
@@ -12,7 +14,7 @@ use crate::session::Session;
 use entries::{Entries, Entry};
 pub(crate) use snapshot::Snapshot;
 
-/// The per-tab item with the id of the run to reopen after a reload.
+/// The key, in the browser tab's own storage, of the id of the run to reopen after a reload.
 const TAB_RUN: &str = "run";
 
 /// A row in the list of saved runs.
@@ -21,7 +23,8 @@ const TAB_RUN: &str = "run";
 #[allow(deprecated, clippy::disallowed_fields, reason = "`record` is a released field that derived code uses")]
 pub struct SavedRun {
     pub id: String,
-    /// The current branch; `None` if this version cannot read the entry, or the run uses an extension.
+    /// The current branch; `None` if this version cannot read the entry, or the run uses a feature that `Record` cannot
+    /// hold.
     pub record: Option<crate::scenario::Record>,
     /// The current branch; `None` if this version cannot read the entry.
     pub(crate) run: Option<Run>,
@@ -36,7 +39,7 @@ pub(crate) struct Identity {
     id: Option<String>,
     /// The entry as this tab last read or wrote it. Without it, the entry is never overwritten.
     stored: Option<Snapshot>,
-    /// The state that needs no saving.
+    /// The run as it was last saved or opened. While it is still the same, saving is skipped.
     clean: Option<Snapshot>,
     has_failed: bool,
 }
@@ -56,7 +59,8 @@ impl Identity {
         !self.has_failed && self.id.is_some() && outside.tab_item(TAB_RUN) == self.id
     }
 
-    /// Records the session that was replayed from the entry. If the replay differs, the original is left as it is.
+    /// Records the session that was replayed from the entry. If the replay did not reproduce the saved run, the entry
+    /// is protected from being overwritten.
     pub(crate) fn replayed_as(&mut self, session: &Session) {
         self.clean = self.id.as_ref().map(|_| Snapshot::of(session));
         if session.difference().is_some() {
@@ -79,6 +83,8 @@ impl Identity {
         }
     }
 
+    /// Overwrites the run's entry, unless another tab has edited it; the run then gets a new one. Returns false if the
+    /// storage refuses.
     fn write(&mut self, run: Snapshot, outside: &mut dyn PageEnvironment) -> bool {
         let entries = Entries::read(outside);
         let is_unedited = |entry: &&Entry| {
@@ -105,6 +111,7 @@ fn is_blank(entry: &Entry) -> bool {
     entry.run.as_ref().is_ok_and(Snapshot::is_blank)
 }
 
+/// The run in an entry, and the state with which it can be saved there again.
 fn check_out(entry: &Entry) -> (Snapshot, Identity) {
     let run = entry.run.clone().unwrap_or_else(|text| Snapshot::of_link(&text));
     (run, Identity { id: Some(entry.id.clone()), stored: entry.run.clone().ok(), ..Identity::default() })
@@ -185,7 +192,8 @@ pub fn backup(session: &Session) -> Vec<String> {
     session.save_branches().iter().map(|branch| branch.run.to_json()).collect()
 }
 
-/// During a lesson, version 1.3 made the attempt the tab's run, and noted the sandbox's run in another item.
+/// Updates a tab that version 1.3 has left in a lesson. That version recorded the lesson's run as the one to reopen,
+/// and the user's own run under another key.
 pub(crate) fn migrate_tab(outside: &mut dyn PageEnvironment) {
     const TAB_SANDBOX: &str = "sandbox.1";
     let Some(id) = outside.tab_item(TAB_SANDBOX).filter(|id| !id.is_empty()) else { return };

@@ -1,4 +1,5 @@
-//! The stored form of a run with its branches, which is also the format of a backup file.
+//! The JSON form in which a run is saved in the browser or in a backup file. Each branch, an alternative history of the
+//! run, is stored as a link.
 
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::{
@@ -24,10 +25,12 @@ struct StoredBranch {
     id: u32,
     name: String,
     fork: Option<StoredFork>,
+    /// The number of steps that have been simulated.
     length: u64,
     link: String,
 }
 
+/// Where a branch leaves its parent `from`, and the action with which it does so.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StoredFork {
